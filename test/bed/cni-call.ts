@@ -66,6 +66,8 @@ export interface CniEnvironment {
   /** Network namespace in which plugins run: the node's. */
   readonly nodeNetns: string;
   readonly env?: Readonly<Record<string, string>>;
+  /** Kills a plugin that is still running. */
+  readonly signal?: AbortSignal;
 }
 
 /**
@@ -128,6 +130,7 @@ async function callPlugin(
       input: JSON.stringify(configuration),
       netns: environment.nodeNetns,
       timeout: 120_000,
+      ...(environment.signal ? { signal: environment.signal } : {}),
     });
     return stdout;
   } catch (error) {

@@ -243,7 +243,9 @@ export class SandboxRunner {
       const sandbox = await this.#makeSandbox(work);
       try {
         const network = await Promise.race([this.#network, rejection(signal)]);
-        const result = await this.#starts.run(() => callCni(this.#environment, network, 'ADD', attachmentOf(sandbox)));
+        // The ADD of a pod that can't start takes a minute, for which the end of the bed does not wait.
+        const environment = { ...this.#environment, signal: this.#stopping.signal };
+        const result = await this.#starts.run(() => callCni(environment, network, 'ADD', attachmentOf(sandbox)));
         if (result === undefined) throw new Error('the plugin answered ADD with nothing');
         work.sandbox = { ...sandbox, result };
         this.history[this.history.indexOf(sandbox)] = work.sandbox;

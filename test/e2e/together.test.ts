@@ -27,6 +27,7 @@ describe('features that meet', function () {
   let far: RunningPod;
   /** On the physical network, on both nodes. */
   let wired: readonly RunningPod[];
+  const talks: Conversation[] = [];
 
   const campus = (spec: object = {}) => ({
     ...{ apiVersion, kind: 'Subnet', metadata: { name: 'campus' } },
@@ -78,11 +79,11 @@ describe('features that meet', function () {
     [db, web, far] = await Promise.all([run('db', 'n1', 'shop'), run('web', 'n2', 'shop'), run('far', 'n2', 'far')]);
   });
 
+  afterEach(() => Promise.all(talks.splice(0).map((talk) => talk.stop())));
   after(returnCluster);
 
   it('lose no connection from outside when the physical network gets pods', async () => {
     await serveEcho(cluster.bed.manifest, db.netns, echoPort);
-    const talks: Conversation[] = [];
     for (const address of ['192.0.2.150', 'fd02::150']) {
       await reaches(host.from, address, `the host reaches ${address}`);
       talks.push(await Conversation.start(`host to ${address}`, host.netns, address, echoPort));

@@ -67,7 +67,7 @@ export class Conversation {
     child.stdin.on('error', () => {});
     this.#timer = setInterval(() => {
       if (this.#broken === undefined) child.stdin.write(`${++this.#sent}\n`);
-    }, interval);
+    }, interval).unref();
   }
 
   /** Connects; resolves once the first line came back. */

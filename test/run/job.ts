@@ -84,6 +84,7 @@ export async function runJob(
 
 // A process that ends badly without a reported failure counts as one failure, so that a crash never looks like success.
 function result(events: readonly TestEvent[], problem: string | undefined, job: Job, started: number): JobResult {
+  const title = 'the test process';
   const failures: Failure[] = [];
   const files = new Map<string, number>();
   let [passed, skipped, cpuSeconds, running, ended] = [0, 0, 0, 'loading its files', false];
@@ -94,9 +95,13 @@ function result(events: readonly TestEvent[], problem: string | undefined, job: 
     else if (event.type === 'failed') failures.push({ title: event.title, error: event.error });
     else if (event.type === 'suite') files.set(event.file, (files.get(event.file) ?? 0) + event.seconds);
     else if (event.type === 'exit') cpuSeconds = event.cpuSeconds;
+    else if (event.type === 'stuck')
+      failures.push({
+        title,
+        error: `it does not exit because of ${event.resources.join(', ')}, left open by ${job.files.join(' or ')}`,
+      });
     else ended = true;
   }
-  const title = 'the test process';
   if (!ended) failures.push({ title, error: `${problem ?? 'no report'}; last seen: ${running}` });
   else if (problem !== undefined && failures.length === 0)
     failures.push({ title, error: `${problem} after all tests had passed` });

@@ -17,6 +17,8 @@ export type TestEvent =
   | { readonly type: 'suite'; readonly file: string; readonly seconds: number }
   /** All tests ran, whatever their results. */
   | { readonly type: 'end' }
+  /** Something that a test left open keeps the process alive. */
+  | { readonly type: 'stuck'; readonly resources: readonly string[] }
   /** The process exits. Its CPU time includes that of the programs it started and waited for. */
   | { readonly type: 'exit'; readonly cpuSeconds: number };
 
@@ -72,7 +74,7 @@ function record(runner: Mocha.Runner, write: (event: TestEvent) => void): void {
     write({ type: 'end' });
     // Unreferenced, so this fires only if a test left something open that keeps the process alive.
     setTimeout(() => {
-      console.error(`the tests ended, but the process does not exit because of: ${process.getActiveResourcesInfo()}`);
+      write({ type: 'stuck', resources: process.getActiveResourcesInfo() });
       // Mocha sets the exit code in its own exit handler. The handler that is added last wins.
       process.on('exit', () => {
         process.exitCode = Math.max(failures, 1);
