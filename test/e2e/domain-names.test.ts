@@ -198,6 +198,9 @@ describe('policies with domain names', function () {
     await eventually('load balancers answer for the DNS server', 30, async () =>
       (await cluster.bed.nbctl('--bare', '--columns=vips', 'list', 'Load_Balancer')).includes(`${servers[0]}:53`),
     );
+    // A query that is under way while the node changes its flows can be lost, and this client asks once.
+    await cluster.bed.nbctl('--wait=hv', '--timeout=60', 'sync');
+    await Promise.all(cluster.bed.nodes.map((node) => node.appctl('ovs-vswitchd', 'revalidator/purge')));
     const names = [...fresh(3), 'other.org'];
     assert.deepEqual(await connect(client, names), allOk(names));
   });
