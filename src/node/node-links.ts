@@ -24,6 +24,7 @@ import { domainNames } from '../topology/names/learned-addresses.ts';
 import { attachedVpcOf, endpointsOfService, isForwarded } from '../topology/services/services.ts';
 import { type AgentInputs, local } from './facts.ts';
 import { interfaceKeys } from './ownership.ts';
+import { ipOfSandbox } from './pod-routes.ts';
 import { portRows } from './port.ts';
 import { nodeProbes, type ProbedPort } from './probes.ts';
 
@@ -207,6 +208,8 @@ export function translateLink(world: World<AgentInputs>, vpc: string): Translati
   const request = requestedLinkPort(port, world.get('Device', port)?.losses ?? 0);
   const rows = portRows(`Vpc/${vpc}`, bridge, {
     name: port,
+    // When only the number of a localport changes, ovn-controller keeps the flows for the old one.
+    incarnation: request,
     columns: {
       ...(request === undefined ? {} : { ofport_request: request }),
       external_ids: new Map([[interfaceKeys.ifaceId, linkPortName(vpc)]]),
@@ -214,6 +217,13 @@ export function translateLink(world: World<AgentInputs>, vpc: string): Translati
   });
   return { resolved: true, output: { rows, contributions: [] } };
 }
+
+/** Whether a pod of a Vpc has a port on this node. */
+export const hasPortIn = (world: World<AgentInputs>, vpc: string): boolean =>
+  world.all('Sandbox').some((key) => {
+    const ip = world.get('IP', ipOfSandbox(world.get('Sandbox', key)!));
+    return ip !== undefined && world.get('Subnet', ip.spec.subnet)?.spec.vpc === vpc;
+  });
 
 /** The Vpc of a pod on this node; empty if it is not known. */
 export function vpcOfPod(

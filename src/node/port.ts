@@ -9,6 +9,8 @@ export interface VswitchPort {
   readonly name: string;
   /** Columns of the Interface beside its name. */
   readonly columns: Omit<Columns<'Interface'>, 'name'>;
+  /** With each other value the Interface is a new row. */
+  readonly incarnation?: number | undefined;
   /** `Port.other_config`. */
   readonly otherConfig?: ReadonlyMap<string, string>;
   /** `Port.trunks`. */
@@ -19,12 +21,13 @@ export interface VswitchPort {
 
 /** The rows of a port on a bridge. */
 export function portRows(owner: Owner, bridge: Uuid | undefined, port: VswitchPort): readonly Row[] {
-  const { name, columns, otherConfig = new Map(), trunks, tag } = port;
+  const { name, columns, otherConfig = new Map(), trunks, tag, incarnation } = port;
+  const key = incarnation === undefined ? name : `${name}/${incarnation}`;
   const vlans = { ...(trunks ? { trunks } : {}), ...(tag === undefined ? {} : { tag }) };
-  const interfaces = new Set([interfaceId(owner, name)]);
+  const interfaces = new Set([interfaceId(owner, key)]);
   return [
     row('Port', owner, name, { name, interfaces, other_config: otherConfig, ...vlans }, bridge),
-    row('Interface', owner, name, { ...columns, name }),
+    row('Interface', owner, key, { ...columns, name }),
   ];
 }
 

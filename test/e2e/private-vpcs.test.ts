@@ -145,6 +145,26 @@ while True: s.sendto(b'server', s.recvfrom(99)[1])`,
       }
     });
 
+    it('use the Service when the port of the node link got another number [every OVN]', async () => {
+      const node = cluster.bed.node('n1');
+      const column = (name: string) =>
+        node.vsctl('--bare', `--columns=${name}`, 'find', 'Interface', 'external_ids:iface-id=link/blue/node');
+      const [device, number] = [await column('name'), await column('ofport')];
+      // As a busy one would, it misses the moment in which the port has no number.
+      node.daemon('ovn-controller').signal('SIGSTOP');
+      try {
+        await node.exec('ip', ['link', 'delete', device]);
+        await eventually('another number', 60, async () => !['', '-1', number].includes(await column('ofport')));
+      } finally {
+        node.daemon('ovn-controller').signal('SIGCONT');
+      }
+      await eventually(
+        'an answer',
+        60,
+        async () => (await fetchTcp(blue.from, granted[0] ?? '', 53, 1)) === 'server\n',
+      );
+    });
+
     it('serve a second Vpc with a nodeAttachment', async () => {
       const nodeAttachment = { cidrs: ['100.71.0.0/24', 'fd00:100:71::/112'], interface: 'ovn7' };
       await cluster.apply(

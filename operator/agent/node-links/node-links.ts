@@ -32,6 +32,8 @@ export type NodeLinksOptions = {
   readonly portOf: (device: string) => DevicePort | undefined;
   /** Called when the port of a link was lost; with `undefined` when the link is no longer wanted. */
   readonly onPort: (device: string, facts: DeviceFacts | undefined) => void;
+  /** Whether a pod of a Vpc has a port. Until then ovn-controller has no flows for a private Vpc, and its router is silent. */
+  readonly hasPods: (vpc: string) => boolean;
   /** The Node as the API server has it. */
   readonly nodeObject: () => unknown;
   /** Called when it is known whether probes can use the links. */
@@ -40,6 +42,9 @@ export type NodeLinksOptions = {
   /** How long a pod waits for the link of its Vpc, in milliseconds. */
   readonly patienceMs?: number;
 };
+
+/** Milliseconds between the first two questions to a router. */
+const firstPauseMs = 10;
 
 /** The links of one node. */
 export class NodeLinks {
@@ -93,11 +98,12 @@ export class NodeLinks {
 
   /**
    * Resolves when the pods of a Vpc can use its link, or when it has none. After half a minute it resolves anyway: a pod without cluster DNS is
-   * better than no pod. A node that starts dozens of pods at once may need twenty seconds for a link.
+   * better than no pod.
    */
   async ready(vpc: string): Promise<void> {
     const isReady = () => this.#answered.has(vpc) || !this.#wanted?.some((link) => link.vpc === vpc);
     if (isReady()) return;
+    this.#waiters.changed();
     const late = AbortSignal.timeout(this.#options.patienceMs ?? 30_000);
     await this.#waiters.until(isReady, late).catch(() => {
       this.#options.log.warn('a pod starts without the Services of other Vpcs: the node link does not work yet', {
@@ -114,6 +120,7 @@ export class NodeLinks {
   /** Resolves when nothing is under way any more. The links stay. */
   async stop(): Promise<void> {
     this.#stop.abort();
+    this.#waiters.changed();
     await this.#due.stop();
     await Promise.all([...this.#asking.values(), this.#probes.stop()]);
   }
@@ -173,9 +180,13 @@ export class NodeLinks {
 
   /** Asks the Vpc's router until it answers. Links do not wait for each other. */
   async #ask(vpc: string, netns: string): Promise<void> {
-    const { datapath, log } = this.#options;
+    const { datapath, hasPods, log } = this.#options;
     let reopens = datapath() === 'Userspace';
-    for (let pause = 10; !this.#stop.signal.aborted && this.#present.has(vpc); pause = Math.min(pause * 1.5, 5_000)) {
+    for (
+      let pause = firstPauseMs;
+      !this.#stop.signal.aborted && this.#present.has(vpc);
+      pause = Math.min(pause * 1.5, 5_000)
+    ) {
       const answers = await routerAnswers(netns).catch((error: unknown) => {
         if (error instanceof CommandError) return false; // the namespace is being replaced
         throw error;
@@ -184,6 +195,12 @@ export class NodeLinks {
         this.#answered.add(vpc);
         this.#waiters.changed();
         return;
+      }
+      if (!hasPods(vpc)) {
+        const isDue = () => hasPods(vpc) || this.#stop.signal.aborted;
+        await this.#waiters.until(isDue, AbortSignal.timeout(Math.round(pause))).catch(() => undefined);
+        if (hasPods(vpc)) pause = firstPauseMs;
+        continue;
       }
       if (pause === 5_000) {
         log.warn('the router of a Vpc does not answer on its node link: check that ovn-controller runs', { vpc });
