@@ -296,21 +296,17 @@ describe('pods on real nodes', function () {
           'pod red/web there has the same address and port, 10.75.1.100:8080',
         ),
       );
-      const onOther = async () => {
-        await cluster.deletePod('web', 'green');
-        await cluster.apply(called('green', 8080, 'n2'));
-        return cluster.pod('web', 'green');
-      };
-      // Rarely the kubelet's probes never reach the first pod on the other node. The cause is not known.
-      const pod = await onOther().catch((error: unknown) => {
-        console.log(`      the pod on the other node did not become ready: ${String(error).slice(0, 300)}`);
-        return onOther();
-      });
+      await cluster.deletePod('web', 'green');
+      await cluster.apply(called('green', 8080, 'n2'));
+      const pod = await cluster.pod('web', 'green');
       assert.deepEqual(pod.addresses, addresses);
+      const events = await inVpc('green', 'get', 'events', `--field-selector=involvedObject.uid=${pod.uid}`);
+      assert.doesNotMatch(events, /AddressTaken/, 'the refusal was for the pod before');
     });
 
     it('can resolve names as soon as they start', async () => {
-      // A busy machine loses single packets in Open vSwitch's userspace datapath, so each pod may ask three times. A missing link takes longer.
+      // Tunnels of the userspace datapath lose single packets while interfaces come and go (docs/troubleshooting.md),
+      // so each pod may ask three times. A missing link takes longer.
       const question = ['+tries=3', '+time=2', `@${clusterDnsAddress}`, 'kubernetes.default.svc.cluster.local'];
       const container = { name: 'main', image: cluster.bed.images.agnhost, command: ['dig', ...question] };
       const asker = (index: number): unknown => {
