@@ -14,7 +14,7 @@ export type Architecture = 'amd64' | 'arm64';
 export const ownArchitecture: Architecture = process.arch === 'arm64' ? 'arm64' : 'amd64';
 
 /** Debian releases that images are made of. */
-export type ImageSuite = 'bookworm' | 'trixie';
+export type ImageSuite = 'bookworm' | 'trixie' | 'sid';
 
 const tuples = { amd64: 'x86_64-linux-gnu', arm64: 'aarch64-linux-gnu' } as const;
 

@@ -2,7 +2,7 @@
 // programs that agent and controller call. "make image" writes it to dist/; the Dockerfile in operator/install makes the same with Docker.
 import { chmod, copyFile, mkdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { ovnTraceRoot } from '../operator/controller/inspections/ovn-trace.ts';
+import { ovnTraceRoots } from '../operator/controller/inspections/ovn-trace.ts';
 import { pluginInImage } from '../operator/install/programs.ts';
 import { defaultImage } from '../operator/install/settings.ts';
 import { bundles, dist } from './bundles.ts';
@@ -45,26 +45,36 @@ export async function productImage(
   });
 }
 
+/** Finds or downloads what the image holds of other projects. */
+export function downloadImageParts(
+  log: (line: string) => void,
+  architecture: Architecture = ownArchitecture,
+): Promise<[DebianPrograms, DebianPrograms, DebianPrograms, string]> {
+  return Promise.all([
+    // Of Debian 12: nft 1.0.6, which its users have on their nodes, crashes when it lists rules that nft 1.1 wrote.
+    DebianPrograms.unpack([...Object.keys(agentPrograms), captureProgram, 'libstdc++6'], architecture, log, 'bookworm'),
+    // Newer than the others: ovn-trace reads what an older ovn-northd wrote, and not the other way round.
+    DebianPrograms.unpack(['ovn-common'], architecture, log),
+    DebianPrograms.unpack(['ovn-common'], architecture, log, 'sid'),
+    nodeBinary(architecture, log),
+  ]);
+}
+
 /** Fills an empty folder with what is in the image. */
 export async function fillProductRoot(
   root: string,
   architecture: Architecture = ownArchitecture,
   log: (line: string) => void = () => {},
 ): Promise<void> {
-  const [debian, ovn, node] = await Promise.all([
-    // Of Debian 12: nft 1.0.6, which its users have on their nodes, crashes when it lists rules that nft 1.1 wrote.
-    DebianPrograms.unpack([...Object.keys(agentPrograms), captureProgram, 'libstdc++6'], architecture, log, 'bookworm'),
-    // Newer than the others: ovn-trace reads what an older ovn-northd wrote, and not the other way round.
-    DebianPrograms.unpack(['ovn-common'], architecture, log),
-    nodeBinary(architecture, log),
-  ]);
+  const [debian, ovn, newestOvn, node] = await downloadImageParts(log, architecture);
   await makeRoot(root);
   const tools = [...Object.values(agentPrograms).flat(), captureProgram];
   await debian.copyPrograms(
     root,
     tools.map((name) => (inSbin.has(name) ? `usr/sbin/${name}` : `usr/bin/${name}`)),
   );
-  await ovn.copyPrograms(join(root, ovnTraceRoot), ['usr/bin/ovn-trace']);
+  await ovn.copyPrograms(join(root, ovnTraceRoots.trixie), ['usr/bin/ovn-trace']);
+  await newestOvn.copyPrograms(join(root, ovnTraceRoots.sid), ['usr/bin/ovn-trace']);
   const nodeInImage = join(root, 'usr/bin/node');
   await copyFile(node, nodeInImage);
   await chmod(nodeInImage, 0o755);

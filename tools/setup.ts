@@ -7,6 +7,7 @@ import { kubectlProgram } from './kubectl.ts';
 import { clusterPrograms, kubernetesBinaries, missingClusterPrograms } from './kubernetes/build.ts';
 import { chosenOvnVersion, OvnUnavailableError, type OvnVersion, ovnRoot } from './ovn-root.ts';
 import { installPackages } from './packages.ts';
+import { downloadImageParts } from './product-image.ts';
 
 const log = (line: string): void => console.log(line);
 const started = performance.now();
@@ -48,6 +49,8 @@ async function unpackPackages(): Promise<void> {
       log(`${error.message} (tests on it will be skipped)`);
     }
   }
+  // Only the image and its tests need these, and they try again.
+  await downloadImageParts(log).catch((error: unknown) => log(`parts of the image are missing: ${error}`));
   try {
     await containerRuntime(log);
   } catch (error) {

@@ -15,9 +15,17 @@ RUN apt-get update && apt-get install -y --no-install-recommends ovn-common \
       install -D "$(realpath "$file")" "/ovn/usr/${file#/usr/}"; \
     done
 
+# The same for flows of a newer OVN.
+FROM debian:sid-slim AS ovn-newest
+RUN apt-get update && apt-get install -y --no-install-recommends ovn-common \
+ && for file in /usr/bin/ovn-trace $(ldd /usr/bin/ovn-trace | grep -o '/[^ ]*'); do \
+      install -D "$(realpath "$file")" "/ovn/usr/${file#/usr/}"; \
+    done
+
 FROM node:24-bookworm-slim
 RUN apt-get update \
  && apt-get install -y --no-install-recommends iproute2 iputils-ping conntrack nftables ethtool procps util-linux mount tcpdump \
  && rm -rf /var/lib/apt/lists/*
 COPY --from=build /src/dist/*.js /src/dist/*.js.map /src/dist/cni /usr/lib/subnetes/
 COPY --from=ovn /ovn /usr/lib/subnetes/ovn
+COPY --from=ovn-newest /ovn /usr/lib/subnetes/ovn-newest

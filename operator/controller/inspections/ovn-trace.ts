@@ -19,8 +19,11 @@ export class OvnTraceError extends Error {
   override readonly name = 'OvnTraceError';
 }
 
-/** Where the image has ovn-trace with the libraries and the loader that it was made for: those of the image are older. */
-export const ovnTraceRoot = '/usr/lib/subnetes/ovn';
+/**
+ * Where the image has ovn-trace, by Debian release, each with the libraries and the loader that it was made for. The second is asked only
+ * about flows that the first does not understand.
+ */
+export const ovnTraceRoots = { trixie: '/usr/lib/subnetes/ovn', sid: '/usr/lib/subnetes/ovn-newest' } as const;
 
 /** Reading a large database takes a few seconds. */
 const timeoutMs = 60_000;
@@ -32,9 +35,15 @@ const firstPacket = Array.from({ length: 24 }, () => '--ct=new');
  * Traces a packet and hands back what ovn-trace printed.
  * @param flow an expression without text of users
  * @param node where the packet is when rules for single nodes are asked
+ * @param bundled the commands to try, in their order
  * @throws OvnTraceError
  */
-export async function ovnTrace({ endpoints, tls }: Southbound, flow: string, node: TracedNode): Promise<string> {
+export async function ovnTrace(
+  { endpoints, tls }: Southbound,
+  flow: string,
+  node: TracedNode,
+  bundled: readonly (readonly string[])[] = bundledOvnTraces(),
+): Promise<string> {
   if (endpoints.length === 0)
     throw new OvnTraceError(
       'The address of the southbound database is missing: set spec.database.southbound in NetworkConfig default.',
@@ -42,15 +51,18 @@ export async function ovnTrace({ endpoints, tls }: Southbound, flow: string, nod
   const folder = await mkdtemp(join(tmpdir(), 'ovn-trace-'));
   const view = await serveNodeView(endpoints, typeof tls === 'function' ? await tls() : tls, node, folder);
   try {
-    const [program, ...loader] = command();
-    const args = [...loader, `--db=${view.endpoints.join(',')}`, '--no-friendly-names', ...firstPacket, flow];
-    const { stdout, stderr } = await promisify(execFile)(program!, args, {
-      timeout: timeoutMs,
-      maxBuffer: 16 * 1024 * 1024,
-      env: { ...process.env, LC_ALL: 'C' },
-    });
-    if (stderr.split('\n').some(isNotUnderstood)) throw new OvnTraceError(tooOld(loader.length > 0, flow));
-    return stdout;
+    const args = [`--db=${view.endpoints.join(',')}`, '--no-friendly-names', ...firstPacket, flow];
+    // Outside of the image it is the system's.
+    const present = bundled.filter(([program = '']) => existsSync(program));
+    for (const [program, ...loader] of present.length > 0 ? present : [['ovn-trace']]) {
+      const { stdout, stderr } = await promisify(execFile)(program!, [...loader, ...args], {
+        timeout: timeoutMs,
+        maxBuffer: 16 * 1024 * 1024,
+        env: { ...process.env, LC_ALL: 'C' },
+      });
+      if (!stderr.split('\n').some(isNotUnderstood)) return stdout;
+    }
+    throw new OvnTraceError(tooOld(present.length > 0, flow));
   } catch (error) {
     throw error instanceof OvnTraceError ? error : new OvnTraceError(explained(error, view.failures));
   } finally {
@@ -70,7 +82,7 @@ const isNotUnderstood = (line: string): boolean =>
 /** Who has a newer OVN has its ovn-trace, too. */
 const tooOld = (isBundled: boolean, flow: string): string =>
   isBundled
-    ? `ovn-northd is newer than the ovn-trace in the controller's image, which is of OVN 25.03 and does not understand all flows. Ask the ovn-trace of your OVN: ovn-trace --ct=new '${flow}'`
+    ? `ovn-northd is newer than the ovn-trace in the controller's image, which does not understand all flows. Ask the ovn-trace of your OVN: ovn-trace --ct=new '${flow}'`
     : "ovn-northd is newer than the ovn-trace in the controller's PATH, which does not understand all flows. Install that of the same version there.";
 
 function explained(error: unknown, failures: readonly string[]): string {
@@ -90,15 +102,12 @@ const architectures: Readonly<Record<string, { readonly loader: string; readonly
   arm64: { loader: 'lib/ld-linux-aarch64.so.1', libraries: 'lib/aarch64-linux-gnu' },
 };
 
-/** How ovn-trace of the image is started. */
-export function bundledOvnTrace(): readonly string[] | undefined {
+/** How each ovn-trace of the image is started, the oldest first. */
+export function bundledOvnTraces(): readonly (readonly string[])[] {
   const own = architectures[process.arch];
-  const path = (name: string) => join(ovnTraceRoot, 'usr', name);
-  return own && [path(own.loader), '--library-path', path(own.libraries), path('bin/ovn-trace')];
-}
-
-/** Outside of the image it is the system's. */
-function command(): readonly string[] {
-  const bundled = bundledOvnTrace() ?? [];
-  return existsSync(bundled[0] ?? '') ? bundled : ['ovn-trace'];
+  if (!own) return [];
+  return Object.values(ovnTraceRoots).map((root) => {
+    const path = (name: string) => join(root, 'usr', name);
+    return [path(own.loader), '--library-path', path(own.libraries), path('bin/ovn-trace')];
+  });
 }

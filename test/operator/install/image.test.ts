@@ -4,7 +4,7 @@ import { mkdtemp, readdir, readFile, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { cniVersions } from '../../../operator/cni/spec.ts';
-import { bundledOvnTrace } from '../../../operator/controller/inspections/ovn-trace.ts';
+import { bundledOvnTraces } from '../../../operator/controller/inspections/ovn-trace.ts';
 import { nodePaths, pluginInImage, programContainer } from '../../../operator/install/programs.ts';
 import { CommandError, run } from '../../../tools/command.ts';
 import { agentPrograms, fillProductRoot } from '../../../tools/product-image.ts';
@@ -57,7 +57,13 @@ describe('the image', function () {
   });
 
   it('holds the ovn-trace that the controller starts', async () => {
-    assert.match((await within([...bundledOvnTrace()!, '--version'])).stdout, /^ovn-trace /);
+    const [older, newer] = await Promise.all(
+      bundledOvnTraces().map(async (command) =>
+        Number(/^ovn-trace (\d+\.\d+)/.exec((await within([...command, '--version'])).stdout)?.[1]),
+      ),
+    );
+    assert.equal(older, 25.03);
+    assert.ok(newer! >= 26.03, `the newest is ${newer}`);
   });
 
   it('holds programs that start and say what they miss', async () => {
