@@ -206,7 +206,7 @@ spec:
                   properties:
                     name:
                       type: string
-                      description: The NetworkAttachment that gives the pod the interface; absent for eth0.
+                      description: The NetworkAttachment that gives the pod the interface, or that chooses the device of eth0.
                       maxLength: 253
                     interfaces:
                       type: array
@@ -440,7 +440,7 @@ spec:
                   properties:
                     name:
                       type: string
-                      description: The NetworkAttachment that gives the pod the interface; absent for eth0.
+                      description: The NetworkAttachment that gives the pod the interface, or that chooses the device of eth0.
                       maxLength: 253
                     interfaces:
                       type: array

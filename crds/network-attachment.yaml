@@ -52,7 +52,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: Gives selected pods of its namespace an additional network interface.
+          description: Gives selected pods of its namespace an additional network interface, or a device as eth0.
           properties:
             apiVersion:
               type: string
@@ -128,18 +128,16 @@ spec:
                       x-kubernetes-list-type: atomic
                 interface:
                   type: string
-                  description: The name of the additional interface in the pod, for example net1.
+                  description: The name of the additional interface in the pod, for example net1; or eth0, of which only the device can be chosen.
                   maxLength: 64
                   x-kubernetes-validations:
                     - rule: self.matches('^[a-z][a-z0-9._-]{0,14}$') && self != 'lo'
                       message: "is not a name for a pod's interface: write at most 15 lower-case letters, digits, dots, dashes and underscores, for example eth0"
-                    - rule: self != 'eth0'
-                      message: "is the interface that every pod has: write the name of an additional one, for example net1"
                     - rule: self == oldSelf
                       message: "can't be changed, because pods have the interface: create another NetworkAttachment for the other interface"
                 subnet:
                   type: string
-                  description: The Subnet of the interface, in any Vpc; its allowedNamespaces must include this one.
+                  description: The Subnet of an additional interface, in any Vpc; its allowedNamespaces must include this one.
                   maxLength: 63
                   x-kubernetes-validations:
                     - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -232,8 +230,13 @@ spec:
               required:
                 - podSelector
                 - interface
-                - subnet
               x-kubernetes-validations:
+                - rule: self.interface == 'eth0' || has(self.subnet)
+                  fieldPath: .subnet
+                  message: "is required for an additional interface: write the name of a Subnet"
+                - rule: self.interface != 'eth0' || (has(self.device) && has(self.device.resource) && !has(self.subnet) && !has(self.routes) && self.provision == 'WithPod')
+                  fieldPath: .interface
+                  message: "is the interface that every pod has: write the name of an additional one, for example net1, or write device.resource without subnet, routes and provision"
                 - rule: self.provision == 'WithPod' || !has(self.routes) || self.routes.all(r, !isCIDR(r.destination) || cidr(r.destination).prefixLength() > 0)
                   fieldPath: .routes
                   message: "has a default route, which an interface on request can't take from eth0: remove it, or write provision: WithPod"

@@ -71,7 +71,7 @@ export interface IPTargetProps {
  */
 export interface IPAttachmentProps {
   /**
-   * The NetworkAttachment that gives the pod the interface; absent for eth0.
+   * The NetworkAttachment that gives the pod the interface, or that chooses the device of eth0.
    */
   readonly name?: string;
   /**

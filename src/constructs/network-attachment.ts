@@ -15,13 +15,13 @@ export interface NetworkAttachmentSpecProps {
    */
   readonly podSelector: LabelSelector;
   /**
-   * The name of the additional interface in the pod, for example net1.
+   * The name of the additional interface in the pod, for example net1; or eth0, of which only the device can be chosen.
    */
   readonly interface: string;
   /**
-   * The Subnet of the interface, in any Vpc; its allowedNamespaces must include this one.
+   * The Subnet of an additional interface, in any Vpc; its allowedNamespaces must include this one.
    */
-  readonly subnet: Subnet | string;
+  readonly subnet?: Subnet | string;
   /**
    * The order among NetworkAttachments that give a pod the same interface: the smaller number wins. Default: 500.
    */
@@ -86,7 +86,7 @@ export interface NetworkAttachmentProps {
   readonly spec: NetworkAttachmentSpecProps;
 }
 
-/** Gives selected pods of its namespace an additional network interface. */
+/** Gives selected pods of its namespace an additional network interface, or a device as eth0. */
 export class NetworkAttachment extends NetworkResource {
   /**
    * @param scope the chart that it belongs to

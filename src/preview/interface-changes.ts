@@ -2,7 +2,7 @@
 import type { Inputs } from '../model/facts.ts';
 import type { World } from '../store/store.ts';
 import { subnetRefusal } from '../topology/addressing/ip-findings.ts';
-import { attachmentsFor, isOnRequest } from '../topology/attachments/attachments.ts';
+import { attachmentsFor, isOnRequest, mainAttachmentFor } from '../topology/attachments/attachments.ts';
 
 /** What changes for a pod, as in {@link PodChange}. */
 export interface InterfaceChange {
@@ -26,7 +26,22 @@ interface Given {
 export function interfaceChanges(before: World<Inputs>, after: World<Inputs>, key: string): readonly InterfaceChange[] {
   const was = interfacesOf(before, key);
   const is = interfacesOf(after, key);
-  return [...new Set([...was.keys(), ...is.keys()])].flatMap((name) => changesOf(name, was.get(name), is.get(name)));
+  const names = [...new Set([...was.keys(), ...is.keys()])];
+  return [...mainChanges(before, after, key), ...names.flatMap((name) => changesOf(name, was.get(name), is.get(name)))];
+}
+
+/** Of eth0 only the device can change. */
+function mainChanges(before: World<Inputs>, after: World<Inputs>, key: string): readonly InterfaceChange[] {
+  const [was, is] = [before, after].map((world) => {
+    const pod = world.get('Pod', key);
+    return pod && mainAttachmentFor(world, pod)?.spec.device;
+  });
+  const pod = after.get('Pod', key);
+  if (!pod || was?.resource === is?.resource) return [];
+  const refusal = unrequested(pod, is?.resource);
+  return refusal === undefined
+    ? [{ effect: `have ${kindOf(is)} as interface eth0 after their next start`, loss: false }]
+    : [{ effect: `can't start again, because of interface eth0: ${refusal}`, loss: true }];
 }
 
 function interfacesOf(world: World<Inputs>, key: string): ReadonlyMap<string, Given> {

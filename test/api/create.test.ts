@@ -1014,7 +1014,7 @@ const cases: Readonly<Record<KindName, readonly Case[]>> = {
         routes: [{ destination: '10.20.0.0/16' }, { destination: '10.30.0.0/16', nextHop: '10.9.0.7' }],
       }),
     },
-    { title: 'no subnet', spec: { podSelector: {}, interface: 'net1' }, says: ['spec.subnet', 'Required'] },
+    { title: 'no subnet', spec: { podSelector: {}, interface: 'net1' }, says: ['spec.subnet', 'is required'] },
     { title: 'no podSelector', spec: { interface: 'net1', subnet: 'storage' }, says: ['spec.podSelector', 'Required'] },
     { title: 'eth0', spec: attached({ interface: 'eth0' }), says: ['spec.interface', 'every pod has', 'net1'] },
     { title: 'the loopback device', spec: attached({ interface: 'lo' }), says: ['spec.interface', 'write at most 15'] },
@@ -1046,6 +1046,17 @@ const cases: Readonly<Record<KindName, readonly Case[]>> = {
       says: ['nextHop', 'another family'],
     },
     { title: 'a device of a plugin', spec: attached({ device: { resource: 'vendor.com/vf' } }) },
+    { title: 'a device as eth0', spec: { podSelector: {}, interface: 'eth0', device: { resource: 'vendor.com/vf' } } },
+    {
+      title: 'a device as eth0 in a Subnet',
+      spec: attached({ interface: 'eth0', device: { resource: 'vendor.com/vf' } }),
+      says: ['spec.interface', 'without subnet'],
+    },
+    {
+      title: 'a socket as eth0',
+      spec: { podSelector: {}, interface: 'eth0', device: { vhostUser: { volume: 'sockets' } } },
+      says: ['spec.interface', 'device.resource'],
+    },
     { title: 'a vhost-user socket', spec: attached({ device: { vhostUser: { volume: 'sockets' } } }) },
     {
       title: 'no device at all',

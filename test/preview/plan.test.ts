@@ -312,6 +312,14 @@ spec: {vpc: disks, cidrs: [10.9.1.0/24]}
       assert.deepEqual(effects(plan(requesting([...without, ...device]), storage())), [
         'shop 1: have a virtual Ethernet pair as interface net1 after their next start',
       ]);
+      const main = device.map(({ spec: { subnet: _, ...spec } = {}, ...rest }) => ({
+        ...rest,
+        spec: { ...spec, interface: 'eth0' },
+      }));
+      assert.match(effects(plan(without, main)).join(), /^shop 1: can't start again, because of interface eth0/);
+      assert.deepEqual(effects(plan(requesting(without), main)), [
+        'shop 1: have a device of vendor.com/vf as interface eth0 after their next start',
+      ]);
     });
 
     it('warns of pods that could not start again', () => {

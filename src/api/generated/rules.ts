@@ -802,10 +802,6 @@ const tree77: RuleTree = {
       message:
         "is not a name for a pod's interface: write at most 15 lower-case letters, digits, dots, dashes and underscores, for example eth0",
     },
-    {
-      rule: "self != 'eth0'",
-      message: 'is the interface that every pod has: write the name of an additional one, for example net1',
-    },
   ],
   changes: [
     {
@@ -817,6 +813,17 @@ const tree77: RuleTree = {
 };
 const tree78: RuleTree = {
   rules: [
+    {
+      rule: "self.interface == 'eth0' || has(self.subnet)",
+      fieldPath: '.subnet',
+      message: 'is required for an additional interface: write the name of a Subnet',
+    },
+    {
+      rule: "self.interface != 'eth0' || (has(self.device) && has(self.device.resource) && !has(self.subnet) && !has(self.routes) && self.provision == 'WithPod')",
+      fieldPath: '.interface',
+      message:
+        'is the interface that every pod has: write the name of an additional one, for example net1, or write device.resource without subnet, routes and provision',
+    },
     {
       rule: "self.provision == 'WithPod' || !has(self.routes) || self.routes.all(r, !isCIDR(r.destination) || cidr(r.destination).prefixLength() > 0)",
       fieldPath: '.routes',

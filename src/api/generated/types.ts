@@ -756,7 +756,7 @@ export interface IPTarget {
  */
 export interface IPAttachment {
   /**
-   * The NetworkAttachment that gives the pod the interface; absent for eth0.
+   * The NetworkAttachment that gives the pod the interface, or that chooses the device of eth0.
    */
   readonly name?: string;
   /**
@@ -1096,13 +1096,13 @@ export interface NetworkAttachmentSpec {
    */
   readonly podSelector: LabelSelector;
   /**
-   * The name of the additional interface in the pod, for example net1.
+   * The name of the additional interface in the pod, for example net1; or eth0, of which only the device can be chosen.
    */
   readonly interface: string;
   /**
-   * The Subnet of the interface, in any Vpc; its allowedNamespaces must include this one.
+   * The Subnet of an additional interface, in any Vpc; its allowedNamespaces must include this one.
    */
-  readonly subnet: string;
+  readonly subnet?: string;
   /**
    * The order among NetworkAttachments that give a pod the same interface: the smaller number wins. Default: 500.
    */
@@ -2375,7 +2375,7 @@ export type Gateway = Resource<'Gateway', GatewaySpec, GatewayStatus>;
 /** Selects pods that leave their Vpc through Gateways, with an address that other networks can recognize. It takes precedence over spec.egress of their Subnets. */
 export type Egress = Resource<'Egress', EgressSpec, EgressStatus>;
 
-/** Gives selected pods of its namespace an additional network interface. */
+/** Gives selected pods of its namespace an additional network interface, or a device as eth0. */
 export type NetworkAttachment = Resource<'NetworkAttachment', NetworkAttachmentSpec, NetworkAttachmentStatus>;
 
 /** Limits what each selected pod sends and receives, and marks what it sends. */

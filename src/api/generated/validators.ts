@@ -11549,7 +11549,7 @@ const schema17 = {
           additionalProperties: false,
         },
       },
-      required: ['podSelector', 'interface', 'subnet', 'priority', 'provision'],
+      required: ['podSelector', 'interface', 'priority', 'provision'],
       additionalProperties: false,
     },
     status: { type: 'object' },
@@ -11679,13 +11679,13 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
           }
           errors++;
         }
-        if (data3.subnet === undefined) {
+        if (data3.priority === undefined) {
           const err7 = {
             instancePath: instancePath + '/spec',
             schemaPath: '#/properties/spec/required',
             keyword: 'required',
-            params: { missingProperty: 'subnet' },
-            message: "must have required property '" + 'subnet' + "'",
+            params: { missingProperty: 'priority' },
+            message: "must have required property '" + 'priority' + "'",
           };
           if (vErrors === null) {
             vErrors = [err7];
@@ -11694,23 +11694,8 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
           }
           errors++;
         }
-        if (data3.priority === undefined) {
-          const err8 = {
-            instancePath: instancePath + '/spec',
-            schemaPath: '#/properties/spec/required',
-            keyword: 'required',
-            params: { missingProperty: 'priority' },
-            message: "must have required property '" + 'priority' + "'",
-          };
-          if (vErrors === null) {
-            vErrors = [err8];
-          } else {
-            vErrors.push(err8);
-          }
-          errors++;
-        }
         if (data3.provision === undefined) {
-          const err9 = {
+          const err8 = {
             instancePath: instancePath + '/spec',
             schemaPath: '#/properties/spec/required',
             keyword: 'required',
@@ -11718,9 +11703,9 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
             message: "must have required property '" + 'provision' + "'",
           };
           if (vErrors === null) {
-            vErrors = [err9];
+            vErrors = [err8];
           } else {
-            vErrors.push(err9);
+            vErrors.push(err8);
           }
           errors++;
         }
@@ -11736,7 +11721,7 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
               key1 === 'device'
             )
           ) {
-            const err10 = {
+            const err9 = {
               instancePath: instancePath + '/spec',
               schemaPath: '#/properties/spec/additionalProperties',
               keyword: 'additionalProperties',
@@ -11744,9 +11729,9 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must NOT have additional properties',
             };
             if (vErrors === null) {
-              vErrors = [err10];
+              vErrors = [err9];
             } else {
-              vErrors.push(err10);
+              vErrors.push(err9);
             }
             errors++;
           }
@@ -11756,7 +11741,7 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
           if (data4 && typeof data4 == 'object' && !Array.isArray(data4)) {
             for (const key2 in data4) {
               if (!(key2 === 'matchLabels' || key2 === 'matchExpressions')) {
-                const err11 = {
+                const err10 = {
                   instancePath: instancePath + '/spec/podSelector',
                   schemaPath: '#/properties/spec/properties/podSelector/additionalProperties',
                   keyword: 'additionalProperties',
@@ -11764,9 +11749,9 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err11];
+                  vErrors = [err10];
                 } else {
-                  vErrors.push(err11);
+                  vErrors.push(err10);
                 }
                 errors++;
               }
@@ -11775,7 +11760,7 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
               const data5 = data4.matchLabels;
               if (data5 && typeof data5 == 'object' && !Array.isArray(data5)) {
                 if (Object.keys(data5).length > 32) {
-                  const err12 = {
+                  const err11 = {
                     instancePath: instancePath + '/spec/podSelector/matchLabels',
                     schemaPath: '#/properties/spec/properties/podSelector/properties/matchLabels/maxProperties',
                     keyword: 'maxProperties',
@@ -11783,9 +11768,9 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 32 properties',
                   };
                   if (vErrors === null) {
-                    vErrors = [err12];
+                    vErrors = [err11];
                   } else {
-                    vErrors.push(err12);
+                    vErrors.push(err11);
                   }
                   errors++;
                 }
@@ -11793,7 +11778,7 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                   const data6 = data5[key3];
                   if (typeof data6 === 'string') {
                     if (data6.length > 63) {
-                      const err13 = {
+                      const err12 = {
                         instancePath:
                           instancePath +
                           '/spec/podSelector/matchLabels/' +
@@ -11805,14 +11790,14 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 63 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err13];
+                        vErrors = [err12];
                       } else {
-                        vErrors.push(err13);
+                        vErrors.push(err12);
                       }
                       errors++;
                     }
                   } else {
-                    const err14 = {
+                    const err13 = {
                       instancePath:
                         instancePath + '/spec/podSelector/matchLabels/' + key3.replace(/~/g, '~0').replace(/\//g, '~1'),
                       schemaPath:
@@ -11822,15 +11807,15 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err14];
+                      vErrors = [err13];
                     } else {
-                      vErrors.push(err14);
+                      vErrors.push(err13);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err15 = {
+                const err14 = {
                   instancePath: instancePath + '/spec/podSelector/matchLabels',
                   schemaPath: '#/properties/spec/properties/podSelector/properties/matchLabels/type',
                   keyword: 'type',
@@ -11838,9 +11823,9 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err15];
+                  vErrors = [err14];
                 } else {
-                  vErrors.push(err15);
+                  vErrors.push(err14);
                 }
                 errors++;
               }
@@ -11849,7 +11834,7 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
               const data7 = data4.matchExpressions;
               if (Array.isArray(data7)) {
                 if (data7.length > 16) {
-                  const err16 = {
+                  const err15 = {
                     instancePath: instancePath + '/spec/podSelector/matchExpressions',
                     schemaPath: '#/properties/spec/properties/podSelector/properties/matchExpressions/maxItems',
                     keyword: 'maxItems',
@@ -11857,9 +11842,9 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 16 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err16];
+                    vErrors = [err15];
                   } else {
-                    vErrors.push(err16);
+                    vErrors.push(err15);
                   }
                   errors++;
                 }
@@ -11868,7 +11853,7 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                   const data8 = data7[i0];
                   if (data8 && typeof data8 == 'object' && !Array.isArray(data8)) {
                     if (data8.key === undefined) {
-                      const err17 = {
+                      const err16 = {
                         instancePath: instancePath + '/spec/podSelector/matchExpressions/' + i0,
                         schemaPath:
                           '#/properties/spec/properties/podSelector/properties/matchExpressions/items/required',
@@ -11877,14 +11862,14 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                         message: "must have required property '" + 'key' + "'",
                       };
                       if (vErrors === null) {
-                        vErrors = [err17];
+                        vErrors = [err16];
                       } else {
-                        vErrors.push(err17);
+                        vErrors.push(err16);
                       }
                       errors++;
                     }
                     if (data8.operator === undefined) {
-                      const err18 = {
+                      const err17 = {
                         instancePath: instancePath + '/spec/podSelector/matchExpressions/' + i0,
                         schemaPath:
                           '#/properties/spec/properties/podSelector/properties/matchExpressions/items/required',
@@ -11893,15 +11878,15 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                         message: "must have required property '" + 'operator' + "'",
                       };
                       if (vErrors === null) {
-                        vErrors = [err18];
+                        vErrors = [err17];
                       } else {
-                        vErrors.push(err18);
+                        vErrors.push(err17);
                       }
                       errors++;
                     }
                     for (const key4 in data8) {
                       if (!(key4 === 'key' || key4 === 'operator' || key4 === 'values')) {
-                        const err19 = {
+                        const err18 = {
                           instancePath: instancePath + '/spec/podSelector/matchExpressions/' + i0,
                           schemaPath:
                             '#/properties/spec/properties/podSelector/properties/matchExpressions/items/additionalProperties',
@@ -11910,9 +11895,9 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must NOT have additional properties',
                         };
                         if (vErrors === null) {
-                          vErrors = [err19];
+                          vErrors = [err18];
                         } else {
-                          vErrors.push(err19);
+                          vErrors.push(err18);
                         }
                         errors++;
                       }
@@ -11921,7 +11906,7 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                       const data9 = data8.key;
                       if (typeof data9 === 'string') {
                         if (data9.length > 317) {
-                          const err20 = {
+                          const err19 = {
                             instancePath: instancePath + '/spec/podSelector/matchExpressions/' + i0 + '/key',
                             schemaPath:
                               '#/properties/spec/properties/podSelector/properties/matchExpressions/items/properties/key/maxLength',
@@ -11930,17 +11915,36 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 317 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err20];
+                            vErrors = [err19];
                           } else {
-                            vErrors.push(err20);
+                            vErrors.push(err19);
                           }
                           errors++;
                         }
                       } else {
-                        const err21 = {
+                        const err20 = {
                           instancePath: instancePath + '/spec/podSelector/matchExpressions/' + i0 + '/key',
                           schemaPath:
                             '#/properties/spec/properties/podSelector/properties/matchExpressions/items/properties/key/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err20];
+                        } else {
+                          vErrors.push(err20);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data8.operator !== undefined) {
+                      const data10 = data8.operator;
+                      if (typeof data10 !== 'string') {
+                        const err21 = {
+                          instancePath: instancePath + '/spec/podSelector/matchExpressions/' + i0 + '/operator',
+                          schemaPath:
+                            '#/properties/spec/properties/podSelector/properties/matchExpressions/items/properties/operator/type',
                           keyword: 'type',
                           params: { type: 'string' },
                           message: 'must be string',
@@ -11952,29 +11956,10 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                         }
                         errors++;
                       }
-                    }
-                    if (data8.operator !== undefined) {
-                      const data10 = data8.operator;
-                      if (typeof data10 !== 'string') {
-                        const err22 = {
-                          instancePath: instancePath + '/spec/podSelector/matchExpressions/' + i0 + '/operator',
-                          schemaPath:
-                            '#/properties/spec/properties/podSelector/properties/matchExpressions/items/properties/operator/type',
-                          keyword: 'type',
-                          params: { type: 'string' },
-                          message: 'must be string',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err22];
-                        } else {
-                          vErrors.push(err22);
-                        }
-                        errors++;
-                      }
                       if (
                         !(data10 === 'In' || data10 === 'NotIn' || data10 === 'Exists' || data10 === 'DoesNotExist')
                       ) {
-                        const err23 = {
+                        const err22 = {
                           instancePath: instancePath + '/spec/podSelector/matchExpressions/' + i0 + '/operator',
                           schemaPath:
                             '#/properties/spec/properties/podSelector/properties/matchExpressions/items/properties/operator/enum',
@@ -11987,9 +11972,9 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be equal to one of the allowed values',
                         };
                         if (vErrors === null) {
-                          vErrors = [err23];
+                          vErrors = [err22];
                         } else {
-                          vErrors.push(err23);
+                          vErrors.push(err22);
                         }
                         errors++;
                       }
@@ -11998,7 +11983,7 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                       const data11 = data8.values;
                       if (Array.isArray(data11)) {
                         if (data11.length > 32) {
-                          const err24 = {
+                          const err23 = {
                             instancePath: instancePath + '/spec/podSelector/matchExpressions/' + i0 + '/values',
                             schemaPath:
                               '#/properties/spec/properties/podSelector/properties/matchExpressions/items/properties/values/maxItems',
@@ -12007,9 +11992,9 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 32 items',
                           };
                           if (vErrors === null) {
-                            vErrors = [err24];
+                            vErrors = [err23];
                           } else {
-                            vErrors.push(err24);
+                            vErrors.push(err23);
                           }
                           errors++;
                         }
@@ -12018,7 +12003,7 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                           const data12 = data11[i1];
                           if (typeof data12 === 'string') {
                             if (data12.length > 63) {
-                              const err25 = {
+                              const err24 = {
                                 instancePath:
                                   instancePath + '/spec/podSelector/matchExpressions/' + i0 + '/values/' + i1,
                                 schemaPath:
@@ -12028,14 +12013,14 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 63 characters',
                               };
                               if (vErrors === null) {
-                                vErrors = [err25];
+                                vErrors = [err24];
                               } else {
-                                vErrors.push(err25);
+                                vErrors.push(err24);
                               }
                               errors++;
                             }
                           } else {
-                            const err26 = {
+                            const err25 = {
                               instancePath: instancePath + '/spec/podSelector/matchExpressions/' + i0 + '/values/' + i1,
                               schemaPath:
                                 '#/properties/spec/properties/podSelector/properties/matchExpressions/items/properties/values/items/type',
@@ -12044,15 +12029,15 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err26];
+                              vErrors = [err25];
                             } else {
-                              vErrors.push(err26);
+                              vErrors.push(err25);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err27 = {
+                        const err26 = {
                           instancePath: instancePath + '/spec/podSelector/matchExpressions/' + i0 + '/values',
                           schemaPath:
                             '#/properties/spec/properties/podSelector/properties/matchExpressions/items/properties/values/type',
@@ -12061,15 +12046,15 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be array',
                         };
                         if (vErrors === null) {
-                          vErrors = [err27];
+                          vErrors = [err26];
                         } else {
-                          vErrors.push(err27);
+                          vErrors.push(err26);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err28 = {
+                    const err27 = {
                       instancePath: instancePath + '/spec/podSelector/matchExpressions/' + i0,
                       schemaPath: '#/properties/spec/properties/podSelector/properties/matchExpressions/items/type',
                       keyword: 'type',
@@ -12077,15 +12062,15 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err28];
+                      vErrors = [err27];
                     } else {
-                      vErrors.push(err28);
+                      vErrors.push(err27);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err29 = {
+                const err28 = {
                   instancePath: instancePath + '/spec/podSelector/matchExpressions',
                   schemaPath: '#/properties/spec/properties/podSelector/properties/matchExpressions/type',
                   keyword: 'type',
@@ -12093,15 +12078,15 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err29];
+                  vErrors = [err28];
                 } else {
-                  vErrors.push(err29);
+                  vErrors.push(err28);
                 }
                 errors++;
               }
             }
           } else {
-            const err30 = {
+            const err29 = {
               instancePath: instancePath + '/spec/podSelector',
               schemaPath: '#/properties/spec/properties/podSelector/type',
               keyword: 'type',
@@ -12109,9 +12094,9 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err30];
+              vErrors = [err29];
             } else {
-              vErrors.push(err30);
+              vErrors.push(err29);
             }
             errors++;
           }
@@ -12120,7 +12105,7 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
           const data13 = data3.interface;
           if (typeof data13 === 'string') {
             if (data13.length > 64) {
-              const err31 = {
+              const err30 = {
                 instancePath: instancePath + '/spec/interface',
                 schemaPath: '#/properties/spec/properties/interface/maxLength',
                 keyword: 'maxLength',
@@ -12128,14 +12113,14 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have more than 64 characters',
               };
               if (vErrors === null) {
-                vErrors = [err31];
+                vErrors = [err30];
               } else {
-                vErrors.push(err31);
+                vErrors.push(err30);
               }
               errors++;
             }
           } else {
-            const err32 = {
+            const err31 = {
               instancePath: instancePath + '/spec/interface',
               schemaPath: '#/properties/spec/properties/interface/type',
               keyword: 'type',
@@ -12143,9 +12128,9 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be string',
             };
             if (vErrors === null) {
-              vErrors = [err32];
+              vErrors = [err31];
             } else {
-              vErrors.push(err32);
+              vErrors.push(err31);
             }
             errors++;
           }
@@ -12154,7 +12139,7 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
           const data14 = data3.subnet;
           if (typeof data14 === 'string') {
             if (data14.length > 63) {
-              const err33 = {
+              const err32 = {
                 instancePath: instancePath + '/spec/subnet',
                 schemaPath: '#/properties/spec/properties/subnet/maxLength',
                 keyword: 'maxLength',
@@ -12162,19 +12147,37 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have more than 63 characters',
               };
               if (vErrors === null) {
-                vErrors = [err33];
+                vErrors = [err32];
               } else {
-                vErrors.push(err33);
+                vErrors.push(err32);
               }
               errors++;
             }
           } else {
-            const err34 = {
+            const err33 = {
               instancePath: instancePath + '/spec/subnet',
               schemaPath: '#/properties/spec/properties/subnet/type',
               keyword: 'type',
               params: { type: 'string' },
               message: 'must be string',
+            };
+            if (vErrors === null) {
+              vErrors = [err33];
+            } else {
+              vErrors.push(err33);
+            }
+            errors++;
+          }
+        }
+        if (data3.priority !== undefined) {
+          const data15 = data3.priority;
+          if (!(typeof data15 == 'number' && !(data15 % 1) && !isNaN(data15) && isFinite(data15))) {
+            const err34 = {
+              instancePath: instancePath + '/spec/priority',
+              schemaPath: '#/properties/spec/properties/priority/type',
+              keyword: 'type',
+              params: { type: 'integer' },
+              message: 'must be integer',
             };
             if (vErrors === null) {
               vErrors = [err34];
@@ -12183,32 +12186,29 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
             }
             errors++;
           }
-        }
-        if (data3.priority !== undefined) {
-          const data15 = data3.priority;
-          if (!(typeof data15 == 'number' && !(data15 % 1) && !isNaN(data15) && isFinite(data15))) {
-            const err35 = {
-              instancePath: instancePath + '/spec/priority',
-              schemaPath: '#/properties/spec/properties/priority/type',
-              keyword: 'type',
-              params: { type: 'integer' },
-              message: 'must be integer',
-            };
-            if (vErrors === null) {
-              vErrors = [err35];
-            } else {
-              vErrors.push(err35);
-            }
-            errors++;
-          }
           if (typeof data15 == 'number' && isFinite(data15)) {
             if (data15 > 1000 || isNaN(data15)) {
-              const err36 = {
+              const err35 = {
                 instancePath: instancePath + '/spec/priority',
                 schemaPath: '#/properties/spec/properties/priority/maximum',
                 keyword: 'maximum',
                 params: { comparison: '<=', limit: 1000 },
                 message: 'must be <= 1000',
+              };
+              if (vErrors === null) {
+                vErrors = [err35];
+              } else {
+                vErrors.push(err35);
+              }
+              errors++;
+            }
+            if (data15 < 0 || isNaN(data15)) {
+              const err36 = {
+                instancePath: instancePath + '/spec/priority',
+                schemaPath: '#/properties/spec/properties/priority/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 0 },
+                message: 'must be >= 0',
               };
               if (vErrors === null) {
                 vErrors = [err36];
@@ -12217,32 +12217,32 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data15 < 0 || isNaN(data15)) {
-              const err37 = {
-                instancePath: instancePath + '/spec/priority',
-                schemaPath: '#/properties/spec/properties/priority/minimum',
-                keyword: 'minimum',
-                params: { comparison: '>=', limit: 0 },
-                message: 'must be >= 0',
-              };
-              if (vErrors === null) {
-                vErrors = [err37];
-              } else {
-                vErrors.push(err37);
-              }
-              errors++;
-            }
           }
         }
         if (data3.provision !== undefined) {
           const data16 = data3.provision;
           if (typeof data16 !== 'string') {
-            const err38 = {
+            const err37 = {
               instancePath: instancePath + '/spec/provision',
               schemaPath: '#/properties/spec/properties/provision/type',
               keyword: 'type',
               params: { type: 'string' },
               message: 'must be string',
+            };
+            if (vErrors === null) {
+              vErrors = [err37];
+            } else {
+              vErrors.push(err37);
+            }
+            errors++;
+          }
+          if (!(data16 === 'WithPod' || data16 === 'OnRequest')) {
+            const err38 = {
+              instancePath: instancePath + '/spec/provision',
+              schemaPath: '#/properties/spec/properties/provision/enum',
+              keyword: 'enum',
+              params: { allowedValues: schema17.properties.spec.properties.provision.enum },
+              message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
               vErrors = [err38];
@@ -12251,32 +12251,32 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
             }
             errors++;
           }
-          if (!(data16 === 'WithPod' || data16 === 'OnRequest')) {
-            const err39 = {
-              instancePath: instancePath + '/spec/provision',
-              schemaPath: '#/properties/spec/properties/provision/enum',
-              keyword: 'enum',
-              params: { allowedValues: schema17.properties.spec.properties.provision.enum },
-              message: 'must be equal to one of the allowed values',
-            };
-            if (vErrors === null) {
-              vErrors = [err39];
-            } else {
-              vErrors.push(err39);
-            }
-            errors++;
-          }
         }
         if (data3.routes !== undefined) {
           const data17 = data3.routes;
           if (Array.isArray(data17)) {
             if (data17.length > 32) {
-              const err40 = {
+              const err39 = {
                 instancePath: instancePath + '/spec/routes',
                 schemaPath: '#/properties/spec/properties/routes/maxItems',
                 keyword: 'maxItems',
                 params: { limit: 32 },
                 message: 'must NOT have more than 32 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err39];
+              } else {
+                vErrors.push(err39);
+              }
+              errors++;
+            }
+            if (data17.length < 1) {
+              const err40 = {
+                instancePath: instancePath + '/spec/routes',
+                schemaPath: '#/properties/spec/properties/routes/minItems',
+                keyword: 'minItems',
+                params: { limit: 1 },
+                message: 'must NOT have fewer than 1 items',
               };
               if (vErrors === null) {
                 vErrors = [err40];
@@ -12285,27 +12285,12 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data17.length < 1) {
-              const err41 = {
-                instancePath: instancePath + '/spec/routes',
-                schemaPath: '#/properties/spec/properties/routes/minItems',
-                keyword: 'minItems',
-                params: { limit: 1 },
-                message: 'must NOT have fewer than 1 items',
-              };
-              if (vErrors === null) {
-                vErrors = [err41];
-              } else {
-                vErrors.push(err41);
-              }
-              errors++;
-            }
             const len2 = data17.length;
             for (let i2 = 0; i2 < len2; i2++) {
               const data18 = data17[i2];
               if (data18 && typeof data18 == 'object' && !Array.isArray(data18)) {
                 if (data18.destination === undefined) {
-                  const err42 = {
+                  const err41 = {
                     instancePath: instancePath + '/spec/routes/' + i2,
                     schemaPath: '#/properties/spec/properties/routes/items/required',
                     keyword: 'required',
@@ -12313,15 +12298,15 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'destination' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err42];
+                    vErrors = [err41];
                   } else {
-                    vErrors.push(err42);
+                    vErrors.push(err41);
                   }
                   errors++;
                 }
                 for (const key5 in data18) {
                   if (!(key5 === 'destination' || key5 === 'nextHop')) {
-                    const err43 = {
+                    const err42 = {
                       instancePath: instancePath + '/spec/routes/' + i2,
                       schemaPath: '#/properties/spec/properties/routes/items/additionalProperties',
                       keyword: 'additionalProperties',
@@ -12329,9 +12314,9 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
-                      vErrors = [err43];
+                      vErrors = [err42];
                     } else {
-                      vErrors.push(err43);
+                      vErrors.push(err42);
                     }
                     errors++;
                   }
@@ -12340,7 +12325,7 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                   const data19 = data18.destination;
                   if (typeof data19 === 'string') {
                     if (data19.length > 64) {
-                      const err44 = {
+                      const err43 = {
                         instancePath: instancePath + '/spec/routes/' + i2 + '/destination',
                         schemaPath: '#/properties/spec/properties/routes/items/properties/destination/maxLength',
                         keyword: 'maxLength',
@@ -12348,14 +12333,14 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 64 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err44];
+                        vErrors = [err43];
                       } else {
-                        vErrors.push(err44);
+                        vErrors.push(err43);
                       }
                       errors++;
                     }
                   } else {
-                    const err45 = {
+                    const err44 = {
                       instancePath: instancePath + '/spec/routes/' + i2 + '/destination',
                       schemaPath: '#/properties/spec/properties/routes/items/properties/destination/type',
                       keyword: 'type',
@@ -12363,9 +12348,9 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err45];
+                      vErrors = [err44];
                     } else {
-                      vErrors.push(err45);
+                      vErrors.push(err44);
                     }
                     errors++;
                   }
@@ -12374,7 +12359,7 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                   const data20 = data18.nextHop;
                   if (typeof data20 === 'string') {
                     if (data20.length > 64) {
-                      const err46 = {
+                      const err45 = {
                         instancePath: instancePath + '/spec/routes/' + i2 + '/nextHop',
                         schemaPath: '#/properties/spec/properties/routes/items/properties/nextHop/maxLength',
                         keyword: 'maxLength',
@@ -12382,14 +12367,14 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 64 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err46];
+                        vErrors = [err45];
                       } else {
-                        vErrors.push(err46);
+                        vErrors.push(err45);
                       }
                       errors++;
                     }
                   } else {
-                    const err47 = {
+                    const err46 = {
                       instancePath: instancePath + '/spec/routes/' + i2 + '/nextHop',
                       schemaPath: '#/properties/spec/properties/routes/items/properties/nextHop/type',
                       keyword: 'type',
@@ -12397,15 +12382,15 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err47];
+                      vErrors = [err46];
                     } else {
-                      vErrors.push(err47);
+                      vErrors.push(err46);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err48 = {
+                const err47 = {
                   instancePath: instancePath + '/spec/routes/' + i2,
                   schemaPath: '#/properties/spec/properties/routes/items/type',
                   keyword: 'type',
@@ -12413,15 +12398,15 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err48];
+                  vErrors = [err47];
                 } else {
-                  vErrors.push(err48);
+                  vErrors.push(err47);
                 }
                 errors++;
               }
             }
           } else {
-            const err49 = {
+            const err48 = {
               instancePath: instancePath + '/spec/routes',
               schemaPath: '#/properties/spec/properties/routes/type',
               keyword: 'type',
@@ -12429,9 +12414,9 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err49];
+              vErrors = [err48];
             } else {
-              vErrors.push(err49);
+              vErrors.push(err48);
             }
             errors++;
           }
@@ -12441,7 +12426,7 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
           if (data21 && typeof data21 == 'object' && !Array.isArray(data21)) {
             for (const key6 in data21) {
               if (!(key6 === 'resource' || key6 === 'vhostUser')) {
-                const err50 = {
+                const err49 = {
                   instancePath: instancePath + '/spec/device',
                   schemaPath: '#/properties/spec/properties/device/additionalProperties',
                   keyword: 'additionalProperties',
@@ -12449,9 +12434,9 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err50];
+                  vErrors = [err49];
                 } else {
-                  vErrors.push(err50);
+                  vErrors.push(err49);
                 }
                 errors++;
               }
@@ -12460,7 +12445,7 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
               const data22 = data21.resource;
               if (typeof data22 === 'string') {
                 if (data22.length > 317) {
-                  const err51 = {
+                  const err50 = {
                     instancePath: instancePath + '/spec/device/resource',
                     schemaPath: '#/properties/spec/properties/device/properties/resource/maxLength',
                     keyword: 'maxLength',
@@ -12468,14 +12453,14 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 317 characters',
                   };
                   if (vErrors === null) {
-                    vErrors = [err51];
+                    vErrors = [err50];
                   } else {
-                    vErrors.push(err51);
+                    vErrors.push(err50);
                   }
                   errors++;
                 }
               } else {
-                const err52 = {
+                const err51 = {
                   instancePath: instancePath + '/spec/device/resource',
                   schemaPath: '#/properties/spec/properties/device/properties/resource/type',
                   keyword: 'type',
@@ -12483,9 +12468,9 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err52];
+                  vErrors = [err51];
                 } else {
-                  vErrors.push(err52);
+                  vErrors.push(err51);
                 }
                 errors++;
               }
@@ -12494,7 +12479,7 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
               const data23 = data21.vhostUser;
               if (data23 && typeof data23 == 'object' && !Array.isArray(data23)) {
                 if (data23.volume === undefined) {
-                  const err53 = {
+                  const err52 = {
                     instancePath: instancePath + '/spec/device/vhostUser',
                     schemaPath: '#/properties/spec/properties/device/properties/vhostUser/required',
                     keyword: 'required',
@@ -12502,15 +12487,15 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'volume' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err53];
+                    vErrors = [err52];
                   } else {
-                    vErrors.push(err53);
+                    vErrors.push(err52);
                   }
                   errors++;
                 }
                 for (const key7 in data23) {
                   if (!(key7 === 'volume')) {
-                    const err54 = {
+                    const err53 = {
                       instancePath: instancePath + '/spec/device/vhostUser',
                       schemaPath: '#/properties/spec/properties/device/properties/vhostUser/additionalProperties',
                       keyword: 'additionalProperties',
@@ -12518,9 +12503,9 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
-                      vErrors = [err54];
+                      vErrors = [err53];
                     } else {
-                      vErrors.push(err54);
+                      vErrors.push(err53);
                     }
                     errors++;
                   }
@@ -12529,7 +12514,7 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                   const data24 = data23.volume;
                   if (typeof data24 === 'string') {
                     if (data24.length > 63) {
-                      const err55 = {
+                      const err54 = {
                         instancePath: instancePath + '/spec/device/vhostUser/volume',
                         schemaPath:
                           '#/properties/spec/properties/device/properties/vhostUser/properties/volume/maxLength',
@@ -12538,14 +12523,14 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 63 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err55];
+                        vErrors = [err54];
                       } else {
-                        vErrors.push(err55);
+                        vErrors.push(err54);
                       }
                       errors++;
                     }
                   } else {
-                    const err56 = {
+                    const err55 = {
                       instancePath: instancePath + '/spec/device/vhostUser/volume',
                       schemaPath: '#/properties/spec/properties/device/properties/vhostUser/properties/volume/type',
                       keyword: 'type',
@@ -12553,15 +12538,15 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err56];
+                      vErrors = [err55];
                     } else {
-                      vErrors.push(err56);
+                      vErrors.push(err55);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err57 = {
+                const err56 = {
                   instancePath: instancePath + '/spec/device/vhostUser',
                   schemaPath: '#/properties/spec/properties/device/properties/vhostUser/type',
                   keyword: 'type',
@@ -12569,15 +12554,15 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err57];
+                  vErrors = [err56];
                 } else {
-                  vErrors.push(err57);
+                  vErrors.push(err56);
                 }
                 errors++;
               }
             }
           } else {
-            const err58 = {
+            const err57 = {
               instancePath: instancePath + '/spec/device',
               schemaPath: '#/properties/spec/properties/device/type',
               keyword: 'type',
@@ -12585,17 +12570,35 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err58];
+              vErrors = [err57];
             } else {
-              vErrors.push(err58);
+              vErrors.push(err57);
             }
             errors++;
           }
         }
       } else {
-        const err59 = {
+        const err58 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
+          keyword: 'type',
+          params: { type: 'object' },
+          message: 'must be object',
+        };
+        if (vErrors === null) {
+          vErrors = [err58];
+        } else {
+          vErrors.push(err58);
+        }
+        errors++;
+      }
+    }
+    if (data.status !== undefined) {
+      const data25 = data.status;
+      if (!(data25 && typeof data25 == 'object' && !Array.isArray(data25))) {
+        const err59 = {
+          instancePath: instancePath + '/status',
+          schemaPath: '#/properties/status/type',
           keyword: 'type',
           params: { type: 'object' },
           message: 'must be object',
@@ -12608,26 +12611,8 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
         errors++;
       }
     }
-    if (data.status !== undefined) {
-      const data25 = data.status;
-      if (!(data25 && typeof data25 == 'object' && !Array.isArray(data25))) {
-        const err60 = {
-          instancePath: instancePath + '/status',
-          schemaPath: '#/properties/status/type',
-          keyword: 'type',
-          params: { type: 'object' },
-          message: 'must be object',
-        };
-        if (vErrors === null) {
-          vErrors = [err60];
-        } else {
-          vErrors.push(err60);
-        }
-        errors++;
-      }
-    }
   } else {
-    const err61 = {
+    const err60 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -12635,9 +12620,9 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err61];
+      vErrors = [err60];
     } else {
-      vErrors.push(err61);
+      vErrors.push(err60);
     }
     errors++;
   }

@@ -1,6 +1,7 @@
 /** What `kubectl get vatt` shows: how many of the selected pods have the interface, and why others have not. */
 import type { Verdict } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
+import { mainInterface } from '../../model/pod-ip.ts';
 import { verdict } from '../../model/verdict.ts';
 import type { World } from '../../store/store.ts';
 import { ipFinding, ipReferences, subnetRefusal } from '../../topology/addressing/ip-findings.ts';
@@ -13,7 +14,7 @@ export function report(world: World<Inputs>, key: string): Report | undefined {
   if (!attachment) return undefined;
   const { meta, spec } = attachment;
   const pods = world.derive(podsOfAttachment, key);
-  const references = subnetRefusal(world, spec.subnet, meta.namespace);
+  const references = spec.subnet === undefined ? undefined : subnetRefusal(world, spec.subnet, meta.namespace);
   return {
     verdicts: {
       Accepted: verdict('Accepted', undefined),
@@ -45,7 +46,7 @@ function ready(
     return {
       status: 'True',
       reason: 'PodsPending',
-      message: `Running without ${networkInterface}, because they are older: ${some(pending)}. Delete these pods to give their successors the interface.`,
+      message: `Running without ${networkInterface === mainInterface ? 'the device as eth0' : networkInterface}, because they are older: ${some(pending)}. Delete these pods to give their successors the interface.`,
     };
   const [loser] = shadowed;
   if (loser)

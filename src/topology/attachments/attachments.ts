@@ -1,5 +1,5 @@
 /**
- * NetworkAttachments: the additional interfaces of a pod. They are chosen once, before the pod is connected. A running pod keeps the interfaces
+ * NetworkAttachments: the additional interfaces of a pod, and the device of eth0. They are chosen once, before the pod is connected. A running pod keeps the interfaces
  * that it has, whatever becomes of the NetworkAttachments.
  */
 import type { IPAttachment } from '../../api/index.ts';
@@ -58,7 +58,9 @@ const attachmentsOfPod: Derivation<Inputs, PodAttachments> = {
       const { spec } = world.get('NetworkAttachment', `${pod!.meta.namespace}/${name}`)!;
       if (!selects(spec.podSelector, pod!.labels)) continue;
       const by = given.get(spec.interface);
-      if (by === undefined && given.size < MOST_INTERFACES) given.set(spec.interface, name);
+      const hasRoom =
+        spec.interface === mainInterface || given.size - Number(given.has(mainInterface)) < MOST_INTERFACES;
+      if (by === undefined && hasRoom) given.set(spec.interface, name);
       else shadowed.push({ name, by });
     }
     return { given: [...given.values()], shadowed };
@@ -66,12 +68,23 @@ const attachmentsOfPod: Derivation<Inputs, PodAttachments> = {
 };
 
 /** The NetworkAttachments that give a pod an interface, in their order. Pods of namespaces without any are not evaluated one by one. */
-export function attachmentsFor(world: World<Inputs>, pod: Inputs['Pod']): readonly Inputs['NetworkAttachment'][] {
+function allAttachmentsFor(world: World<Inputs>, pod: Inputs['Pod']): readonly Inputs['NetworkAttachment'][] {
   const { namespace, name } = pod.meta;
   if (world.derive(attachmentOrder, namespace).length === 0) return [];
   const { given } = world.derive(attachmentsOfPod, `${namespace}/${name}`);
   return given.map((each) => world.get('NetworkAttachment', `${namespace}/${each}`)!);
 }
+
+/** A NetworkAttachment of an additional interface. Only that of eth0 names no Subnet. */
+export type AdditionalAttachment = Inputs['NetworkAttachment'] & { readonly spec: { readonly subnet: string } };
+
+/** Those that give a pod an additional interface. */
+export const attachmentsFor = (world: World<Inputs>, pod: Inputs['Pod']): readonly AdditionalAttachment[] =>
+  allAttachmentsFor(world, pod).filter((each): each is AdditionalAttachment => each.spec.subnet !== undefined);
+
+/** The one that chooses the device of a pod's eth0. */
+export const mainAttachmentFor = (world: World<Inputs>, pod: Inputs['Pod']): Inputs['NetworkAttachment'] | undefined =>
+  allAttachmentsFor(world, pod).find(({ spec }) => spec.interface === mainInterface);
 
 /** Whether pods get the interface only when somebody asks for it. */
 export const isOnRequest = ({ spec }: Inputs['NetworkAttachment']): boolean => spec.provision === 'OnRequest';
@@ -110,7 +123,7 @@ export function addressesInPod(world: World<Inputs>, pod: Inputs['Pod']): Readon
   return new Set([...named, ...additionalIpsOfPod(world, pod)].flatMap((ip) => claimedAddresses(world.get('IP', ip)!)));
 }
 
-/** What the controller writes into the IP of an additional interface. */
+/** What the controller writes into the IP of the interface. */
 export function attachmentOf({ meta, spec }: Inputs['NetworkAttachment']): IPAttachment {
   const { routes, device } = spec;
   return { name: meta.name, ...(routes ? { routes } : {}), ...(device ? { device } : {}) };

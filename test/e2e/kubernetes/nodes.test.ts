@@ -106,6 +106,20 @@ describe('real nodes', function () {
     await cluster.deletePod('fast');
     await eventually('the function is back', 20, async () => (await links()).length === 4);
     await cluster.kubectl('delete', 'vatt/fast', 'vsub/fast', '--timeout=30s');
+
+    // The same function as the pod's only interface.
+    await cluster.apply({
+      ...{ apiVersion: 'subnetes.io/v1alpha1', kind: 'NetworkAttachment', metadata: { name: 'main' } },
+      spec: { podSelector: { matchLabels: { app: 'fast' } }, interface: 'eth0', device: { resource } },
+    });
+    await cluster.wait('vatt/main');
+    const only = await cluster.runPod('only', { node: 'n2', labels: { app: 'fast' }, limits: { [resource]: '1' } });
+    assert.deepEqual(await links(), ['rep0', 'vf0']);
+    for (const each of only.addresses) assert.equal(await fetchHttp(watcher.from, each, 8080, '/hostname'), 'only');
+    await cluster.wait('vatt/main', 'jsonpath={.status.pods.attached}=1');
+    await cluster.deletePod('only');
+    await eventually('the function is back again', 20, async () => (await links()).length === 4);
+    await cluster.kubectl('delete', 'vatt/main', '--timeout=30s');
     await cluster.restartAgent('n2');
     plugin.forceShutdown();
     for (const { name } of functions) await cluster.fromNode('n2')('ip', ['link', 'delete', 'dev', name]);
