@@ -22,43 +22,45 @@ export type ClusterWatchOptions = {
   readonly onNodeNetworkMissing: () => void;
 };
 
+/** What the agent of a node watches. */
+export const watchesOf = (node: string): readonly (readonly [kind: SourceKind, fieldSelector?: string])[] => [
+  ['NodeNetwork', `metadata.name=${node}`],
+  // The controller's own IPs have the node in their spec, those that users made in their status.
+  ['IP', `spec.node=${node}`],
+  ['IP', `status.node=${node}`],
+  // Those of virtual machines that are moving here.
+  ['IP', `status.migration.node=${node}`],
+  // Floating addresses, which this node translates for its own processes.
+  ['IP', 'status.gateway!=,spec.node=,status.node='],
+  ['Subnet'],
+  ['MirrorSession'],
+  ['FlowExport'],
+  ['Vpc'],
+  // Pods whose default route leads elsewhere need routes to what they offer.
+  ['VpcPeering'],
+  ['ProviderNetwork'],
+  // Answers of the pods that they select do not come back through this node.
+  ['Egress'],
+  // Their domain names.
+  ['ClusterNetworkPolicy'],
+  ['NodeNames', `metadata.name=${node}`],
+  ['NetworkConfig', `metadata.name=${defaultName}`],
+  // All of them: their addresses are clients that answers of pods do not come back through this node to.
+  ['Node'],
+  ['Namespace'],
+  ['Pod', `spec.nodeName=${node}`],
+  ['Service'],
+  ['EndpointSlice'],
+];
+
 /** The agent's watches. */
 export class Watch {
   readonly #options: ClusterWatchOptions;
   readonly #reflectors: readonly Reflector<KubeObject>[];
-  readonly #nodeNetwork: Reflector<KubeObject>;
 
   constructor(options: ClusterWatchOptions) {
     this.#options = options;
-    const { node } = options;
-    this.#nodeNetwork = this.#watch('NodeNetwork', `metadata.name=${node}`);
-    this.#reflectors = [
-      this.#nodeNetwork,
-      // The controller's own IPs have the node in their spec, those that users made in their status.
-      this.#watch('IP', `spec.node=${node}`),
-      this.#watch('IP', `status.node=${node}`),
-      // Those of virtual machines that are moving here.
-      this.#watch('IP', `status.migration.node=${node}`),
-      // Floating addresses, which this node translates for its own processes.
-      this.#watch('IP', 'status.gateway!=,spec.node=,status.node='),
-      this.#watch('Subnet'),
-      this.#watch('MirrorSession'),
-      this.#watch('FlowExport'),
-      this.#watch('Vpc'),
-      this.#watch('ProviderNetwork'),
-      // Answers of the pods that they select do not come back through this node.
-      this.#watch('Egress'),
-      // Their domain names.
-      this.#watch('ClusterNetworkPolicy'),
-      this.#watch('NodeNames', `metadata.name=${node}`),
-      this.#watch('NetworkConfig', `metadata.name=${defaultName}`),
-      // All of them: their addresses are clients that answers of pods do not come back through this node to.
-      this.#watch('Node'),
-      this.#watch('Namespace'),
-      this.#watch('Pod', `spec.nodeName=${node}`),
-      this.#watch('Service'),
-      this.#watch('EndpointSlice'),
-    ];
+    this.#reflectors = watchesOf(options.node).map(([kind, fieldSelector]) => this.#watch(kind, fieldSelector));
   }
 
   /** Begins to watch; resolves when everything has been seen once. */

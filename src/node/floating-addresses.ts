@@ -19,7 +19,7 @@ export interface FloatingAddress {
 }
 
 /** Those that lead to pods of a Vpc now. */
-const floatingInto: Derivation<Inputs, readonly FloatingAddress[]> = {
+export const floatingInto: Derivation<Inputs, readonly FloatingAddress[]> = {
   name: 'floatingInto',
   compute: (world, vpc) =>
     world.list(floatingByVpc, vpc).flatMap((key) => {

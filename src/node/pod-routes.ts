@@ -13,9 +13,10 @@ import type { Derivation, World } from '../store/store.ts';
 import { hasNodePorts } from '../topology/addressing/join-network.ts';
 import { overlayMtu, rangesIntoVpc } from '../topology/addressing/ranges-into-vpc.ts';
 import { subnetNetwork } from '../topology/addressing/subnets.ts';
+import { type ReachedRanges, reachedFromSubnet } from '../topology/peerings/in-force.ts';
 import { addressesOfService, attachedVpcOf, endpointsOfService, isInVpc } from '../topology/services/services.ts';
 import type { SandboxFacts } from './facts.ts';
-import { floatingAddressesInto } from './floating-addresses.ts';
+import { floatingAddressesInto, floatingInto } from './floating-addresses.ts';
 
 /** A route in a pod. */
 export interface PodRoute {
@@ -57,7 +58,7 @@ const routesBesideDefault: Derivation<Inputs, readonly PodRoute[] | undefined> =
     const network = world.derive(subnetNetwork, name);
     if (!network?.vpc || isPhysical(world.get('Subnet', name))) return world.derive(routesIntoVpc, name);
     const own = network.families.map(({ cidr }) => formatCidr(cidr));
-    return destinationsIn(world, network.vpc).flatMap((destination) => {
+    return destinationsIn(world, network.vpc, name).flatMap((destination) => {
       const family = network.families.find((each) => each.family === parseCidr(destination)?.family);
       if (!family || own.includes(destination)) return [];
       return [{ destination, gateway: formatAddress(family.gateway), mtu: network.mtu }];
@@ -66,10 +67,11 @@ const routesBesideDefault: Derivation<Inputs, readonly PodRoute[] | undefined> =
 };
 
 /** What the router of a Vpc leads to, and no physical router does. */
-const destinationsIn = (world: World<Inputs>, vpc: string): readonly string[] =>
+const destinationsIn = (world: World<Inputs>, vpc: string, subnet: string): readonly string[] =>
   outermost(
     [
-      ...rangesIntoVpc(world, vpc),
+      ...rangesIntoVpc(world, vpc, subnet),
+      ...world.derive(reachedFromSubnet, subnet).flatMap((reached) => externalAddressesAcross(world, reached)),
       ...world.derive(externalAddressesIn, vpc),
       ...world.derive(floatingAddressesInto, vpc),
     ].flatMap((text) => parseCidr(text) ?? []),
@@ -86,8 +88,8 @@ export const routesIntoVpc: Derivation<Inputs, readonly PodRoute[] | undefined> 
     const { vpc } = subnet.spec;
     if (!isPhysical(subnet) || vpc === undefined) return [];
     if (!subnet.router) return undefined;
-    const mtu = overlayMtu(world, vpc);
-    return destinationsIn(world, vpc).flatMap((destination) => {
+    const mtu = overlayMtu(world, vpc, name);
+    return destinationsIn(world, vpc, name).flatMap((destination) => {
       const gateway = subnet.router?.find((each) => familyOf(each) === parseCidr(destination)?.family);
       return gateway === undefined ? [] : [{ destination, gateway, mtu }];
     });
@@ -105,6 +107,25 @@ const externalAddressesIn: Derivation<Inputs, readonly string[]> = {
       .all('Service')
       .flatMap((key) => (world.derive(isServedIn, key, vpc) ? world.derive(externalNetworks, key) : [])),
 };
+
+/** Floating addresses, and external addresses of Services, that lead to pods of a peered Vpc. These answer across the peering. */
+function externalAddressesAcross(world: World<Inputs>, { vpc, cidrs }: ReachedRanges): readonly string[] {
+  const ranges = cidrs.flatMap((text) => parseCidr(text) ?? []);
+  const isReached = (text: string): boolean => {
+    const address = parseAddress(text);
+    return address !== undefined && ranges.some((range) => contains(range, address));
+  };
+  const floating = world.derive(floatingInto, vpc).filter(({ pod }) => isReached(pod));
+  return [
+    ...floating.map(({ address }) => formatCidr(networkOfOne(address))),
+    ...world.all('Service').flatMap((key) => {
+      const networks = world.derive(externalNetworks, key);
+      const isServed =
+        networks.length > 0 && world.derive(endpointsOfService, key).some(({ address }) => isReached(address));
+      return isServed ? networks : [];
+    }),
+  ];
+}
 
 const externalNetworks: Derivation<Inputs, readonly string[]> = {
   name: 'externalNetworksOfService',

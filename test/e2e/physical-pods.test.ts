@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import type { Cluster, RunningPod } from '../bed/cluster.ts';
 import type { ExternalHost } from '../bed/external.ts';
 import { borrowCluster, returnCluster } from '../bed/shared-cluster.ts';
-import { endpointSlices, ip, namespaceNamed, service, subnet } from '../expect/objects.ts';
+import { endpointSlices, ip, namespaceNamed, service, subnet, vpc } from '../expect/objects.ts';
 import { inspect } from '../expect/traces.ts';
 import { assertReaches, assertSilent, Capture, eventually, fetchTcp, toldMtu } from '../packets/traffic.ts';
 import { askForAddress } from '../packets/virtual-machine.ts';
@@ -221,6 +221,50 @@ describe('pods on a physical network', function () {
       await cluster.kubectl('get', 'vnode', 'n2', '-o', 'jsonpath={.status.foreignAddresses}'),
     ) as readonly Record<string, string>[];
     assert.deepEqual([found?.subnet, found?.address], ['office', taken[0]]);
+  });
+
+  it('and pods of a peered Vpc reach each other, and the hosts are reached as before [every OVN]', async () => {
+    const peering = (spec: object = {}) => ({
+      ...{ apiVersion, kind: 'VpcPeering', metadata: { name: 'lab' } },
+      spec: { vpc: 'lab', peer: 'default', ...spec },
+    });
+    await cluster.namespaces('lab');
+    await cluster.apply(
+      vpc('lab'),
+      subnet('lab', 'lab', ['10.89.0.0/24', 'fd00:89::/64'], namespaceNamed('lab')),
+      peering(),
+    );
+    await cluster.wait('subnets.subnetes.io/lab');
+    const lab = await cluster.runPod('lab', { node: 'n1', namespace: 'lab' });
+    await serveWhoAsks(cluster.bed.manifest, lab.netns, port);
+    const assertPeered = async () => {
+      for (const pod of [near, far])
+        for (const index of [0, 1]) {
+          await assertSeen(lab.from, pod.addresses[index]!, lab.addresses[index], `lab at ${pod.name}`);
+          await assertSeen(pod.from, lab.addresses[index]!, pod.addresses[index], `${pod.name} at lab`);
+        }
+    };
+    await assertPeered();
+    await assertSilent(lab.from, host.addresses[0]!, far.ipv4, 'a host, from a Vpc without a way out,');
+
+    // The Vpc gets a Gateway on the same network, and its pod a floating address there.
+    const floating = ['192.0.2.171', 'fd02::171'];
+    await cluster.apply(
+      {
+        ...{ apiVersion, kind: 'Gateway', metadata: { name: 'lab' } },
+        spec: { vpc: 'lab', external: { subnet: 'office', addresses: ['192.0.2.170', 'fd02::170'] } },
+      },
+      ip('outside', 'lab', 'office', { floating: true, addresses: floating, target: { kind: 'Pod', name: 'lab' } }),
+    );
+    for (const [index, address] of floating.entries()) {
+      await assertSeen(lab.from, host.addresses[index]!, address, 'lab at the host');
+      await assertSeen(far.from, address, far.addresses[index], `far at ${address}`);
+    }
+    await assertPeered();
+
+    await cluster.apply(peering({ peerCidrs: ['10.244.0.0/16'] }));
+    await assertSeen(lab.from, far.ipv4!, floating[0], 'lab at far, whose network the peering leaves out');
+    await cluster.kubectl('delete', 'vpeer/lab');
   });
 
   it('keep the router of their Vpc to themselves', async () => {

@@ -77,7 +77,7 @@ export function physicalPodRows(
     ...sourceRangeRows(context, network, world.derive(guardedServices, vpc), pods),
     ...groupRows(context, world, network, vpc),
     ...nodeRows(context, world, network, vpc),
-    ...dhcpRows(context, subnet.spec, network, { ...port, ranges: rangesIntoVpc(world, vpc) }),
+    ...dhcpRows(context, subnet.spec, network, { ...port, ranges: rangesIntoVpc(world, vpc, name) }),
   ];
 }
 
@@ -91,7 +91,7 @@ function mtuForMachines(
   network: SubnetNetwork,
   vpc: string,
 ): Columns<'Logical_Router_Port'> {
-  const mtu = overlayMtu(world, vpc);
+  const mtu = overlayMtu(world, vpc, network.name);
   return spec.dhcp.mode === 'Disabled' || network.mtu <= mtu ? {} : { options: map({ gateway_mtu: String(mtu) }) };
 }
 

@@ -10,6 +10,7 @@ import { configOf } from '../../topology/addressing/join-network.ts';
 import { hasWayOut } from '../../topology/egress/egress.ts';
 import { routerPriority } from '../../topology/egress/priorities.ts';
 import { type PeeringSide, peering } from '../../topology/peerings/peerings.ts';
+import { physicalPodRows } from './physical-pods.ts';
 
 /** The rows of one peering. */
 export function northbound(context: Northbound, world: World<Inputs>, name: string): Translation {
@@ -43,13 +44,13 @@ function sideRows(
     mac: macOf(parseAddress(own.address.ipv4)!),
     networks: new Set([`${own.address.ipv4}/30`, `${own.address.ipv6}/126`]),
   };
-  const routes = other.reached.map((cidr) => {
+  const routes = other.routed.map((cidr) => {
     const text = formatCidr(cidr);
     const columns = { ip_prefix: text, nexthop: other.address[cidr.family], policy: 'dst-ip' };
     return row(context, 'Logical_Router_Static_Route', owner, `${own.vpc}/${text}`, columns, router);
   });
   const policies = (['ipv4', 'ipv6'] as const).flatMap((family: Family) => {
-    const networks = other.reached.filter((cidr) => cidr.family === family).map(formatCidr);
+    const networks = other.routed.filter((cidr) => cidr.family === family).map(formatCidr);
     if (networks.length === 0) return [];
     const match = `${ipOf(family)}.dst == {${networks.join(', ')}}`;
     const columns = { priority: routerPriority.local, match, action: 'allow' };
@@ -58,6 +59,7 @@ function sideRows(
   return [
     row(context, 'Logical_Router_Port', owner, own.vpc, port, router),
     ...routes,
+    ...physicalPodRows(context, world, owner, own, other),
     // Where there is a way out, the policies of egress would take these packets.
     ...(world.derive(hasWayOut, own.vpc) ? policies : []),
   ];

@@ -12,7 +12,7 @@ import {
   peeringFinding,
   peeringReference,
 } from '../../topology/peerings/peerings.ts';
-import { openRanges } from '../../topology/peerings/ranges.ts';
+import { subnetRanges } from '../../topology/peerings/ranges.ts';
 import type { Report } from '../kind.ts';
 import { programmed, realised } from '../programmed.ts';
 
@@ -73,7 +73,7 @@ function unknownRange(
 ): string | undefined {
   const isIn = (text: string, name: string): boolean => {
     const range = parseCidr(text);
-    return range !== undefined && world.derive(openRanges, name).some((each) => overlaps(each.range, range));
+    return range !== undefined && world.derive(subnetRanges, name).some((each) => overlaps(each.range, range));
   };
   const unknown = cidrs?.find((text) => !isIn(text, vpc));
   if (unknown === undefined) return undefined;

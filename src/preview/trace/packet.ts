@@ -168,7 +168,7 @@ function routerMacTo(world: World<Inputs>, { name, vpc, routerMac }: SubnetNetwo
   const own = world.derive(physicalRouterPort, name);
   if (!own || vpc === undefined) return routerMac;
   const destination = parseAddress(address)!;
-  const inside = rangesIntoVpc(world, vpc).flatMap((text) => parseCidr(text) ?? []);
+  const inside = rangesIntoVpc(world, vpc, name).flatMap((text) => parseCidr(text) ?? []);
   return kind === 'Service' || inside.some((range) => contains(range, destination)) ? own.mac : routerMac;
 }
 

@@ -7,20 +7,23 @@ import { isPhysical } from '../../model/physical.ts';
 import { formatCidr } from '../../net/cidr.ts';
 import { internalRanges } from '../../net/internal-ranges.ts';
 import type { World } from '../../store/store.ts';
+import { reachedFromSubnet } from '../peerings/in-force.ts';
 import { configOf, joinNetworkOf } from './join-network.ts';
 import { fallbackMtu, subnetNetwork } from './subnets.ts';
 
-/** Ranges of Services, nodes and other Subnets of a Vpc. */
-export const rangesIntoVpc = (world: World<Inputs>, vpc: string): readonly string[] => [
+/** Ranges of Services, nodes, other Subnets of a Vpc and its peers, for the pods of one Subnet. */
+export const rangesIntoVpc = (world: World<Inputs>, vpc: string, subnet: string): readonly string[] => [
+  ...world.derive(reachedFromSubnet, subnet).flatMap(({ cidrs }) => cidrs),
   ...overlaysOf(world, vpc).flatMap(({ cidrs }) => cidrs),
   ...(configOf(world)?.spec.serviceCidrs ?? []),
   ...joinCidrs(world, vpc),
   ...Object.values(internalRanges.nodeLink),
 ];
 
-/** The largest packet that all overlay Subnets of a Vpc take, in bytes. */
-export function overlayMtu(world: World<Inputs>, vpc: string): number {
-  const overlays = overlaysOf(world, vpc);
+/** The largest packet that all overlay Subnets in these ranges take, in bytes. */
+export function overlayMtu(world: World<Inputs>, vpc: string, subnet: string): number {
+  const peers = world.derive(reachedFromSubnet, subnet).map((each) => each.vpc);
+  const overlays = [vpc, ...peers].flatMap((each) => overlaysOf(world, each));
   return overlays.length === 0 ? fallbackMtu : Math.min(...overlays.map(({ mtu }) => mtu));
 }
 

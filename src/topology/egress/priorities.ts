@@ -22,6 +22,8 @@ export const routerPriority = {
   unserved: 17_500,
   /** What pods on physical networks send to nodes: it leaves through their own node. */
   nodeClients: 17_100,
+  /** What crosses a VpcPeering to pods on physical networks. A static route may lead to the hosts beside them. */
+  peeredPods: 17_050,
   /** What stays inside, and what the Vpc's static routes lead to. */
   local: 17_000,
   /** Answers of a Service's endpoints, which leave through the Gateway that the client used. */

@@ -2,7 +2,7 @@
 import type { Inputs } from '../../model/facts.ts';
 import { compare } from '../../model/precedence.ts';
 import type { Finding } from '../../model/verdict.ts';
-import { type Cidr, formatCidr, overlaps, parseCidr } from '../../net/cidr.ts';
+import { formatCidr, overlaps, parseCidr } from '../../net/cidr.ts';
 import type { DisjointRanges } from '../../net/disjoint-ranges.ts';
 import type { World } from '../../store/store.ts';
 import { type Known, obstacle } from './ranges.ts';
@@ -23,7 +23,7 @@ interface DirectionOptions {
 export class Direction {
   readonly #options: DirectionOptions;
   #undecided: readonly Known[];
-  readonly #reached: Cidr[] = [];
+  readonly #reached: Known[] = [];
 
   constructor(options: DirectionOptions) {
     this.#options = options;
@@ -31,8 +31,10 @@ export class Direction {
   }
 
   /** The ranges that pods reach, whatever was decided first: IPv4, then IPv6, in ascending order. */
-  get reached(): readonly Cidr[] {
-    return [...this.#reached].sort((a, b) => compare(a.family, b.family) || (a.first < b.first ? -1 : 1));
+  get reached(): readonly Known[] {
+    return [...this.#reached].sort(
+      ({ range: a }, { range: b }) => compare(a.family, b.family) || (a.first < b.first ? -1 : 1),
+    );
   }
 
   /** Takes the ranges that are in force already. */
@@ -48,7 +50,16 @@ export class Direction {
 
   /** Why the first range that is not decided can't be reached. */
   get conflict(): Finding | undefined {
-    for (const each of this.#undecided) {
+    return this.#firstConflict(this.#undecided);
+  }
+
+  /** Why a new peering is refused. A physical network is only left out: its pods can still be reached as its hosts are. */
+  get refusal(): Finding | undefined {
+    return this.#firstConflict(this.#undecided.filter(({ physical }) => physical === undefined));
+  }
+
+  #firstConflict(offers: readonly Known[]): Finding | undefined {
+    for (const each of offers) {
       const finding = this.#conflictOf(each);
       if (finding) return finding;
     }
@@ -62,7 +73,7 @@ export class Direction {
 
   #take(each: Known): void {
     this.#options.known.add({ ...each, peering: this.#options.peering });
-    this.#reached.push(each.range);
+    this.#reached.push(each);
   }
 
   #conflictOf(offer: Known): Finding | undefined {

@@ -23,7 +23,11 @@ export interface PeeringSide {
   readonly address: Readonly<Record<Family, string>>;
   /** What the other side reaches here. */
   readonly reached: readonly Cidr[];
-  /** Whether that is every address of every pod here. */
+  /** Of that, the ranges of overlay Subnets: routes lead there. */
+  readonly routed: readonly Cidr[];
+  /** The rest: ranges on physical networks, in which only pods are reached. */
+  readonly physical: readonly { readonly subnet: string; readonly range: Cidr }[];
+  /** Whether every address of every pod here is reached. */
   readonly complete: boolean;
 }
 
@@ -66,7 +70,8 @@ const decisions: Derivation<Inputs, Decisions> = {
       const twin = pairs.get(pair);
       const conflict = directions[0].conflict ?? directions[1].conflict;
       // What runs stays: only the range that came later is left out.
-      const refusal = twin === undefined ? (isInForce(facts) ? undefined : conflict) : peeringExists(twin, vpc, peer);
+      const overlap = isInForce(facts) ? undefined : (directions[0].refusal ?? directions[1].refusal);
+      const refusal = twin === undefined ? overlap : peeringExists(twin, vpc, peer);
       const link = refusal ? undefined : links.take(name, [vpc, peer]);
       if (link === undefined) {
         findings.set(name, refusal ?? tooMany(vpc, peer));
@@ -75,8 +80,12 @@ const decisions: Derivation<Inputs, Decisions> = {
       for (const direction of directions) direction.takeRest();
       pairs.set(pair, name);
       const sideOf = (of: string, end: 'vpc' | 'peer', { reached }: Direction): PeeringSide => ({
-        ...{ vpc: of, address: linkAddress(link, end), reached },
-        complete: world.derive(subnetRanges, of).every(({ range }) => reached.some((each) => equal(each, range))),
+        ...{ vpc: of, address: linkAddress(link, end), reached: reached.map(({ range }) => range) },
+        routed: reached.flatMap(({ range, physical }) => (physical === undefined ? [range] : [])),
+        physical: reached.flatMap(({ range, physical }) =>
+          physical === undefined ? [] : [{ subnet: physical, range }],
+        ),
+        complete: world.derive(subnetRanges, of).every(({ range }) => reached.some((each) => equal(each.range, range))),
       });
       const sides = [sideOf(vpc, 'vpc', directions[1]), sideOf(peer, 'peer', directions[0])] as const;
       peerings.set(name, { name, sides, leftOut: conflict });
@@ -166,6 +175,10 @@ export const peersOf: Derivation<Inputs, readonly PeeringSide[]> = {
   name: 'peersOf',
   compute: (world, vpc) => world.derive(decisions, '').peers.get(vpc) ?? [],
 };
+
+/** What a Vpc offers to one of its peers. */
+export const sideTowards = (world: World<Inputs>, vpc: string, peer: string): PeeringSide | undefined =>
+  world.derive(peersOf, peer).find((side) => side.vpc === vpc);
 
 /** Whether pods of a Vpc reach an address of another one through a peering. */
 export function reachesPeer(world: World<Inputs>, vpc: string, other: string, text: string): boolean {

@@ -16,30 +16,21 @@ export interface Known {
   readonly holder: string;
   /** The VpcPeering through which the range is reached; absent for a Vpc's own. */
   readonly peering?: string;
+  /** The Subnet, if it is a physical network. Peers reach its pods only: other hosts there don't know the way back. */
+  readonly physical?: string;
 }
 
 /** The ranges of a Vpc's accepted Subnets. */
 export const subnetRanges: Derivation<Inputs, readonly Known[]> = {
   name: 'subnetRanges',
-  compute: (world, vpc) => rangesOf(world, world.derive(acceptedSubnetsOf, vpc)),
-};
-
-const rangesOf = (world: World<Inputs>, subnets: readonly string[]): readonly Known[] =>
-  subnets.flatMap((name) =>
-    (world.derive(subnetNetwork, name)?.families ?? []).map(({ cidr }) => ({ range: cidr, holder: `Subnet ${name}` })),
-  );
-
-/** Those that peers can reach. A route to a physical network would cut them off from its hosts. */
-export const openRanges: Derivation<Inputs, readonly Known[]> = {
-  name: 'openRanges',
   compute: (world, vpc) =>
-    rangesOf(
-      world,
-      world.derive(acceptedSubnetsOf, vpc).filter((name) => !isPhysical(world.get('Subnet', name))),
-    ),
+    world.derive(acceptedSubnetsOf, vpc).flatMap((name) => {
+      const whose = { holder: `Subnet ${name}`, ...(isPhysical(world.get('Subnet', name)) ? { physical: name } : {}) };
+      return (world.derive(subnetNetwork, name)?.families ?? []).map(({ cidr }) => ({ range: cidr, ...whose }));
+    }),
 };
 
-/** Whether a Vpc has Subnets on physical networks, which no peering reaches. */
+/** Whether a Vpc has Subnets on physical networks. */
 export const hasPhysicalPods: Derivation<Inputs, boolean> = {
   name: 'hasPhysicalPods',
   compute: (world, vpc) => world.derive(acceptedSubnetsOf, vpc).some((name) => isPhysical(world.get('Subnet', name))),
@@ -57,13 +48,13 @@ export const ownRanges: Derivation<Inputs, readonly Known[]> = {
 
 /** What a Vpc offers to a peer: all its Subnets, or what of them is in the ranges that the VpcPeering lists. */
 export function offered(world: World<Inputs>, vpc: string, cidrs: readonly string[] | undefined): readonly Known[] {
-  const subnets = world.derive(openRanges, vpc);
+  const subnets = world.derive(subnetRanges, vpc);
   if (!cidrs) return subnets;
   const listed = outermost(cidrs.flatMap((text) => parseCidr(text) ?? []));
-  return subnets.flatMap(({ range, holder }) =>
+  return subnets.flatMap(({ range, ...whose }) =>
     listed
       .filter((each) => overlaps(each, range))
-      .map((each) => ({ range: each.prefix > range.prefix ? each : range, holder })),
+      .map((each) => ({ range: each.prefix > range.prefix ? each : range, ...whose })),
   );
 }
 
@@ -71,7 +62,9 @@ export function offered(world: World<Inputs>, vpc: string, cidrs: readonly strin
  * Why pods of a Vpc can't reach a new range through a peering, although its router is not connected to it: they reach something else there, by a
  * static route, through a Gateway, or through the nodes.
  */
-export function obstacle(world: World<Inputs>, vpc: string, { range, holder }: Known): Finding | undefined {
+export function obstacle(world: World<Inputs>, vpc: string, { range, holder, physical }: Known): Finding | undefined {
+  // The hosts of a physical network are reached as before.
+  if (physical !== undefined) return undefined;
   const text = formatCidr(range);
   const found = (what: string): Finding => ({
     reason: 'Overlap',

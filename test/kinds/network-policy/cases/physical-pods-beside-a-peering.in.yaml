@@ -1,4 +1,4 @@
-# A peering does not lead to pods on physical networks. An address of the other Vpc is somebody else's there, so policies tell the two ways apart.
+# The peering leaves out the physical network. An address of the other Vpc is somebody else's there, so policies tell the two ways apart.
 kind: NetworkConfig
 metadata: {name: default}
 ---
@@ -10,7 +10,7 @@ metadata: {name: green}
 ---
 kind: VpcPeering
 metadata: {name: red-green}
-spec: {vpc: red, peer: green}
+spec: {vpc: red, peer: green, peerCidrs: [10.3.0.0/24]}
 ---
 kind: ProviderNetwork
 metadata: {name: campus}

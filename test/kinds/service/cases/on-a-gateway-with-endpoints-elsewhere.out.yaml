@@ -3,7 +3,7 @@ rows:
     name: service/t/mixed/blue/TCP
     protocol: tcp
     vips:
-      10.96.0.10:80: 10.1.0.5:8080,10.2.0.5:8080
+      10.96.0.10:80: 10.1.0.5:8080,10.2.0.5:8080,192.0.2.150:8080
     selection_fields: []
     options:
       hairpin_snat_ip: 169.254.169.5 fd69::5
