@@ -34,6 +34,8 @@ interface Sample {
   readonly roundTripMs: number;
   /** Seconds of processor time that Open vSwitch used for a gigabit. */
   readonly cpu: number;
+  /** How often a packet passes the datapath of the sender's node: once, and once more after each connection tracking or tunnel. */
+  readonly passes: number;
 }
 
 const units = [
@@ -75,6 +77,9 @@ export async function dataPath(): Promise<readonly Finding[]> {
         ({ field, what, unit, goal }): Finding => ({
           ...{ item: 'data-path', versions, sizes, unit, goal, what: `${name}: ${what}`, value: middle(name, field) },
           ceiling: { what: 'two plain namespaces at the same Open vSwitch', value: middle(ceiling, field) },
+          ...(field === 'mbit' && {
+            note: `A packet passes the datapath ${middle(name, 'passes').toFixed(1)} times, a plain one ${middle(ceiling, 'passes').toFixed(1)} times.`,
+          }),
         }),
       );
     });
@@ -85,11 +90,14 @@ export async function dataPath(): Promise<readonly Finding[]> {
 
 async function measure({ bed }: Cluster, path: Path, seconds: number): Promise<Sample> {
   const used = () => bed.nodes.reduce((sum, node) => sum + processorSeconds(node.daemon('ovs-vswitchd').program), 0);
+  const ask = (command: string) => bed.node('n1').appctl('ovs-vswitchd', `dpif-netdev/pmd-stats-${command}`);
+  await ask('clear');
   const before = used();
   const mbit = await iperf({ ...path, port, seconds });
   const cpu = (used() - before) / ((mbit * seconds) / 1000);
+  const passes = Number(/passes per packet: ([0-9.]+)/.exec(await ask('show'))?.[1]);
   const payload = await iperf({ ...path, port, seconds, udp: true, rateMbit: 0, length: small });
-  return { mbit, packets: (payload * 1e6) / (8 * small), roundTripMs: await roundTripMs(path), cpu };
+  return { mbit, packets: (payload * 1e6) / (8 * small), roundTripMs: await roundTripMs(path), cpu, passes };
 }
 
 /** The median of a byte that is sent back over TCP: Services answer no ping. */

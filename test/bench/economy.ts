@@ -6,7 +6,20 @@ import { type Operation, OvsdbClient } from '../../src/ovsdb/index.ts';
 import { Northd } from '../bed/northd.ts';
 import { OvsdbBed } from '../bed/ovsdb-server.ts';
 import { ControllerLine } from '../laws/controller-line.ts';
-import { type AnyObject, config, madeIp, namespace, node, object, pod, subnet, vpc } from '../laws/objects.ts';
+import {
+  type AnyObject,
+  config,
+  madeIp,
+  namespace,
+  node,
+  object,
+  pod,
+  podEndpoint,
+  service,
+  slice,
+  subnet,
+  vpc,
+} from '../laws/objects.ts';
 import { NorthboundBed } from '../laws/server.ts';
 import type { Finding } from './measurement.ts';
 import { NorthdMeter } from './northd-meter.ts';
@@ -15,6 +28,8 @@ import { type Cost, size } from './runner.ts';
 import { ovsdbVersions } from './versions.ts';
 
 const namespaces = 10;
+/** Changes of each sort. */
+const repeats = 4;
 
 /** Item 8. */
 export async function economy(): Promise<readonly Finding[]> {
@@ -76,6 +91,24 @@ export async function economy(): Promise<readonly Finding[]> {
     const policyRows = await policies(put, counts.policies);
     const withPolicies = await meter.synced();
     const policyFlows = (await northd.flows()) - flows;
+    const changes: Finding[] = [];
+    for (const [what, objects] of commonChanges(counts.subnets)) {
+      const before = await northd.recomputations('lflow');
+      const cost = await meter.each(repeats, async (index) => {
+        life.put(...objects(index));
+        await life.settled();
+      });
+      const anew = (await northd.recomputations('lflow')) - before;
+      changes.push({
+        ...{ ...common, what: `ovn-northd's CPU time for ${what}`, value: cost.cpu * 1000, unit: 'ms' },
+        goal: { of: 'value', atMost: 100 },
+        ...(anew > 0
+          ? {
+              note: `It computed all flows anew ${anew} times for ${repeats} changes: docs/decisions/incremental-northd.md says why.`,
+            }
+          : {}),
+      });
+    }
     await northd.stop();
     const bare = await bareTopology(counts.subnets, counts.ports);
     const { cpu, wall } = whole;
@@ -116,11 +149,55 @@ export async function economy(): Promise<readonly Finding[]> {
         goal: { of: 'ratio', atMost: 1 },
         note: `${policyFlows} logical flows more; ovn-northd's CPU time for all at once ${withPolicies.cpu.toFixed(1)} s.`,
       },
+      ...changes,
     ];
   } finally {
     await life.stop();
     await Promise.all([bed.remove(), central.remove()]);
   }
+}
+
+/** What else happens every day, beside all pods and policies. */
+function commonChanges(subnets: number): ReadonlyMap<string, (index: number) => readonly AnyObject[]> {
+  const ports = [{ name: 'http', port: 80, protocol: 'TCP' }];
+  const endpoints = (index: number, count: number) =>
+    slice('t0', `web${index}`, `web${index}`, {
+      ports,
+      endpoints: upTo(count, (each) =>
+        podEndpoint('t0', `p${each * namespaces}`, addressesOf(each * namespaces, subnets)[0]!),
+      ),
+    });
+  const web = (index: number) => {
+    const clusterIP = `10.96.1.${index + 1}`;
+    return service('t0', `web${index}`, {
+      type: 'ClusterIP',
+      clusterIP,
+      clusterIPs: [clusterIP],
+      ipFamilies: ['IPv4'],
+      ports,
+    });
+  };
+  const labelled = (number: number, set: string) => {
+    const made = podNumber(number, subnets)[0]!;
+    return { ...made, metadata: { ...made.metadata, labels: { set } } };
+  };
+  const policy = (index: number) =>
+    object({
+      ...{ kind: 'NetworkPolicy', metadata: { name: `more${index}`, namespace: 't0' } },
+      spec: {
+        podSelector: { matchLabels: { set: 's0' } },
+        policyTypes: ['Ingress'],
+        ingress: [{ ports: [{ protocol: 'TCP', port: 8000 + index }] }],
+      },
+    });
+  return new Map<string, (index: number) => readonly AnyObject[]>([
+    ['a Service', (index) => [web(index), endpoints(index, 1)]],
+    ['an endpoint', (index) => [endpoints(index, 2)]],
+    ['a label, which other pods of the Subnet have', (index) => [labelled(4 * subnets + index, 's0')]],
+    ['a label, which no pod of the Subnet has yet', (index) => [labelled(5 * subnets + index, 's5')]],
+    ['a NetworkPolicy', (index) => [policy(index)]],
+    ['a Subnet', (index) => [subnetNumber(subnets + index)]],
+  ]);
 }
 
 /** Policies of ten pods each: the first two of each namespace say what the first and what any other costs. */

@@ -16,12 +16,14 @@
 //   restart       REST=10000,50000 pods in place
 //   memory        the pods of restart;  CYCLES=100000 pods that come and go
 //   event-loop    the pods of item pods
+//   agents        AGENTS=200,2000 that watch;  AGENT_CHANGES=100 of each sort
 //   economy       NODES=10 SUBNETS=300 ECONOMY_PORTS=10000 POLICIES=1000
 //   ways          PORTS_BESIDE=5000 FLOATING=1000;  WAYS=10 of each sort
 //   cni           ADDS=40 of each sort, in ROUNDS=4 parts
 //   first-packet  IN_PLACE=100,1000,10000 pods;  FIRST_PACKETS=50 of each sort
 //   data-path     DATA_POLICIES=100;  DATA_SECONDS=1 for each sort of traffic, in DATA_ROUNDS=3
 import { fileURLToPath } from 'node:url';
+import { agents } from './agents.ts';
 import { change } from './change.ts';
 import { removeBenchCluster } from './cluster.ts';
 import { cni } from './cni.ts';
@@ -51,6 +53,7 @@ const items: Readonly<Record<ItemName, { readonly title: string; readonly measur
   restart: { title: 'Restart of the controller', measure: restart },
   memory: { title: 'Memory of the controller', measure: memory },
   'event-loop': { title: 'Event loop of the controller', measure: eventLoop },
+  agents: { title: 'What the watches of agents cost the API server', measure: agents },
   economy: { title: 'What a topology costs the databases', measure: economy },
   ways: { title: 'What ways in and out cost ovn-northd', measure: ways },
   cni: { title: 'CNI ADD', measure: cni },
@@ -65,6 +68,8 @@ const folder = process.env.OUT ?? fileURLToPath(new URL('../../docs/bench', impo
 const results: ItemResult[] = [];
 for (const item of itemNames) {
   if (only?.includes(item) === false) continue;
+  // The items from here on have servers of their own. Those with 50,000 pods would take processor time from them.
+  if (itemNames.indexOf(item) > itemNames.indexOf('event-loop')) await removeBenchCluster();
   const { title, measure } = items[item];
   const result = await measured(item, title, measure);
   results.push(result);

@@ -10,6 +10,7 @@ export const itemNames = [
   'restart',
   'memory',
   'event-loop',
+  'agents',
   'economy',
   'ways',
   'cni',

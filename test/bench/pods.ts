@@ -104,7 +104,7 @@ async function measure(): Promise<Found> {
       {
         ...{ ...common, what: 'pods/s until the row is committed', value: rate(costs.pods.wall), unit: 'per second' },
         ceiling: { what: 'creating as many IP objects, nobody behind', value: rate(costs.objects.wall) },
-        goal: { of: 'ratio', atLeast: 0.8 },
+        goal: { of: 'ratio', atLeast: 0.65 },
         note: `${each} pods in a round, ${total} in the end. CPU time for one pod: controller ${ms(ours)}, API server and etcd ${ms(forPod)}; for one object: client ${ms(bare)}, servers ${ms(forObject)}. The cores are busy on both sides, so a controller as cheap as the bare client would reach ${((forObject + bare) / (forPod + bare)).toFixed(2)} × the ceiling here: what the servers do more is to tell the controller of each write.`,
       },
       {

@@ -1,0 +1,88 @@
+// Stand-ins for the agents of many nodes. Each has an agent's watches on a connection of its own, and only counts what arrives.
+import assert from 'node:assert/strict';
+import { EventEmitter, once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { type ClientHttp2Session, connect, type IncomingHttpStatusHeader } from 'node:http2';
+import { createSecureContext, type SecureContext } from 'node:tls';
+import { watchesOf } from '../../operator/agent/watch.ts';
+import { resourcePath } from '../../src/kube/index.ts';
+import { isOptional, type SourceKind, sources } from '../../src/model/sources.ts';
+import type { ApiServer } from '../bed/api-server.ts';
+import { eachOf } from './cluster.ts';
+
+/** What has arrived of one kind, at all watchers together. */
+interface Traffic {
+  bytes: number;
+  events: number;
+}
+
+/** The watchers of nodes n0, n1 and so on. */
+export class Watchers {
+  readonly #server: ApiServer;
+  readonly #secureContext: SecureContext;
+  readonly #sessions: ClientHttp2Session[] = [];
+  readonly #traffic = new Map<SourceKind, Traffic>();
+  readonly #arrivals = new EventEmitter();
+  #ended = 0;
+
+  constructor(server: ApiServer) {
+    this.#server = server;
+    const { ca, cert, key } = server.admin;
+    this.#secureContext = createSecureContext({
+      ca: readFileSync(ca),
+      cert: readFileSync(cert),
+      key: readFileSync(key),
+    });
+  }
+
+  get count(): number {
+    return this.#sessions.length;
+  }
+
+  /** Adds watchers until there are so many. They hear of changes from now on. */
+  async grow(count: number): Promise<void> {
+    const nodes = Array.from({ length: count - this.count }, (_, index) => `n${this.count + index}`);
+    await eachOf(nodes, 4, async (node) => {
+      const session = connect(this.#server.url, { secureContext: this.#secureContext });
+      session.on('error', () => undefined); // its watches end, which is counted
+      this.#sessions.push(session);
+      // Kinds of other projects are not installed.
+      const watches = watchesOf(node).filter(([kind]) => !isOptional(kind));
+      await Promise.all(watches.map(([kind, fieldSelector = '']) => this.#watch(session, kind, fieldSelector)));
+    });
+  }
+
+  /** Resolves when so many events of a kind have arrived since {@link take}. */
+  async heard(kind: SourceKind, events: number): Promise<void> {
+    const signal = AbortSignal.timeout(120_000);
+    while ((this.#traffic.get(kind)?.events ?? 0) < events) await once(this.#arrivals, kind, { signal });
+  }
+
+  /** What has arrived since the last call. */
+  take(): ReadonlyMap<SourceKind, Traffic> {
+    assert.equal(this.#ended, 0, 'the API server has ended watches');
+    const traffic = new Map(this.#traffic);
+    this.#traffic.clear();
+    return traffic;
+  }
+
+  stop(): void {
+    for (const session of this.#sessions) session.destroy();
+  }
+
+  async #watch(session: ClientHttp2Session, kind: SourceKind, fieldSelector: string): Promise<void> {
+    const fromNow = { sendInitialEvents: 'false', resourceVersion: '0', resourceVersionMatch: 'NotOlderThan' };
+    const query = new URLSearchParams({ watch: 'true', fieldSelector, ...fromNow });
+    const stream = session.request({ ':path': `${resourcePath(sources[kind].type)}?${query}` });
+    const [headers] = (await once(stream, 'response')) as [IncomingHttpStatusHeader];
+    assert.equal(headers[':status'], 200, `the watch of ${kind}`);
+    stream.on('error', () => undefined).on('close', () => this.#ended++);
+    stream.on('data', (chunk: Buffer) => {
+      const traffic = this.#traffic.get(kind) ?? { bytes: 0, events: 0 };
+      traffic.bytes += chunk.length;
+      for (let at = chunk.indexOf('\n'); at >= 0; at = chunk.indexOf('\n', at + 1)) traffic.events++;
+      this.#traffic.set(kind, traffic);
+      this.#arrivals.emit(kind);
+    });
+  }
+}
