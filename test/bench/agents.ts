@@ -43,6 +43,7 @@ export async function agents(): Promise<readonly Finding[]> {
       await Promise.all([watchers.grow(count), (await cluster.controller()).quiet()]);
       const beside = `${count.toLocaleString('en')} agents`;
       for (const [what, make] of sorts) {
+        const { ended } = watchers;
         const value = await millisecondsOf(make);
         const sent = [...watchers.take()].map(
           ([kind, { bytes, events }]) =>
@@ -51,7 +52,7 @@ export async function agents(): Promise<readonly Finding[]> {
         findings.push({
           ...{ ...common, what: `${beside}: CPU time of the servers for ${what}`, value, unit: 'ms' },
           ceiling: { what: 'without agents', value: alone.get(what)! },
-          note: `Sent to all agents together for each: ${sent.join(', ') || 'nothing'}.`,
+          note: `Sent to all agents together for each: ${sent.join(', ') || 'nothing'}. The API server ended ${watchers.ended - ended} watches.`,
         });
       }
       findings.push({

@@ -156,7 +156,7 @@ export class BenchCluster {
     const name = `b${this.#namespaces++}`;
     const spec = { vpc: 'bench', cidrs: [`10.${name.slice(1)}.0.0/16`], default: true };
     await this.#create(kinds.Subnet, { apiVersion, kind: 'Subnet', metadata: { name }, spec });
-    return async () => void (await this.admin.patch(kinds.Subnet, { name }, { spec: { default: false } }));
+    return async () => void (await this.admin.patch(kinds.Subnet, { name }, { spec: { default: null } }));
   }
 
   /** Lets the namespace's Subnet serve its pods: one write. */

@@ -53,7 +53,10 @@ export async function firstPacket(): Promise<readonly Finding[]> {
           ceiling: { what: ceiling, value: quantile(bare.ways.map(whole), q) },
           ...(q === 0.5
             ? { note: `Medians: ${told(pod.ways)}. The bare port: ${told(bare.ways)}.` }
-            : { goal: { of: 'ratio', atMost: 1.5 } }),
+            : {
+                goal: { of: 'ratio', atMost: 1.5 },
+                note: `The slowest: ${slowest(pod.ways)}. The bare port: ${slowest(bare.ways)}.`,
+              }),
         });
       findings.push({
         ...{ ...common, unit: 'ms', what: `ovn-northd's CPU time for a pod that comes and goes, ${beside}` },
@@ -201,6 +204,13 @@ class Cluster {
 }
 
 const whole = (parts: Parts): number => Object.values(parts).reduce((sum, each) => sum + each, 0);
+
+/** The parts of the slowest way in words, and which of them it was. */
+function slowest(ways: readonly Parts[]): string {
+  const times = ways.map(whole);
+  const index = times.indexOf(Math.max(...times));
+  return `number ${index + 1} of ${ways.length}, ${told(ways.slice(index, index + 1))}`;
+}
 
 /** The medians of the parts in words. */
 function told(ways: readonly Parts[]): string {

@@ -110,7 +110,7 @@ async function measure(): Promise<Found> {
       {
         ...{ ...common, what: 'API writes for a pod, to its IP', value: median(writes), unit: 'writes' },
         goal: { of: 'value', atMost: 2 },
-        note: `Until the controller is silent; ports stay down, so the second is the status that says so. Besides, a Subnet's counters once a second at most, and the Lease: ${median(besides)} writes in a round of ${each} pods.`,
+        note: `Until the controller is silent; ports stay down, so the second is the status that says so. Besides, a Subnet's counters every five seconds at most, and the Lease: ${median(besides)} writes in a round of ${each} pods.`,
       },
       {
         ...{ ...common, what: 'NB transactions for a pod', value: median(transactions), unit: 'transactions' },

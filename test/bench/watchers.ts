@@ -24,6 +24,7 @@ export class Watchers {
   readonly #traffic = new Map<SourceKind, Traffic>();
   readonly #arrivals = new EventEmitter();
   #ended = 0;
+  #failure: unknown;
 
   constructor(server: ApiServer) {
     this.#server = server;
@@ -37,6 +38,11 @@ export class Watchers {
 
   get count(): number {
     return this.#sessions.length;
+  }
+
+  /** Watches that the API server has ended so far. It does so when it can't hand them events fast enough. They begin again. */
+  get ended(): number {
+    return this.#ended;
   }
 
   /** Adds watchers until there are so many. They hear of changes from now on. */
@@ -60,7 +66,7 @@ export class Watchers {
 
   /** What has arrived since the last call. */
   take(): ReadonlyMap<SourceKind, Traffic> {
-    assert.equal(this.#ended, 0, 'the API server has ended watches');
+    assert.ifError(this.#failure);
     const traffic = new Map(this.#traffic);
     this.#traffic.clear();
     return traffic;
@@ -76,7 +82,14 @@ export class Watchers {
     const stream = session.request({ ':path': `${resourcePath(sources[kind].type)}?${query}` });
     const [headers] = (await once(stream, 'response')) as [IncomingHttpStatusHeader];
     assert.equal(headers[':status'], 200, `the watch of ${kind}`);
-    stream.on('error', () => undefined).on('close', () => this.#ended++);
+    stream.on('error', () => undefined);
+    stream.on('close', () => {
+      if (session.destroyed) return;
+      this.#ended++;
+      this.#watch(session, kind, fieldSelector).catch((error: unknown) => {
+        this.#failure = error;
+      });
+    });
     stream.on('data', (chunk: Buffer) => {
       const traffic = this.#traffic.get(kind) ?? { bytes: 0, events: 0 };
       traffic.bytes += chunk.length;
