@@ -39,12 +39,12 @@ export class UncachedRead {
     const { client, feed, line } = this.#context;
     const namespaces = [...this.#namespaces];
     this.#namespaces = new Set();
-    const lists = await Promise.all([
+    const [named, ...lists] = await Promise.all([
+      Promise.all(namespaces.map((name) => this.#namespace(name))),
       client.list<KubeObject>(sources.Vpc.type),
       client.list<KubeObject>(sources.Subnet.type),
       client.list<KubeObject>(sources.NetworkAttachment.type),
     ]);
-    const named = await Promise.all(namespaces.map((name) => this.#namespace(name)));
     for (const vpc of lists[0].items) feed.put('Vpc', vpc);
     for (const subnet of lists[1].items) feed.put('Subnet', subnet);
     for (const attachment of lists[2].items) feed.put('NetworkAttachment', attachment);
