@@ -7,6 +7,7 @@ import { OvsdbClient } from '../../src/ovsdb/index.ts';
 import { run } from '../../tools/command.ts';
 import { Bed } from '../bed/bed.ts';
 import { processorSeconds } from '../expect/cpu-time.ts';
+import { eventually } from '../packets/traffic.ts';
 import { Attacher, barePort, wireBarePort } from './attacher.ts';
 import { eachOf } from './cluster.ts';
 import { type Finding, median, quantile } from './measurement.ts';
@@ -124,6 +125,14 @@ class Cluster {
       });
     });
     await this.#ports(count);
+    // Their ports stay down, which the controller writes into each IP a while later. That must be over.
+    await eventually('every IP has its status', 300, async () => {
+      const path = `${resourcePath(kinds.IP)}?limit=1&fieldSelector=status.node%3D`;
+      const { items } = (await this.#bed.kube.api.call('GET', path)) as unknown as {
+        readonly items: readonly unknown[];
+      };
+      return items.length === 0;
+    });
     await this.#bed.nbctl('--timeout=300', '--wait=hv', 'sync');
   }
 

@@ -14,6 +14,11 @@ import { kubernetesVersions, ovsdbVersions } from './versions.ts';
 /** Samples at the beginning that don't count. */
 const warmUp = 10;
 const rate = 20;
+/** Milliseconds between lone pods. */
+const loneMs = 250;
+
+const freshRead =
+  'Each pod waits for a fresh read of Subnets and NetworkAttachments, and the API server confirms ten of them a second: docs/decisions/defaults.md.';
 
 /** Item 2. */
 export async function latency(): Promise<readonly Finding[]> {
@@ -52,6 +57,14 @@ export async function latency(): Promise<readonly Finding[]> {
   const theirs = (await Promise.all(plain)).slice(warmUp);
   const fallback = (await Promise.all(inDefault)).slice(warmUp);
   const perPod = ((await controller.transactions()) - transactions) / (2 * (samples + warmUp));
+  const alone: number[] = [];
+  const plainAlone: number[] = [];
+  for (let index = samples + warmUp; alone.length < samples / 5; index++) {
+    await delay(loneMs / 2);
+    plainAlone.push(await timed(() => onePlain(index)));
+    await delay(loneMs / 2);
+    alone.push(await timed(() => onePod(unserved, index)));
+  }
   await removeDefault();
   await watch.stop();
   const versions = { ...(await kubernetesVersions()), ...(await ovsdbVersions()) };
@@ -66,7 +79,7 @@ export async function latency(): Promise<readonly Finding[]> {
     {
       ...{ ...common, what: what('p99'), value: quantile(ours, 0.99), goal: { of: 'ratio', atMost: 2 } },
       ceiling: { what: ceiling, value: quantile(theirs, 0.99) },
-      note: `A row takes two writes to the API server, one after the other, Pod and IP, and a transaction; the ceiling is one write and a transaction, so less than twice of it is hardly possible. After a transaction the controller waits for twice the time that ovn-northd took for one, 500 ms at most; here nobody is behind the database, and somebody confirms at once. Item economy has ovn-northd's time at 10,000 ports. ${perPod.toFixed(2)} NB transactions for a pod; ${cluster.ports} ports were in the database at the end.`,
+      note: `${freshRead} A row takes two writes to the API server, one after the other, Pod and IP, and a transaction; the ceiling is one write and a transaction, so less than twice of it is hardly possible. After a transaction the controller waits for twice the time that ovn-northd took for one, 500 ms at most; here nobody is behind the database, and somebody confirms at once. Item economy has ovn-northd's time at 10,000 ports. ${perPod.toFixed(2)} NB transactions for a pod; ${cluster.ports} ports were in the database at the end.`,
     },
     {
       ...{ ...common, what: `${what('p50')}, default Subnet`, value: quantile(fallback, 0.5) },
@@ -75,7 +88,15 @@ export async function latency(): Promise<readonly Finding[]> {
     {
       ...{ ...common, what: `${what('p99')}, default Subnet`, value: quantile(fallback, 0.99) },
       ...{ ceiling: { what: ceiling, value: quantile(theirs, 0.99) }, goal: { of: 'ratio', atMost: 2 } },
-      note: 'Before a pod gets the default Subnet, the controller reads the Subnets anew, in case its own has just been created.',
+      note: freshRead,
+    },
+    {
+      ...{ ...common, what: `${what('p50')}, a lone pod in the default Subnet`, value: quantile(alone, 0.5) },
+      ...{ ceiling: { what: ceiling, value: quantile(plainAlone, 0.5) }, goal: { of: 'value', atMost: 15 } },
+    },
+    {
+      ...{ ...common, what: `${what('p99')}, a lone pod in the default Subnet`, value: quantile(alone, 0.99) },
+      ...{ ceiling: { what: ceiling, value: quantile(plainAlone, 0.99) }, goal: { of: 'ratio', atMost: 2 } },
     },
   ];
 
