@@ -144,6 +144,8 @@ export class External {
     await forward(this.underlayHost.netns, false);
     for (const { name, netns } of this.#hosts.splice(0)) {
       await this.vsctl('del-port', 'br-tor', `t-${name}`);
+      // The kernel would delete the cable with the namespace, but later: the next host may have the same name.
+      await run('ip', ['-n', this.netns, 'link', 'delete', `t-${name}`]);
       await run('ip', ['netns', 'delete', netns]);
     }
   }
