@@ -23,7 +23,11 @@ const { values: options, positionals: wanted } = parseArgs({
   options: { unit: { type: 'boolean' }, e2e: { type: 'boolean' }, full: { type: 'boolean', default: false } },
 });
 // The simulations of test/simulation are the only random tests that find more when they run for longer.
-if (options.full) process.env.SIMULATIONS ??= '1000';
+if (options.full) {
+  process.env.SIMULATIONS ??= '1000';
+  // Each leaves about 6 MB in the heap, and the default limit is 4 GB.
+  process.env.NODE_OPTIONS = `--max-old-space-size=8192 ${process.env.NODE_OPTIONS ?? ''}`;
+}
 // Kubernetes' programs collect garbage less often. kube-apiserver then starts with a third less processor time.
 process.env.GOGC ??= '400';
 /** Mocha processes side by side. Most of a test's time is waiting: for OVN, for packets, for silence. */
