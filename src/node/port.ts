@@ -9,7 +9,7 @@ export interface VswitchPort {
   readonly name: string;
   /** Columns of the Interface beside its name. */
   readonly columns: Omit<Columns<'Interface'>, 'name'>;
-  /** With each other value the Interface is a new row. */
+  /** When this changes, the agent replaces the Interface row instead of updating it. */
   readonly incarnation?: number | undefined;
   /** `Port.other_config`. */
   readonly otherConfig?: ReadonlyMap<string, string>;

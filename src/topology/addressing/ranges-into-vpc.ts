@@ -20,7 +20,7 @@ export const rangesIntoVpc = (world: World<Inputs>, vpc: string, subnet: string)
   ...Object.values(internalRanges.nodeLink),
 ];
 
-/** The largest packet that all overlay Subnets in these ranges take, in bytes. */
+/** The largest packet that all overlay Subnets of a Vpc and of its peers take, in bytes. */
 export function overlayMtu(world: World<Inputs>, vpc: string, subnet: string): number {
   const peers = world.derive(reachedFromSubnet, subnet).map((each) => each.vpc);
   const overlays = [vpc, ...peers].flatMap((each) => overlaysOf(world, each));

@@ -63,7 +63,7 @@ export function offered(world: World<Inputs>, vpc: string, cidrs: readonly strin
  * static route, through a Gateway, or through the nodes.
  */
 export function obstacle(world: World<Inputs>, vpc: string, { range, holder, physical }: Known): Finding | undefined {
-  // The hosts of a physical network are reached as before.
+  // The peering takes only packets for pods there, so it displaces no other way to a physical network.
   if (physical !== undefined) return undefined;
   const text = formatCidr(range);
   const found = (what: string): Finding => ({
