@@ -11,7 +11,7 @@ import {
 } from '../ovsdb/index.ts';
 import type { Change } from './diff.ts';
 import type { Owner } from './output.ts';
-import { chunks, mentioned, operations, type Unit } from './plan.ts';
+import { chunks, mentioned, operations, preconditions, type Unit } from './plan.ts';
 
 /** Largest number of changes in one transaction, unless a single unit is larger. 1,000 rows take the server about 50 ms. */
 const CHUNK_CHANGES = 1000;
@@ -47,6 +47,9 @@ const contentErrors: ReadonlySet<string> = new Set([
 const isRefusal = (error: unknown): error is Refusal =>
   error instanceof OvsdbEncodeError || (error instanceof OvsdbTransactionError && contentErrors.has(error.kind));
 
+/** A precondition failed: a `wait` that does not hold "times out" at once (RFC 7047 section 5.2.6). */
+const isConflict = (error: unknown): boolean => error instanceof OvsdbTransactionError && error.kind === 'timed out';
+
 /** Settings of {@link commit}. */
 export interface CommitOptions {
   readonly database: OvsdbClient;
@@ -57,7 +60,10 @@ export interface CommitOptions {
   readonly signal: AbortSignal;
 }
 
-/** Commits units in their order. Throws {@link FencedError}, and what the client throws when the connection is lost. */
+/**
+ * Commits units in their order, up to a conflict with another client's write: the caller compares with the replica again in any case.
+ * Throws {@link FencedError}, and what the client throws when the connection is lost.
+ */
 export async function commit(units: readonly Unit[], options: CommitOptions): Promise<CommitResult> {
   const refused = new Map<Owner, Refusal>();
   let transactions = 0;
@@ -89,7 +95,11 @@ export async function commit(units: readonly Unit[], options: CommitOptions): Pr
       await send(some.slice(middle));
     }
   };
-  for (const chunk of chunks(units, CHUNK_CHANGES)) await send(chunk);
+  try {
+    for (const chunk of chunks(units, CHUNK_CHANGES)) await send(chunk);
+  } catch (error) {
+    if (!isConflict(error)) throw error;
+  }
   return { transactions, refused };
 }
 
@@ -102,7 +112,7 @@ async function transact(
   if (body.length === 0) return false;
   const guard = fence();
   try {
-    await database.transact([...guard, ...body, ...epilogue(changes)], signal);
+    await database.transact([...guard, ...preconditions(changes), ...body, ...epilogue(changes)], signal);
   } catch (error) {
     if (error instanceof OvsdbTransactionError && error.index !== undefined && error.index < guard.length) {
       throw new FencedError(`the database ${database.database} refused our fence: ${error.message}`, { cause: error });

@@ -43,6 +43,8 @@ export type Change = { readonly owner: Owner; readonly table: string; readonly u
       readonly element: Atom;
       readonly value?: Atom | undefined;
       readonly replaces?: boolean;
+      /** The value that a key in another client's row must still have: the new one can contain parts of it. */
+      readonly expects?: Atom;
     }
 );
 
@@ -389,6 +391,9 @@ function* elementChanges(
     for (const [element, toucher] of elements) {
       const want = context.assembly.wanted(uuid, column)?.get(element);
       const have = present[column];
+      const expected = rules.shared?.[column] &&
+        have instanceof Map &&
+        have.has(element) && { expects: have.get(element) };
       if (want) {
         if (
           holds(have, element) &&
@@ -407,6 +412,7 @@ function* elementChanges(
           element,
           value: want.value,
           replaces: holds(have, element),
+          ...expected,
         };
       } else if (holds(have, element) && removable(context, rules, column, element, rowOwner)) {
         const child = rules.references?.[column] ?? rules.collected?.[column];
@@ -417,7 +423,7 @@ function* elementChanges(
         }
         // If another client added it, a child is removed for its own owner, which may be held, and not for the owner of the parent.
         const owner = toucher || childOwner || rowOwner || '';
-        yield { kind: 'remove', owner, table, uuid, column, element };
+        yield { kind: 'remove', owner, table, uuid, column, element, ...expected };
       }
     }
   }

@@ -86,6 +86,19 @@ export function operations(changes: readonly Change[]): Operation[] {
   return result;
 }
 
+/** Operations that fail if another client has changed a value since the changes were computed from it. */
+export function preconditions(changes: readonly Change[]): Operation[] {
+  return changes.flatMap((change): Operation[] => {
+    if ((change.kind !== 'add' && change.kind !== 'remove') || change.expects === undefined) return [];
+    const { table, uuid, column, element, expects } = change;
+    const where = [
+      ['_uuid', '==', uuid],
+      [column, 'includes', new Map([[element, expects]])],
+    ] as const;
+    return [{ op: 'wait', table, where, columns: [], until: '==', rows: [{}], timeout: 0 }];
+  });
+}
+
 interface Mutations {
   readonly table: string;
   readonly uuid: Uuid;

@@ -92,25 +92,41 @@ describe('the bridge of a ProviderNetwork in Open_vSwitch', () => {
     assert.equal(await vsctl('list-br'), 'br-lab');
   });
 
-  it('keeps a mapping that another program adds during a transaction of the agent', async () => {
-    const life = await agent({});
-    const { client } = life.database;
-    const transact = client.transact.bind(client);
-    let written = false;
-    client.transact = async (operations, signal) => {
-      if (!written && JSON.stringify(operations).includes('br-ext')) {
-        written = true;
-        const arrived = new Promise<void>((resolve) => client.replica.on('changes', () => resolve()));
-        await vsctl('set', 'Open_vSwitch', '.', 'external_ids:ovn-bridge-mappings="lab:br-lab"');
-        await arrived;
-      }
-      return transact(operations, signal);
-    };
-    life.line.put('Uplink', 'ext', uplink());
-    await life.settled();
-    assert.ok(written);
-    assert.equal(await mappings(), '"lab:br-lab,ext:br-ext"');
-  });
+  for (const { title, before, after, theirs, expected } of [
+    { title: 'adds the first', before: [], after: ['ext'], theirs: '', expected: 'lab:br-lab,ext:br-ext' },
+    {
+      title: 'adds a second',
+      before: ['ext'],
+      after: ['ext', 'more'],
+      theirs: ',ext:br-ext',
+      expected: 'lab:br-lab,ext:br-ext,more:br-more',
+    },
+    { title: 'removes the last', before: ['ext'], after: [], theirs: ',ext:br-ext', expected: 'lab:br-lab' },
+  ])
+    it(`keeps a mapping that another program writes while the agent ${title} of its own`, async () => {
+      const facts = (network: string) => ({
+        ...uplink({ interface: network }),
+        interface: network,
+        bridge: `br-${network}`,
+      });
+      const life = await agent(Object.fromEntries(before.map((network) => [network, facts(network)])));
+      const { client } = life.database;
+      const transact = client.transact.bind(client);
+      let written = false;
+      client.transact = async (operations, signal) => {
+        if (!written) {
+          written = true;
+          await vsctl('set', 'Open_vSwitch', '.', `external_ids:ovn-bridge-mappings="lab:br-lab${theirs}"`);
+        }
+        return transact(operations, signal);
+      };
+      for (const network of before) life.line.remove('Uplink', network);
+      for (const network of after) life.line.put('Uplink', network, facts(network));
+      await life.settled();
+      assert.ok(written);
+      assert.equal(await mappings(), `"${expected}"`);
+      assert.equal(await vsctl('list-br'), after.map((network) => `br-${network}`).join('\n'));
+    });
 
   it('is read back after a restart of the agent, which writes nothing', async () => {
     const first = await agent({
