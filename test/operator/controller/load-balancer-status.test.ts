@@ -54,7 +54,8 @@ describe('status of Services of type LoadBalancer', function () {
     await bed.bed.kubectl('patch', 'service', 'early', '--type=merge', '-p', '{"spec":{"type":"ClusterIP"}}');
     await has('early');
     await has('third', '203.0.113.1');
-    assert.equal(await conditionsOf('early'), '');
+    // The API server itself removes the addresses of a Service that changes its type. The controller's write comes later.
+    await eventually('the condition is gone', 15, async () => (await conditionsOf('early')) === '');
     await eventually('the pool counts', 20, async () => {
       const available = await bed.bed.kubectl(
         'get',
