@@ -47,6 +47,16 @@ describe('a shared NIC', function () {
     outside?.remove();
   });
 
+  it('gives neighbours no other MAC address for the node while the link is in no bridge', () => {
+    node.exec('sysctl', '-qw', 'net.ipv4.conf.all.rp_filter=0', 'net.ipv4.conf.default.rp_filter=0');
+    share();
+    reaches(outside, nodeAddress);
+    const { rx, tx } = JSON.parse(node.exec('ip', '-s', '-j', 'link', 'show', links.inner))[0].stats64;
+    assert.ok(rx.packets > 0, 'the link hears who asks for the node');
+    assert.equal(tx.packets, 0);
+    assert.equal(JSON.parse(outside.exec('ip', '-j', 'neighbour', 'show', nodeAddress))[0].lladdr, mac());
+  });
+
   it('leads each frame to the node, to Gateways or to both, once', async () => {
     share();
     const rules = node.exec('nft', 'list', 'ruleset');
