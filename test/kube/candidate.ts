@@ -16,8 +16,8 @@ election = new LeaderElection({
   client,
   namespace,
   name,
-  leaseDurationSeconds: 2,
-  renewDeadlineSeconds: 1.2,
+  leaseDurationSeconds: 5,
+  renewDeadlineSeconds: 4.5,
   retryPeriodSeconds: 0.3,
 });
 say({ step: 'candidate', identity: election.identity });

@@ -108,7 +108,11 @@ describe('the client at a server that misbehaves', () => {
   });
 
   it('says that a write which got no answer in time may have been executed', async () => {
-    const { client } = await scripted(() => {});
+    const { client } = await scripted(({ method }, response) => {
+      if (method === 'GET') json(response, 200, object);
+    });
+    // Over an open connection the write goes out before any timer can fire.
+    await client.get(configMaps, ref);
     const late = (error: KubeError) => error.reason === 'DeadlineExceeded' && error.executed === 'unknown';
     await assert.rejects(client.patch(configMaps, ref, {}, { deadlineMs: 200 }), late);
   });

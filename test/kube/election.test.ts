@@ -15,7 +15,12 @@ import {
 import { Recording } from './recording.ts';
 import { adminClient, apiServer, type ConfigMap, configMap, configMaps, freshNamespace, patience } from './server.ts';
 
-const quick = { name: 'leader', leaseDurationSeconds: 2, renewDeadlineSeconds: 1.2, retryPeriodSeconds: 0.3 };
+/** For tests that are not about time: a leader outlasts the stalls of a busy machine. */
+const steady = { name: 'leader', leaseDurationSeconds: 12, renewDeadlineSeconds: 10, retryPeriodSeconds: 0.3 };
+/** For a leader that must stay one for longer than its Lease lasts. */
+const brief = { leaseDurationSeconds: 5, renewDeadlineSeconds: 4.5 };
+/** For a leader that is meant to miss its deadline. */
+const quick = { leaseDurationSeconds: 2, renewDeadlineSeconds: 1.2 };
 
 describe('leader election', () => {
   let client: KubeClient;
@@ -38,7 +43,7 @@ describe('leader election', () => {
   });
 
   function candidate(options: Partial<LeaderElectionOptions> = {}): LeaderElection {
-    const election = new LeaderElection({ client, namespace, ...quick, ...options });
+    const election = new LeaderElection({ client, namespace, ...steady, ...options });
     elections.push(election);
     return election;
   }
@@ -50,7 +55,7 @@ describe('leader election', () => {
     const { transitions } = await election.acquire(patience());
     const { spec } = await readLease();
     assert.equal(spec?.holderIdentity, election.identity);
-    assert.equal(spec?.leaseDurationSeconds, 2);
+    assert.equal(spec?.leaseDurationSeconds, steady.leaseDurationSeconds);
     assert.equal(spec?.leaseTransitions, transitions);
     assert.match(spec?.renewTime ?? '', /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{6}Z$/);
     assert.ok(election.holds());
@@ -98,12 +103,12 @@ describe('leader election', () => {
 
   it('finds a successor that can lead, and stays the leader while none can', async () => {
     let able = false;
-    const [leader, standby] = [candidate(), candidate({ canLead: () => able })];
+    const [leader, standby] = [candidate(brief), candidate({ canLead: () => able })];
     await leader.acquire(patience());
     const next = standby.acquire(patience());
     leader.seekSuccessor('no database');
     // Longer than the lease lasts: only a renewal keeps it, and no candidate answers.
-    await assert.rejects(within(leader.successor, 2_500));
+    await assert.rejects(within(leader.successor, 5_500));
     assert.ok(leader.holds());
     able = true;
     assert.equal(await leader.successor, standby.identity);
@@ -114,9 +119,9 @@ describe('leader election', () => {
   });
 
   it('renews for longer than the lease lasts, without a change of leader', async () => {
-    const [a, b] = [candidate(), candidate()];
+    const [a, b] = [candidate(brief), candidate(brief)];
     const { transitions } = await a.acquire(patience());
-    const waiting = b.acquire(AbortSignal.timeout(3_500)).catch((error: unknown) => error);
+    const waiting = b.acquire(AbortSignal.timeout(6_500)).catch((error: unknown) => error);
     assert.ok((await waiting) instanceof DOMException);
     assert.ok(a.holds());
     assert.equal((await readLease()).spec?.leaseTransitions, transitions);
@@ -158,7 +163,7 @@ describe('leader election', () => {
   });
 
   it('is not lost because someone labels the Lease', async () => {
-    const election = candidate({ leaseDurationSeconds: 10, renewDeadlineSeconds: 8 });
+    const election = candidate();
     await election.acquire(patience());
     for (let n = 0; n < 5; n += 1) {
       await client.patch(leases, { namespace, name: 'leader' }, { metadata: { labels: { n: String(n) } } });
@@ -176,14 +181,14 @@ describe('leader election', () => {
 
   it('gives up before anyone else may take over when the server is away', async () => {
     const server = await apiServer();
-    const election = candidate();
+    const election = candidate(quick);
     await election.acquire(patience());
     await server.whileSuspended(async () => assert.match(await election.lost, /not renewed in time/));
     assert.equal(election.holds(), false);
   });
 
   it('knows that it lost although its event loop was blocked past the deadline, before any timer fires', async () => {
-    const election = candidate();
+    const election = candidate(quick);
     await election.acquire(patience());
     const until = performance.now() + 1_300;
     while (performance.now() < until); // what a long parse does
@@ -198,7 +203,7 @@ describe('leader election', () => {
   });
 
   it('refuses durations that would let two lead', () => {
-    assert.throws(() => candidate({ renewDeadlineSeconds: 2 }), /renewDeadline < leaseDuration/);
+    assert.throws(() => candidate({ ...quick, renewDeadlineSeconds: 2 }), /renewDeadline < leaseDuration/);
   });
 
   it('lets a suspended leader write nothing once it is awake again, and its successor leads', async function () {

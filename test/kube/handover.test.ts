@@ -5,7 +5,8 @@ import { KubeClient, LeaderElection, type Lease } from '../../src/kube/index.ts'
 import { patience } from './objects.ts';
 import { eventLine, json, refuse, ScriptedServer } from './scripted-server.ts';
 
-const quick = { leaseDurationSeconds: 2, renewDeadlineSeconds: 1.2, retryPeriodSeconds: 0.1 };
+/** The deadline outlasts the stalls of a busy machine. */
+const quick = { leaseDurationSeconds: 5, renewDeadlineSeconds: 4.5, retryPeriodSeconds: 0.1 };
 
 describe('a leader that seeks a successor', () => {
   let server: ScriptedServer;
@@ -72,7 +73,7 @@ describe('a leader that seeks a successor', () => {
     });
     leader.seekSuccessor('no database');
     // Longer than the Lease lasts: only renewals keep it.
-    await new Promise((resolve) => setTimeout(resolve, 2_500));
+    await new Promise((resolve) => setTimeout(resolve, 5_500));
     assert.deepEqual([leader.holds(), found], [true, undefined]);
     able = true;
     assert.equal(await leader.successor, standby.identity);

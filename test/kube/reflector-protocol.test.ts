@@ -297,6 +297,8 @@ describe('the reflector at a scripted server', () => {
   it('opens a silent watch again, from its last version', async () => {
     const { server, recording } = await reflect(
       {
+        // On a busy machine the first watch counts as silent too, and this list takes its place.
+        list: (_number, response) => json(response, 200, list(9)),
         watch: (number, response) => {
           if (number === 1) response.write(complete(9));
           else response.write(added('a', 10));

@@ -102,6 +102,8 @@ describe('the reflector at a real API server', () => {
     await server.killServer();
     await server.startServer();
     await create('after');
+    // Only a watch that is open again sees the deletion itself; a new list would only miss the object.
+    await recording.until((lines) => lines.includes('put after'), AbortSignal.timeout(60_000));
     await remove('before');
     await recording.until((lines) => lines.includes('delete before'), AbortSignal.timeout(60_000));
     assert.deepEqual(recording.lines, ['put before', 'put after', 'delete before']);
@@ -122,7 +124,9 @@ describe('the reflector at a real API server', () => {
     await reflector.barrier(patience());
     await server.restore(backup);
     await create('created-after');
-    await recording.until((lines) => lines.at(-1) === 'put created-after', AbortSignal.timeout(60_000));
+    // The new list may have this object already; then the deletions come after it.
+    await recording.until((lines) => lines.includes('put created-after'), AbortSignal.timeout(60_000));
+    await reflector.barrier(patience());
     assert.deepEqual([...reflector.objects()].map(({ metadata }) => metadata.name).sort(), [
       'created-after',
       'deleted-later',

@@ -4,6 +4,7 @@ import { randomUUID } from 'node:crypto';
 import { type OvsdbClient, OvsdbDisconnectedError, type RowChange } from '../../src/ovsdb/index.ts';
 import { advance, type DatabaseStatus, objection } from '../../src/ovsdb/server-status.ts';
 import { OvsdbBed, type OvsdbServer } from '../bed/ovsdb-server.ts';
+import { eventually } from '../packets/traffic.ts';
 import { Clients, soon } from './clients.ts';
 import { everythingDatabase as database, everythingSchema } from './schema-of-everything.ts';
 
@@ -19,6 +20,10 @@ function nextSync(client: OvsdbClient): Promise<Synced> {
     client.on('synced', resolve);
   });
 }
+
+/** Waits for a row that was written at another member: a member answers a comment without having caught up with the others. */
+const arrival = (client: OvsdbClient, uuid: string): Promise<unknown> =>
+  eventually(`row ${uuid} is in the replica`, 15, async () => client.replica.table('Thing').get(uuid));
 
 describe('OvsdbClient and a RAFT cluster', () => {
   const clients = new Clients();
@@ -69,6 +74,7 @@ describe('OvsdbClient and a RAFT cluster', () => {
     assert.equal(resumed, true, 'a full dump was sent');
     await writer.synced(soon());
     await writer.transact([insert(meanwhile)]);
+    await arrival(client, meanwhile);
     await client.transact([{ op: 'comment', comment: 'barrier' }]);
     assert.deepEqual(
       batches.flat().map(({ uuid, kind }) => [uuid, kind]),
@@ -82,7 +88,7 @@ describe('OvsdbClient and a RAFT cluster', () => {
     const writer = await clients.connect({ ...options, endpoints: [endpoints()[0] ?? ''] });
     const rows = Array.from({ length: 200 }, () => randomUUID());
     await writer.transact(rows.map(insert));
-    await client.transact([{ op: 'comment', comment: 'barrier' }]);
+    await arrival(client, rows[0] ?? '');
     const batches: (readonly RowChange[])[] = [];
     client.replica.on('changes', (changes) => batches.push(changes));
     const member = at(endpoints()[1] ?? '');
@@ -95,7 +101,7 @@ describe('OvsdbClient and a RAFT cluster', () => {
     await member.start();
     // A restarted member has its log but no history of monitors; what it sends must still come out as the difference only.
     await back;
-    await client.transact([{ op: 'comment', comment: 'barrier' }]);
+    await arrival(client, missed);
     const heard = batches.flat().map(({ uuid, kind }) => `${kind} ${uuid}`);
     assert.deepEqual(heard.sort(), [`delete ${rows[0]}`, `insert ${missed}`]);
   });

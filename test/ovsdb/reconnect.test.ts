@@ -221,13 +221,16 @@ describe('OvsdbClient and its server', () => {
   });
 
   it('leaves a frozen server after two probe intervals, and uses the next', async () => {
-    const [frozen, other] = [await bed.standalone(schema), await bed.standalone(schema)];
-    const client = await clients.connect({
+    const [a, b] = [await bed.standalone(schema), await bed.standalone(schema)];
+    const client = clients.start({
       database: everythingDatabase,
-      endpoints: [frozen.endpoint, other.endpoint],
+      endpoints: [a.endpoint, b.endpoint],
       tables,
       probeIntervalMs: 150,
     });
+    // On a busy machine the first server may be too slow for the probe before it is frozen.
+    const { endpoint } = await next<{ endpoint: string }>(client, 'synced');
+    const [frozen, other] = endpoint === a.endpoint ? [a, b] : [b, a];
     const lost = next<Disconnected>(client, 'disconnected');
     const back = next<{ endpoint: string }>(client, 'synced');
     frozen.signal('SIGSTOP');

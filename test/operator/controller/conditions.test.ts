@@ -58,6 +58,8 @@ describe('conditions', function () {
   });
 
   it('and the default objects are created once, and not again after they were deleted', async () => {
+    // kubectl does not wait for an object that is not there yet.
+    await bed.until('they are created', () => bed.get('networkconfigs', 'default')?.status?.defaultsCreated === true);
     await wait('vpcs.subnetes.io/default', 'subnets.subnetes.io/default');
     const pod = await bed.createPod('first');
     const ip = await bed.ipOf(pod);

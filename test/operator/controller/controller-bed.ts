@@ -258,6 +258,19 @@ export class ControllerBed {
     );
   }
 
+  /** Waits until the replica has everything that OVN_Northbound has committed: the server sends updates before it answers. */
+  async replicated(): Promise<void> {
+    const signal = AbortSignal.timeout(patienceSeconds * 1000);
+    await this.northbound.synced(signal);
+    await this.northbound.transact([{ op: 'comment', comment: 'barrier' }], signal);
+  }
+
+  /** As {@link replicated}, also with what ovn-northd writes in answer, such as `up` of a new port. */
+  async northdAnswered(): Promise<void> {
+    await this.bed.nbctl('--wait=sb', 'sync');
+    await this.replicated();
+  }
+
   /** A logical switch port by name. */
   port(name: string): Row | undefined {
     return [...this.northbound.replica.table('Logical_Switch_Port').find('name', name)][0];

@@ -58,6 +58,7 @@ describe('leadership of the controller', function () {
     assert.ok(after.spec.leaseTransitions > before.spec.leaseTransitions);
     assert.deepEqual(epochs(), [after.spec.leaseTransitions]);
     await leads(second);
+    await bed.northdAnswered();
     const touched: string[] = [];
     // NB_Global is ovn-northd's too; what is ours in it is the epoch.
     const watch = (changes: readonly { readonly table: string; readonly kind: string }[]): void => {
@@ -92,7 +93,8 @@ describe('leadership of the controller', function () {
     const ips = await Promise.all(pods.map((pod) => bed.ipOf(pod)));
     await leads(standby);
     assert.equal(new Set(ips.flatMap(addressesOf)).size, 40);
-    assert.ok((epochs()[0] ?? 0) > (before ?? 0));
+    // It says that it leads before it writes its epoch, and the killed one may have served all pods.
+    await bed.until('the epoch has risen', () => (epochs()[0] ?? 0) > (before ?? 0));
     await Promise.all(pods.map(({ metadata: { name } }) => bed.deletePod(name)));
     await Promise.all(ips.map((ip) => bed.gone('ips', keyOf(ip))));
   });
@@ -119,6 +121,7 @@ describe('leadership of the controller', function () {
     const pod = await bed.createPod('higher');
     const exit = await bed.controller.daemon.exited;
     assert.equal(exit.code, 1);
+    await bed.replicated();
     assert.deepEqual(epochs(), [higher]);
     assert.equal(bed.ipPorts().length, 0);
     await bed.startController({ name: 'fourth' });

@@ -1,6 +1,8 @@
 // The life of Gateways: their addresses, the nodes that carry them, and that everything goes in whatever order it is deleted. A real API server and
 // real OVN databases; what a node's ovn-controller would claim is written into OVN_Southbound by hand.
 import assert from 'node:assert/strict';
+import type { AuditRecord } from '../../bed/bed-kubernetes.ts';
+import type { KubeObject } from '../../bed/kube-api.ts';
 import { ControllerBed, object, ownedTables, ownerOf } from './controller-bed.ts';
 
 /** The external network of the tests: 192.0.2.100 to .254 and fd02::/64. */
@@ -62,8 +64,8 @@ describe('Gateways', function () {
     (bed.get('gateways', name)?.status?.addresses ?? []) as readonly string[];
 
   /** IP objects of a Gateway. */
-  const ipsOf = (name: string) =>
-    bed.list('ips').filter((ip) => JSON.stringify(ip.spec?.target ?? {}).includes(`"Gateway","name":"${name}"`));
+  const ipsOf = (name: string, ips = bed.list('ips')) =>
+    ips.filter((ip) => JSON.stringify(ip.spec?.target ?? {}).includes(`"Gateway","name":"${name}"`));
 
   /** Addresses of its router outside, as the database holds them. */
   const networksOf = (name: string): readonly string[] => {
@@ -86,15 +88,19 @@ describe('Gateways', function () {
     await bed.apply(gateway('out', ['192.0.2.120', '192.0.2.121'], { placement: { preferredNodes: ['n2'] } }));
     await bed.condition('gateways', 'out', 'Ready', 'False', 'NoActiveNode');
     assert.deepEqual(addressesOf('out'), ['192.0.2.120', 'fd02::2', '192.0.2.121']);
-    const writes = (await bed.writes(from)).filter(({ resource, subresource }) => resource === 'ips' && !subresource);
+    const ofIps = (all: readonly AuditRecord[]) =>
+      all.filter(({ resource, subresource }) => resource === 'ips' && !subresource);
+    const writes = ofIps(await bed.writesUntil(from, (all) => ofIps(all).length >= 3));
     assert.deepEqual(
       writes.map(({ verb }) => verb),
       ['create', 'create', 'create'],
     );
+    await bed.until('its three IPs are seen', () => ipsOf('out').length === 3);
     for (const ip of ipsOf('out')) {
       assert.equal(ip.metadata.namespace, 'subnetes-system');
       assert.deepEqual(ip.metadata.finalizers, ['subnetes.io/in-use']);
     }
+    await bed.replicated();
     assert.deepEqual(networksOf('out'), ['192.0.2.120/24', '192.0.2.121/32', 'fd02::2/64']);
     await claim('out', 'n2');
     await bed.condition('gateways', 'out', 'Ready', 'True', 'Active');
@@ -118,7 +124,7 @@ describe('Gateways', function () {
     assert.match(message, /1 of 2 nodes.*n2: Its NodeNetwork says gateway: Denied/);
     await connect('n1', 'InterfaceNotFound');
     await bed.condition('gateways', 'out', 'Ready', 'False', 'UplinkMissing');
-    assert.equal(bed.ownRows('HA_Chassis').length, 0, 'no node carries it');
+    await bed.until('no node carries it', () => bed.ownRows('HA_Chassis').length === 0);
     assert.equal(bed.ownRows('HA_Chassis_Group').length, 1, 'the port outside is never without a group');
     await connect('n1');
     await patch('vnode', 'n2', { spec: { gateway: null } });
@@ -180,6 +186,7 @@ describe('Gateways', function () {
     assert.match(message, /no free IPv4 address \(1 of 1 used\)/);
     await bed.bed.kubectl('delete', 'ips.subnetes.io', 'kept');
     await bed.condition('gateways', 'late', 'Accepted', 'True');
+    await bed.until('the status shows an address', () => addressesOf('late').length > 0);
     assert.deepEqual(addressesOf('late'), ['198.51.100.2']);
     await remove('late');
     await bed.bed.kubectl('delete', 'subnets.subnetes.io', 'small');
@@ -234,7 +241,10 @@ describe('Gateways', function () {
     assert.deepEqual(networksOf('out'), ['192.0.2.130/24', 'fd02::2/64'], 'everything works on');
     await patch('vsub', 'web', { spec: { egress: { mode: 'None', gateways: null } } });
     await bed.gone('gateways', 'out');
-    assert.deepEqual(ipsOf('out'), []);
+    // The server is asked, because the watch of IPs may lag behind that of Gateways.
+    const { items } = await bed.bed.kube.api.call<{ items: KubeObject[] }>('GET', '/apis/subnetes.io/v1alpha1/ips');
+    assert.deepEqual(ipsOf('out', items), []);
+    await bed.replicated();
     assert.deepEqual(rowsOf(/^Gateway\//), []);
     await bed.bed.kubectl('delete', 'subnets.subnetes.io', 'web');
   });
@@ -284,6 +294,6 @@ describe('Gateways', function () {
       await bed.gone('providernetworks', 'physnet');
       await bed.gone('vpcs', 'a');
       await bed.until('nothing is left', () => rowsOf(/^(Gateway\/|Subnet\/(web|ext)|Vpc\/a$)/).length === 0);
-      assert.deepEqual(ipsOf('out'), []);
+      await bed.until('its IPs are gone', () => ipsOf('out').length === 0);
     });
 });

@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict';
 import { connect, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
-import { setTimeout as delay } from 'node:timers/promises';
 import type { KubeObject } from '../../bed/kube-api.ts';
 import type { Program } from '../../bed/program.ts';
 import { addressesOf, ControllerBed, keyOf, object, portOf } from './controller-bed.ts';
@@ -76,7 +75,6 @@ describe('recovery of the controller', function () {
   });
 
   it('reads the addresses from the status of the pod when the database has lost them too', async () => {
-    const created = performance.now();
     const pod = await bed.createPod('reported');
     const ip = await bed.ipOf(pod);
     const podIPs = addressesOf(ip).map((each) => ({ ip: each }));
@@ -85,8 +83,7 @@ describe('recovery of the controller', function () {
     await killAll();
     await remove(ip);
     await bed.bed.nbctl('lsp-del', portOf(ip));
-    // A pod that has just been created is not asked.
-    await delay(Math.max(0, 32_000 - (performance.now() - created)));
+    // A controller asks every pod that it finds without an IP at its start, however young the pod is.
     await bed.startController();
     assert.deepEqual(addressesOf(await bed.ipOf(pod)), addressesOf(ip));
   });

@@ -265,6 +265,14 @@ describe('release', function () {
 
     it('says for whom a deletion waits, and takes nothing away before', async () => {
       const name = await world();
+      for (const [plural, key] of [
+        ['vpcs', name],
+        ['subnets', name],
+        ['subnets', `${name}-2`],
+      ] as const)
+        await bed.until(`${plural} ${key} is held`, () =>
+          bed.get(plural, key)?.metadata.finalizers?.includes('subnetes.io/in-use'),
+        );
       await remove.vpc(name);
       await remove.subnets(name);
       const vpc = await bed.condition('vpcs', name, 'Ready', 'False', 'InUse');
@@ -295,7 +303,8 @@ describe('release', function () {
       for (const plural of ['ips', 'subnets', 'vpcs'] as const)
         for (const { metadata } of own(plural)) {
           const space = metadata.namespace ? `/namespaces/${metadata.namespace}` : '';
-          await api.call('PATCH', `/apis/subnetes.io/v1alpha1${space}/${plural}/${metadata.name}`, {
+          // The watch may still show an object that had no finalizer and is gone.
+          await api.callIfThere('PATCH', `/apis/subnetes.io/v1alpha1${space}/${plural}/${metadata.name}`, {
             metadata: { finalizers: null },
           });
           await api.callIfThere('DELETE', `/apis/subnetes.io/v1alpha1${space}/${plural}/${metadata.name}`);

@@ -1,5 +1,6 @@
 // Changes by hand, a database that is lost, an API server that is away, and a restart with nothing to do.
 import assert from 'node:assert/strict';
+import type { Row } from '../../../src/ovsdb/index.ts';
 import type { KubeObject } from '../../bed/kube-api.ts';
 import { ControllerBed, keyOf, object, ownedTables, portOf, servedSubnet } from './controller-bed.ts';
 
@@ -96,6 +97,7 @@ describe('the controller and what others do', function () {
         assert.ok(wanted.size > 10);
         const healed = await heals();
         await bed.bed.nbctl(...command());
+        await bed.replicated();
         await bed.untilAsync('the controller has healed', async () => (await heals()) > healed);
         await isHealed(wanted, what);
       });
@@ -107,15 +109,17 @@ describe('the controller and what others do', function () {
       await bed.bed.nbctl('lsp-add', switchOf('s'), 'guest');
       await bed.bed.nbctl('set', 'NB_Global', '.', 'options:foreign=kept', 'external_ids:foreign=kept');
       // A change of ours passes by, and a restart.
-      await bed.ipOf(await bed.createPod('passing', { namespace: 'team' }));
+      const passing = await bed.ipOf(await bed.createPod('passing', { namespace: 'team' }));
       await bed.killController();
       await bed.startController();
       await bed.deletePod('passing', 'team');
       await bed.until('it went', () => snapshot().size === wanted.size);
+      await bed.gone('ips', keyOf(passing));
       assert.match(await bed.bed.nbctl('show', 'foreign'), /foreign-1/);
       assert.match(await bed.bed.nbctl('lsp-get-ls', 'guest'), new RegExp(switchOf('s')));
       assert.match(await bed.bed.nbctl('get', 'NB_Global', '.', 'options:foreign'), /kept/);
       await bed.bed.nbctl('lsp-del', 'guest', '--', 'ls-del', 'foreign', '--', 'lr-del', 'foreign-r');
+      await bed.replicated();
       assert.ok(same(wanted));
     });
   });
@@ -123,10 +127,15 @@ describe('the controller and what others do', function () {
   it('writes nothing but the Lease and one epoch when it restarts and nothing has changed', async () => {
     const wanted = snapshot();
     await bed.controller.stop();
+    await bed.northdAnswered();
     const start = await bed.auditPosition();
     const touched: string[] = [];
-    const watch = (rows: readonly { readonly table: string; readonly kind: string }[]): void => {
-      for (const { table, kind } of rows) touched.push(`${kind} ${table}`);
+    const watch = (rows: readonly { readonly table: string; readonly kind: string; readonly row: Row }[]): void => {
+      for (const { table, kind, row } of rows) {
+        // ovn-northd sets `up` in the port of the pod that is made below.
+        if (kind === 'modify' && String(row.name).startsWith('team.afterwards')) continue;
+        touched.push(`${kind} ${table}`);
+      }
     };
     bed.northbound.replica.on('changes', watch);
     await bed.startController();

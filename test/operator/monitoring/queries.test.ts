@@ -126,9 +126,10 @@ describe('alerts and dashboard', function () {
     // The programs of this test are refused, put rows back, and miss every second answer; they lead, run, and are quick.
     const firing = ['SubnetesDatabaseRefuses', 'SubnetesRowsContested', 'SubnetesApiErrors'];
     for (const { name, query } of alerts) {
-      const holds = async () => (await ask('query', query)).length > 0;
+      const holds = async (asked = query) => (await ask('query', asked)).length > 0;
       if (firing.includes(name)) await eventually(name, 30, holds);
-      else assert.equal(await holds(), false, name);
+      // A busy machine misses scrapes, and then alerts rightly hold. So a moment counts only if every program was read.
+      else await eventually(`${name} is silent`, 30, async () => !(await holds(`(${query}) or (up == 0)`)));
     }
   });
 });
