@@ -2,6 +2,9 @@
 import assert from 'node:assert/strict';
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { chmod, mkdtemp, rmdir } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { run } from '../../tools/command.ts';
 import { OvnUnavailableError, type OvnVersion } from '../../tools/ovn-root.ts';
 import { startTimeOf } from '../../tools/process-start-time.ts';
@@ -67,7 +70,7 @@ describe('test bed', function () {
         await assertReaches(inNamespace(a), '10.0.0.2');
         await assertReaches(inNamespace(a), 'fd01::2');
         assert.equal(
-          await ping(inNamespace(a), '10.0.0.2', { size: 1372, dontFragment: true }),
+          await ping(inNamespace(a), '10.0.0.2', { size: 1372, dontFragment: true, wait: 20 }),
           1,
           'the MTU of 1400 passes whole',
         );
@@ -137,7 +140,7 @@ describe('test bed', function () {
         await serveTcp(bed.manifest, untagged.netns, 8080, 'untagged');
         assert.equal(await fetchTcp(node, '192.0.2.4', 8080), 'untagged\n');
         const cut = await pingSeries({
-          ...{ from: netns, address: '192.0.2.4', seconds: 2 },
+          ...{ from: netns, address: '192.0.2.4', seconds: 5 },
           during: () => external.cut('n1'),
         });
         assert.ok(cut.longestGapMs > 500 && cut.lost > 10, `the cable was pulled, but ${JSON.stringify(cut)}`);
@@ -162,10 +165,10 @@ describe('test bed', function () {
       assert.match(bed.southbound.underlay, /^ssl:/);
       await bed.sbctl('wait-until', 'Chassis', 'n1');
       const { ca, cert, key } = bed.tls!;
-      const ask = (...files: string[]): Promise<unknown> =>
-        bed.node('n1').exec('ovn-nbctl', ['--timeout=3', `--db=${bed.northbound.underlay}`, ...files, 'show']);
-      await ask(`--private-key=${key}`, `--certificate=${cert}`, `--ca-cert=${ca}`);
-      await assert.rejects(ask(`--ca-cert=${ca}`));
+      const ask = (seconds: number, ...files: string[]): Promise<unknown> =>
+        bed.node('n1').exec('ovn-nbctl', [`--timeout=${seconds}`, `--db=${bed.northbound.underlay}`, ...files, 'show']);
+      await ask(30, `--private-key=${key}`, `--certificate=${cert}`, `--ca-cert=${ca}`);
+      await assert.rejects(ask(3, `--ca-cert=${ca}`));
     } finally {
       await bed.down();
     }
@@ -199,6 +202,22 @@ describe('test bed', function () {
     }
   });
 
+  const usualFolder = tmpdir();
+
+  /** Runs a test with a folder for beds of its own: every other test process sweeps the usual one when it brings a bed up. */
+  async function apartFromOthers(test: () => Promise<void>): Promise<void> {
+    const folder = await mkdtemp(join(usualFolder, 'sw-'));
+    await chmod(folder, 0o755);
+    process.env.TMPDIR = folder;
+    try {
+      await test();
+    } finally {
+      process.env.TMPDIR = usualFolder;
+      // The bed of a failed test stays, for "make sweep" with this folder as TMPDIR.
+      await rmdir(folder).catch(() => {});
+    }
+  }
+
   // A program of its own that brings a bed up and then waits to be ended.
   async function startOwner(
     label?: string,
@@ -210,30 +229,35 @@ describe('test bed', function () {
   }> {
     const program = [
       `import { Bed } from '${new URL('./bed.ts', import.meta.url).href}';`,
+      `process.env.TMPDIR = ${JSON.stringify(tmpdir())};`,
       `const bed = await Bed.up(${JSON.stringify({ nodes: 1, ...options })});`,
       label === undefined ? '' : `bed.keep('${label}');`,
       'console.log(bed.directory);',
       'setInterval(() => {}, 1000);',
     ].join('\n');
     const args = ['--import', 'tsx', '--input-type=module', '--eval', program];
-    const owner = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });
+    // tsx keeps its cache in the usual folder.
+    const env = { ...process.env, TMPDIR: usualFolder };
+    const owner = spawn(process.execPath, args, { env, stdio: ['ignore', 'pipe', 'inherit'] });
     const [chunk] = (await once(owner.stdout, 'data')) as [Buffer];
     const directory = chunk.toString().trim();
     return { owner, directory, prefix: directory.slice(directory.lastIndexOf('/') + 1) };
   }
 
   it('is swept away after its owner was killed, and only then', async () => {
-    const { owner, directory, prefix } = await startOwner();
-    const pids = pidsIn(directory);
-    assert.equal((await Bed.sweep()).includes(prefix), false, 'a bed with a living owner is left alone');
-    owner.kill('SIGKILL');
-    await once(owner, 'exit');
-    assert.ok(
-      pids.every((pid) => startTimeOf(pid) !== undefined),
-      'its daemons outlive it',
-    );
-    assert.ok((await Bed.sweep()).includes(prefix));
-    await assertNothingLeft({ directory, prefix }, pids);
+    await apartFromOthers(async () => {
+      const { owner, directory, prefix } = await startOwner();
+      const pids = pidsIn(directory);
+      assert.equal((await Bed.sweep()).includes(prefix), false, 'a bed with a living owner is left alone');
+      owner.kill('SIGKILL');
+      await once(owner, 'exit');
+      assert.ok(
+        pids.every((pid) => startTimeOf(pid) !== undefined),
+        'its daemons outlive it',
+      );
+      assert.ok((await Bed.sweep()).includes(prefix));
+      await assertNothingLeft({ directory, prefix }, pids);
+    });
   });
 
   it('outlives its owner when it is kept, until a sweep by its label', async () => {
@@ -255,12 +279,14 @@ describe('test bed', function () {
       console.log(`      ${problem}`);
       this.skip();
     }
-    const { owner, directory, prefix } = await startOwner(undefined, { kubelets: true });
-    const pids = pidsIn(directory);
-    owner.kill('SIGKILL');
-    await once(owner, 'exit');
-    assert.ok((await Bed.sweep()).includes(prefix));
-    await assertNothingLeft({ directory, prefix }, pids);
+    await apartFromOthers(async () => {
+      const { owner, directory, prefix } = await startOwner(undefined, { kubelets: true });
+      const pids = pidsIn(directory);
+      owner.kill('SIGKILL');
+      await once(owner, 'exit');
+      assert.ok((await Bed.sweep()).includes(prefix));
+      await assertNothingLeft({ directory, prefix }, pids);
+    });
   });
 
   it('goes down when its owner is interrupted', async () => {

@@ -5,6 +5,7 @@ import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { CommandError, run } from '../../tools/command.ts';
 import { startTimeOf } from '../../tools/process-start-time.ts';
+import { eventually } from '../packets/traffic.ts';
 import { BedLedger } from './bed-ledger.ts';
 import { cgroupHierarchies } from './cgroups.ts';
 import { Machine } from './machine.ts';
@@ -38,6 +39,16 @@ describe('machine', function () {
   const read = async (machine: Machine, file: string): Promise<string> =>
     (await machine.exec('cat', [file])).stdout.trim();
 
+  /** What pgrep prints; undefined when it finds no process. */
+  const pgrep = (machine: Machine, ...args: readonly string[]): Promise<string | undefined> =>
+    machine.exec('pgrep', args).then(
+      ({ stdout }) => stdout,
+      (error: unknown) => {
+        if (error instanceof CommandError && error.exitCode === 1) return undefined;
+        throw error;
+      },
+    );
+
   it('has a name, processes, control groups and settings of its own', async () => {
     const before = readFileSync('/proc/sys/kernel/panic', 'utf8');
     const machine = await boot();
@@ -59,8 +70,8 @@ describe('machine', function () {
     // A daemon that has left everything that could be killed as one but the machine itself.
     const command = machine.daemonCommand(['setsid', '--fork', 'sleep', '1000']);
     await (await Daemon.start({ name: 'runaway', manifest, command })).exited;
-    const { stdout } = await machine.exec('pgrep', ['-x', 'sleep']);
-    assert.equal(stdout.trim().split('\n').length, 1);
+    const found = await eventually('the child of setsid runs sleep', 30, () => pgrep(machine, '-x', 'sleep'));
+    assert.equal(found.trim().split('\n').length, 1);
     await machine.powerOff();
     assert.equal(startTimeOf(machine.init), undefined);
     assert.deepEqual(groups(), []);
@@ -82,6 +93,6 @@ describe('machine', function () {
     const deaf = await start(['sh', '-c', 'trap "" TERM; echo deaf; while :; do sleep 0.02; done']);
     await deaf.waitForLine(/^deaf$/, AbortSignal.timeout(10_000));
     await deaf.kill();
-    await assert.rejects(machine.exec('pgrep', ['-f', 'trap ""']), CommandError);
+    await eventually('the program has ended', 30, async () => (await pgrep(machine, '-f', 'trap ""')) === undefined);
   });
 });

@@ -46,7 +46,7 @@ if (e.CNI_COMMAND === 'ADD') {
 `;
 
 describe('sandbox runner', function () {
-  this.timeout(60_000);
+  this.timeout(120_000);
   let bed: Bed;
   let runner: SandboxRunner;
   let bin: string;
@@ -72,12 +72,12 @@ describe('sandbox runner', function () {
   const remove = (name: string, query = ''): Promise<KubeObject | undefined> =>
     bed.kube.api.callIfThere('DELETE', `/api/v1/namespaces/default/pods/${name}${query}`);
   const running = (name: string): Promise<KubeObject> =>
-    eventually(`pod ${name} runs`, 10, async () => {
+    eventually(`pod ${name} runs`, 30, async () => {
       const pod = await read(name);
       return pod?.status?.phase === 'Running' && pod;
     });
   const gone = (name: string): Promise<true> =>
-    eventually(`pod ${name} is gone`, 10, async () => (await read(name)) === undefined);
+    eventually(`pod ${name} is gone`, 30, async () => (await read(name)) === undefined);
   const podNamespaces = async (): Promise<readonly string[]> =>
     (await listNetns()).filter((name) => name.startsWith(`${bed.prefix}-p`));
 

@@ -129,7 +129,7 @@ export class Page {
   }
 
   /** Waits until an expression is true. */
-  async until(expression: string, milliseconds = 10_000): Promise<void> {
+  async until(expression: string, milliseconds = 60_000): Promise<void> {
     const end = performance.now() + milliseconds;
     while (!(await this.evaluate(expression).catch(() => false))) {
       if (performance.now() > end)

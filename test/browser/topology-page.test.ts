@@ -88,7 +88,7 @@ describe('the topology page in a browser', function () {
       servers.push(done);
     });
     const page = await browser.open(url);
-    await page.until('!!document.querySelector(".map .row .k")', 15_000);
+    await page.until('!!document.querySelector(".map .row .k")');
     const replace = (next: readonly ManifestObject[]) => {
       present = next;
       version++;

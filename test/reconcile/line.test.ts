@@ -32,6 +32,8 @@ describe('the line', function () {
     lives = lives.filter((each) => each !== one);
     await one.stop();
   };
+  /** Resolves when a line's own replica has all that was committed before: the answer to its transaction comes after the updates. */
+  const seenBy = ({ database }: ControllerLine) => database.transact([{ op: 'comment', comment: 'seen' }]);
   const context = { installation };
   /** Names of the rows that Subnets have in a table; the router of a Vpc has other neighbours, too. */
   const ofSubnets = async (table: 'Logical_Switch' | 'Logical_Router_Port'): Promise<readonly string[]> =>
@@ -109,7 +111,7 @@ describe('the line', function () {
       where: [['_uuid', '==', web]],
       row: { name: 'mine now' },
     });
-    await bed.caughtUp();
+    await seenBy(one);
     await one.settled();
     assert.deepEqual(
       one.healed.map(({ owner }) => owner),
@@ -137,7 +139,7 @@ describe('the line', function () {
     const before = await bed.dump();
     const more = ['external_ids', 'insert', new Map([['more', 'of it']])] as const;
     await bed.write({ op: 'mutate', table: 'Logical_Switch_Port', where: [['_uuid', '==', port]], mutations: [more] });
-    await bed.caughtUp();
+    await seenBy(next);
     await next.settled();
     assert.deepEqual(await bed.dump(), before);
   });

@@ -8,7 +8,7 @@ import { Api } from '../../../operator/cli/api.ts';
 import { removeBundledOvn } from '../../../operator/cli/ovn-removal.ts';
 import { type Manifest, toYaml } from '../../../operator/install/install.ts';
 import { loadConnection } from '../../../src/kube/index.ts';
-import { run } from '../../../tools/command.ts';
+import { CommandError, run } from '../../../tools/command.ts';
 import { Bed } from '../../bed/bed.ts';
 import { systemNamespace } from '../../bed/bed-kubernetes.ts';
 import { type BundledPod, bundledManifests, inOvn, installBundled, ovnSettings, podsOf } from '../../bed/bundled.ts';
@@ -68,7 +68,7 @@ describe('the bundled OVN on real nodes', function () {
       const pings = await startPings(a, b);
       await replace(program);
       const { sent, received } = await pings.stop();
-      // The last answer may have been on its way.
+      // The last answer may have overtaken another.
       assert.ok(sent - received <= 1, `${sent - received} of ${sent} echo requests were lost`);
       assert.ok(sent > 50, `${sent} echo requests`);
     });
@@ -95,7 +95,7 @@ describe('the bundled OVN on real nodes', function () {
       const path = 'jsonpath={range .items[*]}{.status.podIP}{"\\n"}{end}';
       return (await bed.kubectl('get', 'pods', '-l', 'app=many', '-o', path)).split('\n').filter(Boolean);
     };
-    const first = await eventually('the first pods run', burst * 2, async () => {
+    const first = await eventually('the first pods run', 60 + burst * 2, async () => {
       const { length } = await addresses();
       return length >= burst / 8 && length;
     });
@@ -109,8 +109,9 @@ describe('the bundled OVN on real nodes', function () {
       .map(({ metadata }) => metadata.name)
       .filter((name) => name.includes('many-'));
     assert.equal(holders.length, burst);
+    // The sender's ovn-controller may still be looking for a server of the database.
     for (const address of given.filter((_, index) => index % Math.ceil(burst / 6) === 0))
-      await assertReaches(inNamespace(a.netns), address);
+      await assertReaches(inNamespace(a.netns), address, address, 60);
     await bed.kubectl('delete', 'deployment/many');
   });
 
@@ -130,14 +131,22 @@ describe('the bundled OVN on real nodes', function () {
   });
 
   it('loads renewed certificates without a restart', async () => {
+    // Pods get a network as soon as two of the three servers run.
+    await eventually('all servers of the databases run', 120, () => rolledOut('ovn-central'));
     const before = await servedCertificate();
     const restarts = await restartCounts();
     await bed.kubectl('delete', '-n', systemNamespace, 'secret/ovn-central', 'secret/ovn-nodes');
-    // The kubelet looks at mounted Secrets about once a minute.
+    const selector = ['-l', 'app.kubernetes.io/component in (ovn-central,ovn-controller)'];
+    const pods = (await bed.kubectl('get', 'pods', '-n', systemNamespace, ...selector, '-o', 'name'))
+      .trim()
+      .split('\n');
     const deadline = performance.now() + 240_000;
     while ((await servedCertificate()) === before) {
       if (performance.now() > deadline) assert.fail('the database still serves its old certificate');
-      await delay(2_000);
+      // The kubelet looks at mounted Secrets about once a minute, and whenever their pod changes.
+      const change = JSON.stringify({ metadata: { annotations: { 'test/touched': String(Date.now()) } } });
+      await bed.kubectl('patch', '-n', systemNamespace, ...pods, '--type=merge', '-p', change);
+      await delay(5_000);
     }
     assert.equal(await restartCounts(), restarts);
   });
@@ -215,10 +224,15 @@ describe('the bundled OVN on real nodes', function () {
     // On a busy machine the members may just be electing one.
     const leader = await eventually(`a server leads ${name}`, 60, async () => {
       for (const { name: node } of bed.nodes)
-        if (/^Role: leader/m.test(await inOvn(bed, 'ovn-central', node, database, ...ask))) return node;
+        if (/^Role: leader/m.test(await inOvn(bed, 'ovn-central', node, database, ...ask).catch(() => ''))) return node;
       return undefined;
     });
-    await inOvn(bed, 'ovn-central', leader, database, 'sh', '-c', 'kill -9 $(pidof ovsdb-server)');
+    await inOvn(bed, 'ovn-central', leader, database, 'sh', '-c', 'kill -9 $(pidof ovsdb-server)').catch(
+      (error: unknown) => {
+        // The container ends with its server, and may take the shell along.
+        if (!(error instanceof CommandError && error.exitCode === 137)) throw error;
+      },
+    );
   }
 
   /** The certificate that the first southbound server shows. */
@@ -243,17 +257,33 @@ const seconds = (started: number): string => ((performance.now() - started) / 10
 /** Sends 20 echo requests a second until it is stopped. */
 async function startPings(from: BundledPod, to: BundledPod) {
   await assertReaches(inNamespace(from.netns), to.address);
-  const child = spawn('ip', ['netns', 'exec', from.netns, 'ping', '-n', '-q', '-i', '0.05', '-W', '3', to.address]);
+  const child = spawn('ip', ['netns', 'exec', from.netns, 'ping', '-n', '-D', '-i', '0.05', '-W', '3', to.address]);
+  const closed = once(child, 'close');
   let said = '';
   child.stdout.on('data', (chunk: Buffer) => {
     said += chunk.toString();
   });
+  const replies = () =>
+    [...said.matchAll(/^\[([\d.]+)\].*icmp_seq=(\d+).*time=([\d.]+) ms/gm)].map(([, arrived, sequence, took]) => ({
+      sentAt: Number(arrived) * 1000 - Number(took),
+      sequence: Number(sequence),
+    }));
   return {
+    /** Counts up to a request that is sent after this call: answers that are only late are not lost. */
     async stop(): Promise<{ readonly sent: number; readonly received: number }> {
-      child.kill('SIGINT');
-      await once(child, 'close');
-      const [, sent, received] = /(\d+) packets transmitted, (\d+) received/.exec(said) ?? assert.fail(said);
-      return { sent: Number(sent), received: Number(received) };
+      const now = Date.now();
+      try {
+        const { sequence: sent } = await eventually('one more echo reply', 30, async () =>
+          replies().find(({ sentAt }) => sentAt >= now),
+        );
+        const answered = replies()
+          .map(({ sequence }) => sequence)
+          .filter((sequence) => sequence <= sent);
+        return { sent, received: new Set(answered).size };
+      } finally {
+        child.kill('SIGINT');
+        await closed;
+      }
     },
   };
 }

@@ -36,10 +36,14 @@ describe('the command subnetes on real nodes', function () {
   };
 
   it('says why the programs do not run, and what to do', async () => {
-    const missing = ['--image', 'registry.invalid/subnetes:none', '--timeout', '20s'];
-    const { code, stderr } = await subnetes('install', ...databaseFlags(), ...missing);
-    assert.equal(code, 1);
-    assert.match(stderr, /can't pull registry\.invalid\/subnetes:none/);
+    const missing = ['--image', 'registry.invalid/subnetes:none', '--timeout', '10s'];
+    // The command can only tell what a kubelet has found out by then. Run again, it goes on waiting.
+    await eventually('the command names the image that is missing', 120, async () => {
+      const { code, stderr } = await subnetes('install', ...databaseFlags(), ...missing);
+      assert.equal(code, 1, stderr);
+      assert.match(stderr, /is not ready after 10 s/);
+      return /can't pull registry\.invalid\/subnetes:none/.test(stderr);
+    });
     assert.equal((await subnetes('status')).code, 1);
   });
 

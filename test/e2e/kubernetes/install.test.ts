@@ -69,7 +69,7 @@ describe('the installation on real nodes', function () {
   const namesOf = async (kinds: string) => (await cluster.kubectl('get', kinds, '-A', '-o', 'name')).trim().split('\n');
 
   it('is Ready, with every address held once', async () => {
-    for (const args of [['status'], ['ipam'], ['why', 'pod', 'a']]) {
+    for (const args of [['status', '--wait', '--timeout', '60s'], ['ipam'], ['why', 'pod', 'a']]) {
       const { code, stdout, stderr } = await subnetes(...args);
       assert.equal(code, 0, `${stdout}${stderr}`);
     }
@@ -112,7 +112,7 @@ describe('the installation on real nodes', function () {
     const capturing = subnetes('capture', 'b', 'icmp', '-w', file, '--timeout', '8s').finally(() => {
       ended = true;
     });
-    while (!ended) await ping(a.from, b.ipv4 ?? '', { count: 1 });
+    while (!ended) await Promise.all([ping(a.from, b.ipv4 ?? '', { count: 1 }), delay(250)]);
     const { code, stderr } = await capturing;
     assert.equal(code, 0, stderr);
     const { stdout } = await run('tcpdump', ['-nr', file]);
@@ -169,7 +169,12 @@ describe('the installation on real nodes', function () {
     const { reason, message } = await condition(away, 'NetworkUnavailable');
     assert.equal(reason, 'SubnetesAgentAway');
     assert.match(String(message), /\((ErrImagePull|ImagePullBackOff)\)/);
-    const taints = await cluster.kubectl('get', 'node', away, '-o', 'jsonpath={.spec.taints[*].effect}');
+    // Kubernetes adds the taint when it has seen the condition.
+    const taints = await eventually(
+      'the node has a taint',
+      60,
+      async () => (await cluster.kubectl('get', 'node', away, '-o', 'jsonpath={.spec.taints[*].effect}')) || undefined,
+    );
     assert.equal(taints, 'NoSchedule');
     // The runtime asks for the network's state every few seconds, and a NotReady node has a NoExecute taint within half a minute.
     for (let second = 0; second < 40; second += 5) {

@@ -11,7 +11,10 @@ import { borrowCluster } from '../../bed/shared-real-cluster.ts';
 import { plugInNic } from '../../bed/virtual-functions.ts';
 import { subnet } from '../../expect/objects.ts';
 import { type PodTraces, podTraces } from '../../expect/residue.ts';
-import { assertReaches, eventually, fetchHttp, ping } from '../../packets/traffic.ts';
+import { assertReaches, eventually, fetchHttp, ping, type Runner } from '../../packets/traffic.ts';
+
+/** The name that a test server tells over one connection, which may take long on a busy machine. */
+const hostnameAt = (from: Runner, address: string) => fetchHttp(from, address, 8080, '/hostname', 20);
 
 describe('real nodes', function () {
   this.timeout(300_000);
@@ -91,6 +94,7 @@ describe('real nodes', function () {
         device: { resource },
       },
     });
+    await cluster.wait('vatt/fast');
     await cluster.runPod('fast', { node: 'n2', labels: { app: 'fast' }, limits: { [resource]: '1' } });
     assert.deepEqual(await links(), ['rep0', 'vf0']);
     const told = ['--bare', '--columns=external_ids', 'find', 'Interface'];
@@ -99,9 +103,9 @@ describe('real nodes', function () {
     const address = await cluster.kubectl(
       ...['get', 'ips', '--field-selector', 'spec.subnet=fast', '-o', 'jsonpath={.items[0].status.ipv4}'],
     );
-    assert.equal(await fetchHttp(watcher.from, address, 8080, '/hostname'), 'fast');
+    assert.equal(await hostnameAt(watcher.from, address), 'fast');
     await cluster.restartAgent('n2', { args: ['--node-root', root] });
-    assert.equal(await fetchHttp(watcher.from, address, 8080, '/hostname'), 'fast');
+    assert.equal(await hostnameAt(watcher.from, address), 'fast');
 
     await cluster.deletePod('fast');
     await eventually('the function is back', 20, async () => (await links()).length === 4);
@@ -115,7 +119,7 @@ describe('real nodes', function () {
     await cluster.wait('vatt/main');
     const only = await cluster.runPod('only', { node: 'n2', labels: { app: 'fast' }, limits: { [resource]: '1' } });
     assert.deepEqual(await links(), ['rep0', 'vf0']);
-    for (const each of only.addresses) assert.equal(await fetchHttp(watcher.from, each, 8080, '/hostname'), 'only');
+    for (const each of only.addresses) assert.equal(await hostnameAt(watcher.from, each), 'only');
     await cluster.wait('vatt/main', 'jsonpath={.status.pods.attached}=1');
     await cluster.deletePod('only');
     await eventually('the function is back again', 20, async () => (await links()).length === 4);
@@ -141,9 +145,9 @@ describe('real nodes', function () {
     assert.match(await readiness('n2'), /"status":"True"/);
     for (const address of pod.addresses) {
       await assertReaches(watcher.from, address);
-      assert.equal(await fetchHttp(watcher.from, address, 8080, '/hostname'), 'quiet');
+      assert.equal(await hostnameAt(watcher.from, address), 'quiet');
     }
-    assert.equal(await fetchHttp(pod.from, watcher.ipv6 ?? '', 8080, '/hostname'), 'watcher');
+    assert.equal(await hostnameAt(pod.from, watcher.ipv6 ?? ''), 'watcher');
     await cluster.restartAgent('n2');
     await nodeReady('n2');
     await assertReaches(watcher.from, (await cluster.pod('early')).ipv4 ?? '');
@@ -173,8 +177,10 @@ describe('real nodes', function () {
       return (await cluster.kubectl('get', 'pods', ...select, '-o', path)).trim() === '1true 1true';
     });
     for (const pod of await membersOf('web', 'n2')) {
-      for (const address of pod.addresses)
-        assert.equal(await fetchHttp(watcher.from, address, 8080, '/hostname'), pod.name);
+      for (const address of pod.addresses) {
+        await assertReaches(watcher.from, address, pod.name, 30);
+        assert.equal(await hostnameAt(watcher.from, address), pod.name);
+      }
     }
     await assertCounts(full);
   });
@@ -216,7 +222,7 @@ describe('real nodes', function () {
     cluster.agents.set('n3', await cluster.bed.startAgent('n3'));
     await nodeReady('n3');
     const pod = await cluster.runPod('again', { node: 'n3' });
-    await assertReaches(watcher.from, pod.ipv4 ?? '');
+    await assertReaches(watcher.from, pod.ipv4 ?? '', 'a pod of the node that came back', 30);
     assert.ok((await chassis()).includes('n3'));
     await cluster.deletePod('again');
     await cluster.kubectl('delete', 'deployment/web', '--cascade=foreground', '--timeout=60s');

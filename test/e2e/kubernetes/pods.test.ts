@@ -10,10 +10,13 @@ import { testServers } from '../../bed/real-cluster.ts';
 import { borrowCluster } from '../../bed/shared-real-cluster.ts';
 import { forPod, ip, namespaceNamed, subnet, vpc } from '../../expect/objects.ts';
 import { assertNoPodTraces } from '../../expect/residue.ts';
-import { assertReaches, eventually, fetchHttp, inNamespace } from '../../packets/traffic.ts';
+import { assertReaches, eventually, fetchHttp, inNamespace, type Runner } from '../../packets/traffic.ts';
 
 /** Pods in private Vpcs that start at once and ask for a name; BURST=50 for the whole proof. */
 const askers = Number(process.env.BURST ?? 6);
+
+/** The name that a test server tells over one connection, which may take long on a busy machine. */
+const hostnameAt = (from: Runner, address: string) => fetchHttp(from, address, 8080, '/hostname', 20);
 
 describe('pods on real nodes', function () {
   this.timeout(180_000);
@@ -27,9 +30,11 @@ describe('pods on real nodes', function () {
 
   const on = (node: string): readonly RunningPod[] => members.filter((pod) => pod.node === node);
 
+  const namesOf = async (app: string): Promise<readonly string[]> =>
+    (await cluster.kubectl('get', 'pods', '-l', `app=${app}`, '-o', 'jsonpath={.items[*].metadata.name}')).split(' ');
+
   async function podsOf(app: string): Promise<readonly RunningPod[]> {
-    const names = await cluster.kubectl('get', 'pods', '-l', `app=${app}`, '-o', 'jsonpath={.items[*].metadata.name}');
-    return Promise.all(names.split(' ').map((name) => cluster.pod(name)));
+    return Promise.all((await namesOf(app)).map((name) => cluster.pod(name)));
   }
 
   const field = (pod: string, path: string): Promise<string> =>
@@ -50,7 +55,7 @@ describe('pods on real nodes', function () {
     for (const target of [neighbour!, far!]) {
       for (const address of target.addresses) {
         await assertReaches(first!.from, address, `${target.name} at ${address}`);
-        assert.equal(await fetchHttp(first!.from, address, 8080, '/hostname'), target.name);
+        assert.equal(await hostnameAt(first!.from, address), target.name);
       }
     }
   });
@@ -79,7 +84,7 @@ describe('pods on real nodes', function () {
     for (const node of cluster.bed.nodes) {
       for (const pod of [on('n1')[0]!, on('n2')[0]!]) {
         for (const address of pod.addresses)
-          assert.equal(await fetchHttp(cluster.fromNode(node.name), address, 8080, '/hostname'), pod.name);
+          assert.equal(await hostnameAt(cluster.fromNode(node.name), address), pod.name);
         for (const address of Object.values(node.address)) await assertReaches(pod.from, address, node.name);
       }
     }
@@ -93,12 +98,12 @@ describe('pods on real nodes', function () {
     for (const pod of [on('n1')[0]!, on('n2')[0]!]) {
       for (const target of pod.addresses) {
         const url = `http://${target.includes(':') ? `[${target}]` : target}:8080/hostname`;
-        assert.equal(await cluster.kubectl('exec', 'host', '--', 'curl', '-s', '-m', '5', url), pod.name);
+        assert.equal(await cluster.kubectl('exec', 'host', '--', 'curl', '-s', '-m', '20', url), pod.name);
       }
       for (const node of Object.values(address))
-        assert.equal(await fetchHttp(pod.from, node, 8080, '/hostname'), 'n1', `${pod.name} to the host at ${node}`);
+        assert.equal(await hostnameAt(pod.from, node), 'n1', `${pod.name} to the host at ${node}`);
     }
-    assert.equal(await fetchHttp(inNamespace(netns), '127.0.0.1', 8080, '/hostname'), 'n1');
+    assert.equal(await hostnameAt(inNamespace(netns), '127.0.0.1'), 'n1');
     await cluster.deletePod('host');
   });
 
@@ -137,6 +142,9 @@ describe('pods on real nodes', function () {
       );
       return events.includes('Readiness probe failed');
     });
+    // The kubelet writes events and the status independently.
+    await cluster.wait('pod/shy', 'jsonpath={.status.phase}=Running', 60);
+    await cluster.wait('pod/shy', 'jsonpath={.status.podIP}', 60);
     assert.equal(await field('shy', '.status.conditions[?(@.type=="Ready")].status'), 'False');
     await assertReaches(on('n2')[0]!.from, await field('shy', '.status.podIP'));
     await cluster.deletePod('shy');
@@ -186,8 +194,11 @@ describe('pods on real nodes', function () {
         await cluster.kubectl('get', 'ips.subnetes.io', `--field-selector=spec.target.name=${name}`, '-o', 'name')
       ).trim();
     await retain('StatefulSets');
+    await cluster.wait('subnets.subnetes.io/default');
     await cluster.apply(testServers(cluster, 'queue', names.length, { kind: 'StatefulSet' }));
     const life = async (title: string) => {
+      // The status of the set may still count pods that were deleted.
+      for (const name of names) await eventually(name, 60, () => podIfThere(name));
       await cluster.kubectl('rollout', 'status', 'statefulset/queue', '--timeout=60s');
       const pods = await Promise.all(names.map((name) => cluster.pod(name)));
       for (const pod of pods) await assertReaches(on('n1')[0]!.from, pod.ipv4 ?? '', `${pod.name} ${title}`);
@@ -210,7 +221,8 @@ describe('pods on real nodes', function () {
   it('are replaced by a rollout, and leave nothing behind', async () => {
     await cluster.kubectl('rollout', 'restart', 'deployment/web');
     await cluster.kubectl('rollout', 'status', 'deployment/web', '--timeout=60s');
-    await eventually('the old ones are gone', 60, async () => (await podsOf('web')).length === 6);
+    await eventually('the old ones are gone', 60, async () => (await namesOf('web')).length === 6);
+    assert.equal((await podsOf('web')).length, 6);
     await cluster.kubectl('delete', 'deployment/web', '--cascade=foreground', '--timeout=60s');
     await assertNoPodTraces(cluster, 120);
   });

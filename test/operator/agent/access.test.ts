@@ -16,12 +16,12 @@ describe("an agent's access to its NodeNetwork", function () {
     try {
       assert.equal((await create('NodeNetwork', name, undefined, { user })).status, 201);
       const write = (status: unknown) => patch('NodeNetwork', name, { status }, { user, part: '/status' });
-      // The API server loads new policies without saying when.
-      await eventually(
-        'an agent may not add attachments',
-        30,
-        async () => (await write({ attachments })).status >= 400,
-      );
+      // The API server loads new policies without saying when. Each attempt differs from the last, which may have been stored.
+      let attempt = 0;
+      await eventually('an agent may not add attachments', 30, async () => {
+        const others = [{ ...attachments[0], addresses: [`100.64.1.${++attempt}`] }];
+        return (await write({ attachments: others })).status >= 400;
+      });
       assert.equal((await patch('NodeNetwork', name, { status: { attachments } }, { part: '/status' })).status, 200);
       assert.equal((await write({ ports: 3, bridges: ['br-int'] })).status, 200, 'its own fields');
       for (const change of [[], null, [{ ...attachments[0], addresses: ['100.64.0.3'] }]]) {

@@ -1,9 +1,9 @@
 /** What the agent does while a program of OVN does not reach its database. The end-to-end test of healing has a real one. */
 import assert from 'node:assert/strict';
-import { setTimeout as delay } from 'node:timers/promises';
 import { controlSocketIn } from '../../../operator/agent/host/control-socket.ts';
 import { DatabaseLink } from '../../../operator/agent/host/database-link.ts';
 import { silentLog } from '../../../src/log.ts';
+import { Time } from '../../simulation/time.ts';
 
 describe("the connection of a node's program to a database of OVN", () => {
   it('is reset with growing pauses while it is broken, and never because the program is busy', async () => {
@@ -21,27 +21,29 @@ describe("the connection of a node's program to a database of OVN", () => {
       log: silentLog,
       ...{ intervalMs: 2, toleratedMs: 50 },
     });
-    link.start();
-    try {
+    const time = new Time(1);
+    await time.run(async () => {
+      link.start();
       for (let i = 0; i < 10; i++) {
         // Each answer in between starts the patience anew.
         state = i % 2 === 0 ? 'not connected' : undefined;
-        await delay(10);
+        await time.sleep(10);
       }
       assert.deepEqual([resets, changes], [[], []]);
       state = 'not connected';
-      while (resets.length < 4) await delay(2);
+      await time.sleep(600);
+      assert.equal(resets.length, 4);
       const [first = 0, second = 0, third = 0, fourth = 0] = resets;
       assert.ok(second - first < third - second && third - second < fourth - third, String(resets));
       assert.deepEqual(changes, [true]);
       state = 'connected';
-      while (link.isBroken) await delay(2);
+      await time.sleep(10);
+      assert.equal(link.isBroken, false);
       resets = [];
-      await delay(100);
+      await time.sleep(100);
       assert.deepEqual([resets, changes], [[], [true, false]]);
-    } finally {
       link.stop();
-    }
+    });
   });
 
   it('is asked about through the control socket that the program listens on', () => {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
-import { connect, createServer } from 'node:net';
+import { type AddressInfo, connect, createServer } from 'node:net';
 import { type Answer, decode, encode } from 'dns-packet';
 import fc from 'fast-check';
 import { toldBy } from '../../../operator/agent/names/dns-answer.ts';
@@ -155,10 +155,11 @@ describe('the DNS forwarder', () => {
 
   before(async () => {
     server.on('message', (message, { port, address }) => server.send(reply(message), port, address));
-    server.bind(0, '127.0.0.1');
-    await once(server, 'listening');
-    listener.listen(server.address().port, '127.0.0.1');
+    // TCP chooses the port: the machine has many connections, and few UDP sockets.
+    listener.listen(0, '127.0.0.1');
     await once(listener, 'listening');
+    server.bind((listener.address() as AddressInfo).port, '127.0.0.1');
+    await once(server, 'listening');
     forwarder.server = { address: '127.0.0.1', port: server.address().port };
     await forwarder.listen();
   });

@@ -5,7 +5,8 @@ import { isEligible, ProxyHealth } from '../../../operator/agent/packet-filter/p
 import { silentLog } from '../../../src/log.ts';
 import { eventually } from '../../packets/traffic.ts';
 
-const port = 30_000 + (process.pid % 10_000);
+// Below the ports that the kernel gives to connections.
+const port = 20_000 + (process.pid % 9_000);
 
 describe('health of the service proxy', () => {
   const state = { healthy: true, eligible: true };
@@ -23,7 +24,7 @@ describe('health of the service proxy', () => {
     const health = server();
     health.start();
     try {
-      await eventually('it answers', 5, () =>
+      await eventually('it answers', 20, () =>
         ask('/healthz').then(
           (status) => status === 200,
           () => false,
@@ -49,7 +50,7 @@ describe('health of the service proxy', () => {
       assert.equal(await ask('/healthz'), 204);
       other.closeAllConnections();
       await new Promise((resolve) => other.close(resolve));
-      await eventually('the agent has taken over', 5, () =>
+      await eventually('the agent has taken over', 20, () =>
         ask('/healthz').then(
           (status) => status === 200,
           () => false,

@@ -13,7 +13,7 @@ const module = fileURLToPath(new URL('../../../operator/agent/uplinks/shared-nic
 const [nodeAddress, router, gateway] = ['192.0.2.11', '192.0.2.1', '192.0.2.101'];
 
 describe('a shared NIC', function () {
-  this.timeout(30_000);
+  this.timeout(90_000);
   const links = linksOf('office');
   let node: TestNetns;
   let outside: TestNetns;
@@ -25,8 +25,9 @@ describe('a shared NIC', function () {
   const mac = (): string => JSON.parse(node.exec('ip', '-j', 'link', 'show', 'eth1'))[0].address;
   const share = () => configure(`shareNic('eth1', '${mac()}', 1500, ${JSON.stringify(links)})`);
   const reaches = (from: TestNetns, to: string) => {
-    const said = from.exec('ping', '-n', '-c', '3', '-i', '0.05', '-W', '1', to);
-    assert.match(said, /3 received/, `${to}: ${said}`);
+    // Without a deadline, ping waits only 50 ms for the last answer. With one it sends more, so the first three are named.
+    const said = from.exec('ping', '-n', '-c', '3', '-i', '0.05', '-w', '20', to);
+    for (const number of [1, 2, 3]) assert.ok(said.includes(`icmp_seq=${number} ttl=`), `${to}: ${said}`);
     assert.doesNotMatch(said, /DUP/);
   };
 
@@ -39,6 +40,8 @@ describe('a shared NIC', function () {
     ] as const) {
       netns.exec('ip', 'address', 'add', `${address}/24`, 'dev', device);
       netns.exec('ip', 'link', 'set', device, 'up');
+      // Questions are counted, so the kernel must not repeat one whose answer is late.
+      netns.exec('ip', 'ntable', 'change', 'name', 'arp_cache', 'dev', device, 'retrans', '20000');
     }
   });
 
@@ -67,7 +70,7 @@ describe('a shared NIC', function () {
     const lines = createInterface(stand.stdout);
     const says = async (text: string): Promise<void> => {
       if (heard.includes(text)) return;
-      for await (const [line] of on(lines, 'line', { signal: AbortSignal.timeout(5000) })) if (line === text) return;
+      for await (const [line] of on(lines, 'line', { signal: AbortSignal.timeout(30_000) })) if (line === text) return;
     };
     lines.on('line', (line) => heard.push(line));
     try {

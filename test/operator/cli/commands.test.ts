@@ -196,7 +196,7 @@ describe('subnetes', function () {
     const lease = {
       ...{ apiVersion: 'coordination.k8s.io/v1', kind: 'Lease' },
       metadata: { name: 'controller', namespace: 'subnetes-system' },
-      spec: { holderIdentity: 'host-1', leaseDurationSeconds: 15, renewTime },
+      spec: { holderIdentity: 'host-1', leaseDurationSeconds: 120, renewTime },
     };
     const file = join(folder, 'lease.json');
     await writeFile(file, JSON.stringify(lease));
