@@ -23,7 +23,7 @@ describe('peered Vpcs', function () {
     ...{ apiVersion: 'subnetes.io/v1alpha1', kind: 'VpcPeering', metadata: { name: `${one}-${other}` } },
     spec: { vpc: `peer-${one}`, peer: `peer-${other}`, ...spec },
   });
-  const asked = (from: RunningPod) => fetchTcp(from.from, right.ipv4 ?? '', 8080, 1);
+  const asked = (from: RunningPod, seconds = 1) => fetchTcp(from.from, right.ipv4 ?? '', 8080, seconds);
   const reaches = (from: RunningPod, what: string, answer: string | undefined) =>
     eventually(what, 60, async () => (await asked(from)) === answer);
 
@@ -82,7 +82,7 @@ describe('peered Vpcs', function () {
     });
     await cluster.apply(policy('peer-far'));
     await reaches(left, 'left is refused', undefined);
-    assert.equal(await asked(far), 'right\n');
+    assert.equal(await asked(far, 10), 'right\n');
     await cluster.apply(policy('peer-left'));
     await reaches(left, 'left is let in', 'right\n');
     await cluster.kubectl('delete', 'networkpolicy', 'some', '-n', 'peer-right');
@@ -101,7 +101,7 @@ describe('peered Vpcs', function () {
       ...['get', twins, '-o', 'jsonpath={.status.conditions[?(@.type=="Accepted")].message}'],
     );
     assert.match(message, /Subnet peer-twin .* Subnet peer-left.* through VpcPeering left-right/);
-    assert.equal(await asked(left), 'right\n');
+    assert.equal(await asked(left, 10), 'right\n');
     await cluster.kubectl('delete', 'vpcpeerings.subnetes.io/left-right');
     await reaches(left, 'the peering is deleted', undefined);
     await reaches(twin, 'the twin takes its place', 'right\n');

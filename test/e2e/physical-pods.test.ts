@@ -160,11 +160,15 @@ describe('pods on a physical network', function () {
         await eventually(`${pod.name} reaches ${address}`, patience, () => fetchTcp(pod.from, address, port, 1));
   });
 
-  const enableDhcp = (): Promise<string> =>
-    cluster.kubectl(
+  /** Resolves when the nodes answer requests themselves. */
+  const enableDhcp = async (): Promise<void> => {
+    await cluster.kubectl(
       ...['patch', 'subnets.subnetes.io/office', '--type=merge'],
       ...['-p', JSON.stringify({ spec: { dhcp: { mode: 'Enabled' } } })],
     );
+    await cluster.wait('subnets.subnetes.io/office');
+    await cluster.bed.nbctl('--wait=hv', 'sync');
+  };
 
   it('get their address and routes by DHCP, and the network hears nothing of it [every OVN]', async () => {
     await enableDhcp();
@@ -288,6 +292,16 @@ describe('pods on a physical network', function () {
       ...[service('db', 'default', [{ port: 80, targetPort: port }])],
       ...endpointSlices('db', 'default', [{ port }], [db]),
     );
+    // A pod that the controller sees before its NetworkAttachment starts without the interface.
+    await cluster.wait('subnets.subnetes.io/more');
+    for (const namespace of ['default', 'office'])
+      await cluster.wait(
+        'networkattachments.subnetes.io/both',
+        'jsonpath={.status.conditions[0].type}',
+        patience,
+        '-n',
+        namespace,
+      );
     const labels = { app: 'both' };
     const pods = await Promise.all(
       ['default', 'office'].map((namespace) => cluster.runPod('both', { node: 'n1', namespace, labels })),

@@ -52,6 +52,8 @@ describe('a pod that is recreated on another node under the same name', function
   });
 
   it('works while the old sandbox exists, and when its DEL comes late and twice', async () => {
+    // An earlier sandbox of this name would be held back and counted, too.
+    await eventually('links of the peers only', 60, async () => (await podTraces(cluster)).links.length === 2);
     const held: { readonly sandbox: Sandbox; readonly release: () => void }[] = [];
     holdBack = (sandbox) =>
       sandbox.pod === 'web-0'
@@ -91,6 +93,8 @@ describe('a pod that is recreated on another node under the same name', function
     await cluster.apply(
       ip('fixed', 'default', 'default', { addresses: ['10.244.7.7', 'fd00:10:244::7:7'], ...forPod('fixed') }),
     );
+    // A pod that the controller sees before its IP gets another address.
+    await cluster.wait('ips.subnetes.io/fixed', 'jsonpath={.status.conditions[0].type}');
     const first = await cluster.runPod('fixed', { node: 'n1' });
     assert.equal(first.ipv4, '10.244.7.7');
     holdBack = (sandbox) =>

@@ -110,6 +110,7 @@ describe('NetworkPolicies under traffic', function () {
     const client = await Prober.start(friend.netns, 'friend', []);
     await assertReaches(foe.from, server.ipv4 ?? '');
     await assertReaches(foe.from, server.ipv6 ?? '');
+    for (const address of server.addresses) await assertReaches(friend.from, address);
     await cluster.apply(versions[0]);
     await inForce(cluster, 'others');
     const refused = await Capture.start(server.netns, `(ip or ip6) and (src host ${foe.ipv4} or src host ${foe.ipv6})`);
@@ -157,17 +158,16 @@ describe('NetworkPolicies under traffic', function () {
   });
 
   it('end an established connection that they forbid, and allow the own node, replies and the pod itself [every OVN]', async () => {
-    const { server, friend, foe } = {
-      server: await cluster
-        .pod('server', 'shop')
-        .catch(() => cluster.runPod('server', { namespace: 'shop', node: 'n1', labels: { app: 'server' } })),
-      friend: await cluster
-        .pod('friend', 'shop')
-        .catch(() => cluster.runPod('friend', { namespace: 'shop', node: 'n2', labels: { app: 'friend' } })),
-      foe: await cluster
-        .pod('foe', 'shop')
-        .catch(() => cluster.runPod('foe', { namespace: 'shop', node: 'n2', labels: { app: 'foe' } })),
-    };
+    // The previous test has started them, unless this one runs without it.
+    const running = async (name: string, node: string) =>
+      (await cluster.bed.kube.api.callIfThere('GET', `/api/v1/namespaces/shop/pods/${name}`)) === undefined
+        ? cluster.runPod(name, { namespace: 'shop', node, labels: { app: name } })
+        : cluster.pod(name, 'shop');
+    const [server, friend, foe] = await Promise.all([
+      running('server', 'n1'),
+      running('friend', 'n2'),
+      running('foe', 'n2'),
+    ]);
     await cluster.apply(
       networkPolicy('shop', 'server', { podSelector: { matchLabels: { app: 'server' } }, policyTypes: ['Ingress'] }),
     );

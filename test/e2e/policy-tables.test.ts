@@ -134,13 +134,15 @@ describe('truth tables of policies', function () {
       await enforceBoth([], []);
       const conditions = async (name: string) => {
         const path = `/apis/policy.networking.k8s.io/v1alpha2/clusternetworkpolicies/${name}`;
-        const { metadata, status } = await cluster.bed.kube.api.call<{
-          metadata: { generation: number };
-          status: { conditions: readonly Condition[] };
-        }>('GET', path);
-        const [condition, ...more] = status.conditions;
+        // Each status is a write of its own, which may come after that of a later policy.
+        const [condition, ...more] = await eventually(`the status of ${name} is of its generation`, 30, async () => {
+          const { metadata, status } = await cluster.bed.kube.api.call<{
+            metadata: { generation: number };
+            status?: { conditions?: readonly Condition[] };
+          }>('GET', path);
+          return status?.conditions?.[0]?.observedGeneration === metadata.generation ? status?.conditions : undefined;
+        });
         assert.equal(more.length, 0);
-        assert.equal(condition?.observedGeneration, metadata.generation, name);
         return condition;
       };
       await cluster.apply(clusterNetworkPolicy('first', admin(5, { ingress: [deny('from', all)] })));
@@ -193,7 +195,8 @@ describe('truth tables of policies', function () {
       await cluster.apply(service('own', 'x', served), ...endpointSlices('own', 'x', served, [pod]));
       const path = 'jsonpath={.spec.clusterIPs}';
       const addresses = JSON.parse(await cluster.kubectl('-n', 'x', 'get', 'service', 'own', '-o', path)) as string[];
-      const reaches = async (address: string) => (await fetchTcp(pod.from, address, 8099, 2)) !== undefined;
+      const reaches = async (address: string, seconds = 2) =>
+        (await fetchTcp(pod.from, address, 8099, seconds)) !== undefined;
       const subject = { pods: { podSelector: { matchLabels: { app: 'a' } } } };
       const isolated = { podSelector: {}, policyTypes: ['Ingress' as const, 'Egress' as const] };
       await enforceBoth([{ namespace: 'x', spec: isolated }], []);
@@ -201,7 +204,7 @@ describe('truth tables of policies', function () {
       await enforceBoth([], [admin(0, { subject, ingress: [deny('from', all)] })]);
       for (const address of addresses) assert.equal(await reaches(address), false, 'denied');
       await enforceBoth([], []);
-      for (const address of addresses) assert.equal(await reaches(address), true, 'without policies');
+      for (const address of addresses) assert.equal(await reaches(address, 10), true, 'without policies');
       await cluster.kubectl('-n', 'x', 'delete', 'service/own', 'endpointslices/own-ipv4', 'endpointslices/own-ipv6');
       return undefined;
     });

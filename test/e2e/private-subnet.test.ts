@@ -82,7 +82,8 @@ describe('a Private Subnet', function () {
     ];
     try {
       // The capture counts: the same filter hears the same source when db asks it.
-      assert.equal(await ping(db.from, plain.ipv4 ?? '', { count: 2 }), 2);
+      // One by one: once it has a reply, ping hardly waits for the last one of a series.
+      for (let count = 0; count < 2; count++) assert.equal(await ping(db.from, plain.ipv4 ?? '', { wait: 10 }), 1);
       assert.ok(await refused.arrived(2, 10, 'echo reply'));
       const others = [
         [{ subnet: 'web' }, { cidr: '10.70.3.0/24' }],
@@ -119,6 +120,9 @@ describe('a Private Subnet', function () {
   it('refuses a Subnet as soon as it is removed from the list, and accepts all in mode Open', async () => {
     const { db, web, batch } = pods;
     await cluster.apply(isolated([]));
+    // One late reply looks like a refusal.
+    await cluster.wait('subnets.subnetes.io/db');
+    await cluster.bed.nbctl('--wait=hv', 'sync');
     await eventually('web is refused', 20, async () => (await ping(web.from, db.ipv4 ?? '', { wait: 0.5 })) === 0);
     await assertSilent(web.from, db.ipv4 ?? '', batch.ipv4);
     await assertReaches(cluster.fromNode('n1'), db.ipv4 ?? '', 'db from its node');

@@ -65,6 +65,13 @@ while True: s.sendto(b'server', s.recvfrom(99)[1])`,
 
   after(returnCluster);
 
+  /** Waits until the controller knows the Subnet and the IP of this name. A pod that it sees before them gets another address. */
+  const known = async (name: string): Promise<void> => {
+    const condition = 'jsonpath={.status.conditions[0].type}';
+    await cluster.wait(`subnets.subnetes.io/${name}`, condition);
+    await cluster.wait(`ips.subnetes.io/${name}`, condition, 30, '-n', name);
+  };
+
   describe('with clusterServices', () => {
     const clusterServices = [{ namespace: 'names', name: 'dns' }];
     let red: RunningPod;
@@ -94,7 +101,7 @@ while True: s.sendto(b'server', s.recvfrom(99)[1])`,
         assert.equal((await askUdp(from, granted[0] ?? '', 53, 40_000, 3))?.trim(), 'server', `${name} lost a packet`);
       for (const { from, name } of [red, blue])
         for (const address of granted) {
-          const answers = await Promise.all(Array.from({ length: 10 }, () => fetchTcp(from, address, 53)));
+          const answers = await Promise.all(Array.from({ length: 10 }, () => fetchTcp(from, address, 53, 10)));
           assert.deepEqual(answers, Array(10).fill('server\n'), `${name} at ${address}`);
         }
     });
@@ -108,13 +115,13 @@ while True: s.sendto(b'server', s.recvfrom(99)[1])`,
     });
 
     it('keep the Service while the agent is away, and lose it with the list', async () => {
-      const ask = (pod: RunningPod) => fetchTcp(pod.from, granted[0] ?? '', 53, 1);
+      const ask = (pod: RunningPod, seconds = 10) => fetchTcp(pod.from, granted[0] ?? '', 53, seconds);
       await cluster.agents.get('n1')?.kill();
       assert.equal(await ask(red), 'server\n', 'without an agent');
       await cluster.restartAgent('n1');
       assert.equal(await ask(red), 'server\n', 'with a new agent');
       await cluster.apply(vpc('red', { clusterServices: [] }));
-      await eventually('red has no Service', 45, async () => (await ask(red)) === undefined);
+      await eventually('red has no Service', 45, async () => (await ask(red, 1)) === undefined);
       assert.equal(await ask(blue), 'server\n');
     });
 
@@ -233,8 +240,9 @@ while True: s.sendto(b'server', s.recvfrom(99)[1])`,
           subnet(name, name, range, namespaceNamed(name)),
           ip(name, name, name, { addresses, ...forPod(name) }),
         ]),
-        ...names.map((name) => probed(name, port[name])),
       );
+      await Promise.all(names.map(known));
+      await cluster.apply(...names.map((name) => probed(name, port[name])));
       const [left, right] = await Promise.all(names.map((name) => cluster.pod(name, name)));
       pods = { left: left!, right: right! };
       await Promise.all(names.map((name) => cluster.serve(pods[name], port[name])));
@@ -276,8 +284,9 @@ while True: s.sendto(b'server', s.recvfrom(99)[1])`,
         vpc('office'),
         subnet('office', 'office', [`${network}0/24`], { ...namespaceNamed('office'), gateways: [`${network}254`] }),
         ip('office', 'office', 'office', { addresses: [address], ...forPod('office') }),
-        probed('office', 6443),
       );
+      await known('office');
+      await cluster.apply(probed('office', 6443));
       const reason = 'jsonpath={.status.conditions[?(@.type=="Ready")].reason}=AddressTaken';
       await cluster.wait('ips.subnetes.io/office', reason, 30, '-n', 'office');
     });

@@ -20,6 +20,16 @@ import { seenAs, serveWhoAsks } from '../packets/who-asks.ts';
 
 const edge = { matchLabels: { edge: 'true' } };
 
+/** Waits until assertions hold. After 30 seconds their failure is that of the test. */
+async function holds(assertions: () => Promise<void>): Promise<void> {
+  const attempt = () =>
+    assertions().then(
+      () => true,
+      () => false,
+    );
+  await eventually('the assertions hold', 30, attempt).catch(assertions);
+}
+
 describe('a ProviderNetwork', function () {
   this.timeout(240_000);
   let cluster: Cluster;
@@ -91,13 +101,16 @@ describe('a ProviderNetwork', function () {
   const nothing = { addresses: [], routes: [] };
 
   async function nothingIsLeft(node: string): Promise<void> {
-    const bridges = (await cluster.bed.node(node).vsctl('list-br')).split('\n');
-    assert.deepEqual(bridges, ['br-int', 'br-phy'], `bridges on ${node}`);
-    assert.equal(await mappings(node), '', `mappings on ${node}`);
-    assert.doesNotMatch(await on(node, 'nft', 'list', 'ruleset'), /subnetes-(uplinks|so)/, `nft on ${node}`);
-    assert.doesNotMatch(await on(node, 'ip', 'link'), /\ss[io][0-9a-f]{11}@/, `links on ${node}`);
     // The agent writes its status at most once a second.
     await eventually(`node ${node} says nothing of it`, 20, async () => (await stateOf(node)) === undefined);
+    // Status, database and packet filter are written independently of each other.
+    await holds(async () => {
+      const bridges = (await cluster.bed.node(node).vsctl('list-br')).split('\n');
+      assert.deepEqual(bridges, ['br-int', 'br-phy'], `bridges on ${node}`);
+      assert.equal(await mappings(node), '', `mappings on ${node}`);
+      assert.doesNotMatch(await on(node, 'nft', 'list', 'ruleset'), /subnetes-(uplinks|so)/, `nft on ${node}`);
+      assert.doesNotMatch(await on(node, 'ip', 'link'), /\ss[io][0-9a-f]{11}@/, `links on ${node}`);
+    });
   }
 
   /** Gives a node's eth1 addresses and routes of its own, as an administrator would. @returns the way to take them away again */
@@ -141,6 +154,7 @@ describe('a ProviderNetwork', function () {
     assert.equal(await mappings('n2'), '"ext:br-ext"');
     assert.equal(await cluster.bed.node('n2').vsctl('list-ports', 'br-ext'), 'eth1');
     assert.equal(await cluster.bed.node('n2').vsctl('get', 'Bridge', 'br-ext', 'datapath_type'), 'netdev');
+    assert.doesNotMatch(await cluster.bed.node('n3').vsctl('list-br'), /br-ext/);
     await nothingIsLeft('n3');
     assert.match(await cluster.kubectl('get', 'vprov', 'ext'), /ext +2 +2 +True +Ready/);
 
@@ -258,8 +272,11 @@ describe('a ProviderNetwork', function () {
     assert.match(message, /192\.0\.2\.1, fd02::1/);
     assert.deepEqual(await possessions('n1', 'eth1'), before);
     await assertReaches(host.from, '192.0.2.11');
-    assert.match(await cluster.kubectl('get', 'vprov', 'ext', '-o', 'wide'), /2 +1 +False +NodesFailing .*node n1: /);
-    assert.match(await cluster.kubectl('get', 'vnode', 'n1'), /False +RolledBack/);
+    // The controller sums up later what the agents have said.
+    await holds(async () => {
+      assert.match(await cluster.kubectl('get', 'vprov', 'ext', '-o', 'wide'), /2 +1 +False +NodesFailing .*node n1: /);
+      assert.match(await cluster.kubectl('get', 'vnode', 'n1'), /False +RolledBack/);
+    });
     assert.equal(await mappings('n1'), '');
 
     await hear();
@@ -420,7 +437,9 @@ describe('a ProviderNetwork', function () {
     const hardware = () => cluster.kubectl('get', 'vnode', 'n2', '-o', 'jsonpath={.status.hardwareOffload}');
     await offload('"Enabled"');
     await eventually('a restart is asked for', 20, async () => (await hardware()) === 'RestartNeeded');
-    assert.match(await node.vsctl('get', 'Open_vSwitch', '.', 'other_config'), /hw-offload="?true/);
+    await holds(async () =>
+      assert.match(await node.vsctl('get', 'Open_vSwitch', '.', 'other_config'), /hw-offload="?true/),
+    );
 
     await cluster.agents.get('n2')?.stop();
     const folders = ['--cni-conf-dir', node.confDirectory, '--cni-bin-dir', node.binDirectory];

@@ -71,7 +71,9 @@ describe('pods of one Vpc', function () {
       [b.ipv6 ?? '', 48],
     ] as const) {
       await assertReaches(a1.from, address);
-      assert.equal(await ping(a1.from, address, { size: mtu - headers, dontFragment: true, count: 3 }), 3);
+      // One by one: once it has a reply, ping hardly waits for the last one of a series.
+      for (let count = 0; count < 3; count++)
+        assert.equal(await ping(a1.from, address, { size: mtu - headers, dontFragment: true, wait: 10 }), 1);
       assert.equal(await ping(a1.from, address, { size: mtu - headers + 1, dontFragment: true }), 0);
     }
   });

@@ -65,9 +65,12 @@ describe('routes of a Vpc', function () {
   async function gate(name: string): Promise<Gate> {
     const { netns } = cluster.bed.node(name);
     const path = 'jsonpath={.status.attachments[?(@.vpc=="team")].addresses}';
-    const [ipv4 = '', ipv6 = ''] = JSON.parse(
-      await cluster.kubectl('get', 'vnode', name, '-o', path),
-    ) as readonly string[];
+    const text = await eventually(
+      `${name} has addresses in the join network`,
+      30,
+      async () => (await cluster.kubectl('get', 'vnode', name, '-o', path)) || undefined,
+    );
+    const [ipv4 = '', ipv6 = ''] = JSON.parse(text) as readonly string[];
     await cluster.fromNode(name)('ip', ['address', 'add', `${behind.ipv4}/32`, 'dev', 'lo']);
     await cluster.fromNode(name)('ip', ['address', 'add', `${behind.ipv6}/128`, 'dev', 'lo', 'nodad']);
     await serveTcp(cluster.bed.manifest, netns, 7070, name);
@@ -91,9 +94,10 @@ describe('routes of a Vpc', function () {
     assert.deepEqual(seen, [to, to], when);
   }
 
-  /** Waits until the Vpc says that its present generation is in force. */
+  /** Waits until the Vpc says that its present generation is in force, and the nodes have its flows. */
   async function inForce(): Promise<void> {
     await cluster.wait('vpcs.subnetes.io/team', 'condition=Ready', 30);
+    await cluster.bed.nbctl('--wait=hv', 'sync');
   }
 
   it('lead to a network behind a node until they are removed', async () => {

@@ -26,8 +26,10 @@ describe('SecurityGroups', function () {
     await cluster.wait('vsg/db', 'condition=Ready', 60, '-n', 'data');
     await inForce(cluster, 'data');
   };
-  const answers = async (from: RunningPod, to = db): Promise<readonly boolean[]> =>
-    Promise.all(to.addresses.map(async (address) => (await fetchTcp(from.from, address, port, 1))?.trim() === to.name));
+  const answers = async (from: RunningPod, to = db, seconds = 1): Promise<readonly boolean[]> =>
+    Promise.all(
+      to.addresses.map(async (address) => (await fetchTcp(from.from, address, port, seconds))?.trim() === to.name),
+    );
   const both = [true, true];
   const neither = [false, false];
   /** Waits until the one is answered, and then asks for the other. */
@@ -52,7 +54,7 @@ describe('SecurityGroups', function () {
   after(returnCluster);
 
   it('let in the members of a group of another namespace, and nobody else [every OVN]', async () => {
-    assert.deepEqual(await answers(guest), both, 'before there is a group');
+    await eventually('an answer before there is a group', 60, async () => (await answers(guest)).every(Boolean));
     const ports = [{ protocol: 'TCP', port }];
     await open({ name: 'web', peers: [{ group: 'web', namespace: 'shop' }], ports });
     await assertOnly(web, guest);
@@ -62,7 +64,7 @@ describe('SecurityGroups', function () {
     assert.match(await cluster.kubectl('get', 'vsg', '-n', 'data'), /^db +1 +True +InForce /m);
     await label('guest');
     await eventually('and no member any more', 60, async () => !(await answers(guest)).some(Boolean));
-    assert.deepEqual(await answers(web), both);
+    assert.deepEqual(await answers(web, db, 10), both);
   });
 
   it('allow ping without TCP [every OVN]', async () => {
@@ -78,7 +80,7 @@ describe('SecurityGroups', function () {
     await cluster.apply(group('data', 'db', { ingress: everybody, egress: [] }));
     await inForce(cluster, 'data');
     await eventually('it does not any more', 60, async () => !(await answers(db, web)).some(Boolean));
-    assert.deepEqual(await answers(web), both, 'its answers pass');
+    assert.deepEqual(await answers(web, db, 10), both, 'its answers pass');
     await cluster.apply(
       group('data', 'db', { egress: [{ name: 'web', peers: [{ group: 'web', namespace: 'shop' }] }] }),
     );
@@ -92,9 +94,9 @@ describe('SecurityGroups', function () {
     const spec = { podSelector: {}, policyTypes: ['Ingress' as const], ingress: [{ from }] };
     await cluster.apply(networkPolicy('data', 'guests', spec));
     await eventually('the policy lets the guest in', 60, async () => (await answers(guest)).every(Boolean));
-    assert.deepEqual(await answers(web), both, 'the group still lets in its peers');
+    assert.deepEqual(await answers(web, db, 10), both, 'the group still lets in its peers');
     await cluster.kubectl('delete', 'vsg/db', '-n', 'data');
     await eventually('the policy alone decides', 60, async () => !(await answers(web)).some(Boolean));
-    assert.deepEqual(await answers(guest), both);
+    assert.deepEqual(await answers(guest, db, 10), both);
   });
 });

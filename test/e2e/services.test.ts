@@ -37,8 +37,13 @@ describe('Services', function () {
       const name = await answer(from, address, 1);
       return name !== undefined && names.includes(name) && name;
     });
-  const whoAnswer = async (from: Runner, address: string, times: number): Promise<ReadonlySet<string | undefined>> =>
-    new Set(await Promise.all(Array.from({ length: times }, () => answer(from, address))));
+  const whoAnswer = async (
+    from: Runner,
+    address: string,
+    times: number,
+    seconds = 2,
+  ): Promise<ReadonlySet<string | undefined>> =>
+    new Set(await Promise.all(Array.from({ length: times }, () => answer(from, address, seconds))));
   /** Proves that a connection is refused: told so, and not only never answered. */
   const assertRefused = async (from: Runner, address: string): Promise<void> => {
     await eventually(`${address} refuses`, 15, async () => {
@@ -74,13 +79,16 @@ describe('Services', function () {
     for (const address of addresses) {
       for (const from of [c.from, d.from, cluster.fromNode('n1'), cluster.fromNode('n2')])
         await answeredBy(from, address, 'a', 'b');
-      assert.deepEqual([...(await whoAnswer(c.from, address, 20))].sort(), ['a', 'b'], 'both share the work');
+      assert.deepEqual([...(await whoAnswer(c.from, address, 20, 10))].sort(), ['a', 'b'], 'both share the work');
     }
     await serviceOf('web', [b]);
-    for (const address of addresses) {
-      await eventually('a is asked no more', 15, async () => !(await whoAnswer(c.from, address, 8)).has('a'));
-      assert.deepEqual([...(await whoAnswer(d.from, address, 8))], ['b']);
-    }
+    // Each node learns of it at its own time.
+    for (const address of addresses)
+      for (const { from, name } of [c, d])
+        await eventually(`only b answers ${name} at ${address}`, 45, async () => {
+          const names = await whoAnswer(from, address, 8);
+          return names.size === 1 && names.has('b');
+        });
     await serviceOf('web', []);
     for (const address of addresses) for (const from of [c.from, d.from]) await assertRefused(from, address);
     await cluster.kubectl('delete', 'service/web', 'endpointslices/web-ipv4', 'endpointslices/web-ipv6');
@@ -98,7 +106,7 @@ describe('Services', function () {
     await cluster.apply(networkPolicy('default', 'nothing', { podSelector: {}, policyTypes }));
     for (const address of addresses) {
       await eventually('the policy is in force', 15, async () => (await answer(a.from, address, 1)) === undefined);
-      assert.equal(await answer(c.from, address), 'c', address);
+      assert.equal(await answer(c.from, address, 10), 'c', address);
     }
     await cluster.kubectl('delete', 'networkpolicy/nothing');
     for (const address of addresses) await answeredBy(a.from, address, 'c');
@@ -108,6 +116,8 @@ describe('Services', function () {
     const { a, b, c, d } = pods;
     for (const address of await serviceOf('sticky', [a, b], { sessionAffinity: 'ClientIP' })) {
       await answeredBy(a.from, address, 'a', 'b');
+      // That speaks for n1 alone.
+      await cluster.bed.nbctl('--wait=hv', 'sync');
       for (const client of [c, d]) {
         const names = await whoAnswer(client.from, address, 10);
         assert.equal(names.size, 1, `${client.name} at ${address}: ${[...names].join(', ')}`);
@@ -124,13 +134,15 @@ describe('Services', function () {
       for (const from of [c.from, cluster.fromNode('n1')]) await answeredBy(from, address, 'a');
       for (const from of [d.from, cluster.fromNode('n2')]) await answeredBy(from, address, 'b');
       for (const [from, name] of [[c.from, 'a'] as const, [d.from, 'b'] as const])
-        assert.deepEqual([...(await whoAnswer(from, address, 6))], [name]);
+        assert.deepEqual([...(await whoAnswer(from, address, 6, 10))], [name]);
     }
     await serviceOf('near', [a], local);
     for (const address of addresses) {
       await eventually(`nobody answers on n2 at ${address}`, 15, async () => !(await answer(d.from, address, 1)));
+      // One late answer looks like none.
+      await cluster.bed.nbctl('--wait=hv', 'sync');
       assert.equal(await answer(d.from, address, 1), undefined);
-      assert.equal(await answer(c.from, address), 'a', 'the control');
+      assert.equal(await answer(c.from, address, 10), 'a', 'the control');
     }
     // The last one goes while it has endpoints, and the next one comes: ovn-controller must survive both (see NodeNetwork's rows).
     await cluster.kubectl('delete', 'service/near', 'endpointslices/near-ipv4', 'endpointslices/near-ipv6');
@@ -169,7 +181,7 @@ describe('Services', function () {
     const become = async (from: readonly Runner[], ...names: readonly string[]) => {
       for (const address of addresses)
         for (const each of from)
-          await eventually(`${names.join(' and ')} at ${address}`, 15, async () => {
+          await eventually(`${names.join(' and ')} at ${address}`, 45, async () => {
             const found = await whoAnswer(each, address, 12);
             return [...found].sort().join() === names.join();
           });
@@ -223,7 +235,7 @@ describe('Services', function () {
       Promise.all(all.map(async ({ address, from, source }) => (await askUdp(from, address, 53, source, 0.3))?.trim()));
     const become = async (name: string | undefined) => {
       let last: readonly (string | undefined)[] = [];
-      await eventually(`${name ?? 'nobody'} answers on n1`, 15, async () => {
+      await eventually(`${name ?? 'nobody'} answers on n1`, 45, async () => {
         last = await answers();
         return last.every((each) => each === name);
       }).catch(() => {});

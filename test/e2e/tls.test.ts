@@ -20,6 +20,7 @@ describe('OVN databases over TLS', function () {
     for (const address of b.addresses) await assertReaches(a.from, address);
     await cluster.serve(b, 8080);
     assert.equal(await fetchTcp(a.from, b.ipv4 ?? '', 8080), 'b\n');
+    await assertReaches(cluster.fromNode('n1'), b.ipv6 ?? '');
     assert.equal(await fetchTcp(cluster.fromNode('n1'), b.ipv6 ?? '', 8080), 'b\n');
   });
 });

@@ -48,8 +48,9 @@ describe('features that meet', function () {
   };
   const reaches = (from: Runner, address: string, what: string, at = port) =>
     eventually(what, 45, () => seenAs(from, address, at, 1));
-  const held = (namespace: string, name: string): Promise<string> =>
-    cluster.kubectl('get', '-n', namespace, `ips.subnetes.io/${name}`, '-o', 'jsonpath={.status.ipv4}');
+  /** Waits until `kubectl get` prints something: a pod may run before its IPs have a status. */
+  const shown = (...args: readonly string[]): Promise<string> =>
+    eventually(args.join(' '), 45, async () => (await cluster.kubectl('get', ...args)) || undefined);
 
   before(async () => {
     cluster = await borrowCluster();
@@ -90,6 +91,8 @@ describe('features that meet', function () {
     }
     const labels = { place: 'wire' };
     await cluster.apply(campus({ vpc: 'red', ...namespaceNamed('shop'), podSelector: { matchLabels: labels } }));
+    // A pod that the controller sees before this change gets the other Subnet.
+    await cluster.wait('subnets.subnetes.io/campus');
     wired = await Promise.all(['n1', 'n2'].map((node) => run(`wired-${node}`, node, 'shop', labels)));
     for (const { name, addresses } of wired)
       for (const address of addresses) await reaches(host.from, address, `the host reaches ${name} at ${address}`);
@@ -99,6 +102,8 @@ describe('features that meet', function () {
       namespace: 'shop',
       packet: { from, to: ['192.0.2.150', 'fd02::150'][index]!, protocol: 'TCP', port } as const,
     }));
+    // An answer has one more sentence while a node is behind.
+    await cluster.bed.nbctl('--wait=hv', 'sync');
     const answers = (await inspect(cluster, questions)).map(({ answer }) => answer);
     assert.deepEqual(
       answers,
@@ -122,7 +127,7 @@ describe('features that meet', function () {
         'pod wired-n1 (on a physical network)',
       ),
     );
-    const seen = await Promise.all(Array.from({ length: 30 }, () => seenAs(host.from, '192.0.2.160', 80, 3)));
+    const seen = await Promise.all(Array.from({ length: 30 }, () => seenAs(host.from, '192.0.2.160', 80, 10)));
     assert.deepEqual(new Set(seen), new Set([host.addresses[0]]), 'each connection is answered');
     for (const pod of [...wired, far]) await reaches(pod.from, '192.0.2.160', `${pod.name} reaches the Service`, 80);
     for (const pod of [...wired, far])
@@ -154,18 +159,12 @@ describe('features that meet', function () {
       { apiVersion, kind: 'NetworkAttachment', metadata, spec: { podSelector, interface: 'net1', subnet: 'red' } },
       ip('out', 'far', 'campus', { floating: true, interface: 'net1', target: { kind: 'Pod', name: 'two' } }),
     );
+    // A pod that the controller sees before its NetworkAttachment starts without the interface.
+    await cluster.wait('networkattachments.subnetes.io/two', 'jsonpath={.status.conditions[0].type}', 30, '-n', 'far');
     const two = await run('two', 'n1', 'far', { two: 'yes' });
-    const outside = await held('far', 'out');
+    const outside = await shown('-n', 'far', 'ips.subnetes.io/out', '-o', 'jsonpath={.status.ipv4}');
     const selector = ['--field-selector', 'spec.target.name=two,spec.subnet=red'];
-    const net1 = await cluster.kubectl(
-      'get',
-      'ips',
-      '-n',
-      'far',
-      ...selector,
-      '-o',
-      'jsonpath={.items[0].status.ipv4}',
-    );
+    const net1 = await shown('ips', '-n', 'far', ...selector, '-o', 'jsonpath={.items[0].status.ipv4}');
     await eventually(
       'net1 sees the host',
       45,

@@ -48,6 +48,9 @@ describe('virtual machines', function () {
   }
   const shown = (path: string): Promise<string> =>
     cluster.kubectl('get', 'ips/legacy', '-n', namespace, '-o', `jsonpath={${path}}`);
+  /** Waits until the controller knows an IP. A pod that it sees before that gets another address. */
+  const known = (name: string): Promise<void> =>
+    cluster.wait(`ips.subnetes.io/${name}`, 'jsonpath={.status.conditions[0].type}', 30, '-n', namespace);
 
   before(async () => {
     cluster = await borrowCluster();
@@ -60,6 +63,8 @@ describe('virtual machines', function () {
       }),
       ip('legacy', namespace, 'machines', { addresses, mac, target: { kind: 'VirtualMachine', name: 'legacy' } }),
     );
+    await cluster.wait('subnets.subnetes.io/machines');
+    await known('legacy');
     client = await cluster.runPod('client', { namespace, node: 'n1' });
     machine = await VirtualMachine.create(cluster.bed.manifest, 'legacy', mac);
   });
@@ -170,6 +175,7 @@ describe('virtual machines', function () {
       const target = { kind: 'VirtualMachine', name };
       const card = `0a:00:00:00:${net}:60`;
       await cluster.apply(ip(name, namespace, subnetName, { addresses: own, mac: card, target }));
+      await known(name);
       const pod = await launch(`${name}-1`, 'n1', name, undefined, name);
       assert.deepEqual([...pod.addresses].sort(), own);
       const guest = await VirtualMachine.create(cluster.bed.manifest, name, card);

@@ -87,6 +87,7 @@ describe('Vpcs with the same addresses', function () {
   it('exchange packets with nodes only in the Vpc with the node attachment [every OVN, test-all]', async () => {
     const [address = '', address6 = ''] = pod('green-n2').addresses;
     const { ipv4, ipv6 } = cluster.bed.node('n1').address;
+    for (const each of [address, address6]) await assertReaches(cluster.fromNode('n1'), each);
     assert.equal(
       await fetchTcp(cluster.fromNode('n1'), address, 8080),
       'green-n2\n',

@@ -200,7 +200,7 @@ describe('ways in through a Gateway', function () {
   it('floating addresses wait for a pod that is deleted, and find it on another node with another address', async () => {
     await cluster.deletePod('web', 'shop');
     await reason('db', 'Ready', 'Reserved');
-    assert.equal(await seenAs(host.from, '192.0.2.150', port, 1), undefined);
+    await assertSeen(host.from, '192.0.2.150', undefined, 'the host at the address without a pod');
     const reborn = await cluster.runPod('web', { node: 'n1', namespace: 'shop' });
     assert.notEqual(reborn.ipv4, web.ipv4);
     await serveWhoAsks(cluster.bed.manifest, reborn.netns, port);
@@ -259,12 +259,14 @@ describe('ways in through a Gateway', function () {
       for (const own of address.split(' ')) {
         const client = host.addresses[own.includes(':') ? 1 : 0];
         await eventually(`${own} answers`, patience, async () => (await seenAs(host.from, own, 80, 1)) === client);
-        const seen = await Promise.all(Array.from({ length: 12 }, () => seenAs(host.from, own, 80, 3)));
+        // One answer does not speak for both nodes.
+        await cluster.bed.nbctl('--wait=hv', 'sync');
+        const seen = await Promise.all(Array.from({ length: 12 }, () => seenAs(host.from, own, 80, 10)));
         assert.deepEqual(new Set(seen), new Set([client]), 'every endpoint answers');
         for (const pod of [db, ...endpoints]) {
           await eventually(`${pod.name} reaches ${own}`, patience, () => seenAs(pod.from, own, 80, 1));
           // An endpoint is led to itself now and then.
-          const answers = await Promise.all(Array.from({ length: 12 }, () => seenAs(pod.from, own, 80, 3)));
+          const answers = await Promise.all(Array.from({ length: 12 }, () => seenAs(pod.from, own, 80, 10)));
           assert.ok(!answers.includes(undefined), `${pod.name} at ${own}: ${answers}`);
         }
       }
@@ -327,12 +329,15 @@ describe('ways in through a Gateway', function () {
           '-p',
           JSON.stringify({ spec: { floatingAddresses } }),
         );
+        // Otherwise the old way answers first, and the change comes in the middle of the connections.
+        await cluster.wait('gateways.subnetes.io/red');
+        await cluster.bed.nbctl('--wait=hv', 'sync');
         for (const own of ['192.0.2.152', '192.0.2.153'])
           await assertSeen(host.from, own, client, `the host at ${own}`);
         for (const own of ['fd02::152', 'fd02::153']) await assertSeen(host.from, own, client6, `the host at ${own}`);
         for (const own of ['192.0.2.154', '192.0.2.161']) {
           await eventually(`${own} answers`, patience, async () => (await seenAs(host.from, own, 80, 1)) === client);
-          const seen = await Promise.all(Array.from({ length: 12 }, () => seenAs(host.from, own, 80, 3)));
+          const seen = await Promise.all(Array.from({ length: 12 }, () => seenAs(host.from, own, 80, 10)));
           assert.deepEqual(new Set(seen), new Set([client]), `every endpoint of ${own} answers: ${floatingAddresses}`);
         }
       }
