@@ -30,17 +30,12 @@ describe('addresses of pods', function () {
   async function refusal(pod: string, namespace: string, part: string): Promise<string> {
     let seen: readonly string[] = [];
     return eventually(`pod ${namespace}/${pod} is told "${part}"`, 40, async () => {
-      const text = await cluster.kubectl(
-        'get',
-        'events',
-        '-n',
-        namespace,
-        '--field-selector',
-        `involvedObject.name=${pod},reason=FailedCreatePodSandBox`,
-        '-o',
-        'jsonpath={range .items[*]}{.message}{"\\n"}{end}',
+      const query = new URLSearchParams({ fieldSelector: `involvedObject.name=${pod},reason=FailedCreatePodSandBox` });
+      const { items } = await cluster.bed.kube.api.call<{ readonly items: readonly { readonly message: string }[] }>(
+        'GET',
+        `/api/v1/namespaces/${namespace}/events?${query}`,
       );
-      seen = text.split('\n');
+      seen = items.flatMap(({ message }) => message.split('\n'));
       return seen.find((message) => message.includes(part));
     }).catch((error: unknown) => assert.fail(`${String(error)}; it was told ${JSON.stringify(seen)}`));
   }
@@ -200,6 +195,8 @@ describe('addresses of pods', function () {
     await cluster.apply(other);
     await cluster.wait('subnets.subnetes.io/app-b');
     await cluster.kubectl('label', 'namespace', 'app', 'tier=b');
+    // The controller watches namespaces and pods apart, and may hear of the pod first.
+    await cluster.wait('subnets.subnetes.io/app-b', 'jsonpath={.status.namespaces.serving}=1');
     const young = await cluster.runPod('young', { node: 'n2', namespace: 'app' });
     assert.match(young.ipv4 ?? '', /^10\.80\.4\./, 'the Subnet of the smaller priority number');
     for (const address of pod.addresses.slice(0, 1))
@@ -243,6 +240,7 @@ describe('addresses of pods', function () {
 
   it('come from the pool that selects the pod, also when other pods had addresses there before', async () => {
     await cluster.apply(ip('early', 'app', 'app', { addresses: ['10.80.0.200'], ...forPod('early') }));
+    await cluster.wait('ips.subnetes.io/early', 'condition=Ready', 30, '-n', 'app');
     const early = await cluster.runPod('early', { node: 'n1', namespace: 'app' });
     const pool = { name: 'batch', ranges: ['10.80.0.200-10.80.0.201'], podSelector: { matchLabels: { app: 'batch' } } };
     await cluster.kubectl('patch', 'vsub', 'app', '--type=merge', '-p', JSON.stringify({ spec: { pools: [pool] } }));

@@ -1,6 +1,7 @@
 // Additional interfaces: a pod of the default Vpc has net1 in another Vpc with the same range, and each interface answers its own Vpc.
 import assert from 'node:assert/strict';
 import { type Cluster, interfacesOf, type RunningPod } from '../bed/cluster.ts';
+import type { KubeObject } from '../bed/kube-api.ts';
 import { borrowCluster, returnCluster } from '../bed/shared-cluster.ts';
 import { endpointSlices, forPod, ip, namespaceNamed, service, subnet } from '../expect/objects.ts';
 import { eventually, fetchTcp, type Runner } from '../packets/traffic.ts';
@@ -21,10 +22,14 @@ describe('NetworkAttachment', function () {
   let far: RunningPod;
 
   const net1Of = async (pod: string): Promise<readonly string[]> => {
-    const selector = ['--field-selector', `spec.target.name=${pod}`];
-    const path = '{.items[?(@.spec.interface=="net1")].spec.addresses}';
-    const text = await cluster.kubectl('get', 'ips', ...selector, '-o', `jsonpath=${path}`);
-    return text === '' ? [] : (JSON.parse(text) as readonly string[]);
+    const query = new URLSearchParams({ fieldSelector: `spec.target.name=${pod}` });
+    const { items } = await cluster.bed.kube.api.call<{ readonly items: readonly KubeObject[] }>(
+      'GET',
+      `/apis/${apiVersion}/namespaces/default/ips?${query}`,
+    );
+    return items.flatMap(({ spec }) =>
+      spec?.interface === 'net1' ? ((spec.addresses ?? []) as readonly string[]) : [],
+    );
   };
   const assertSeen = (from: Runner, address: string, as: string | undefined) =>
     eventually(`${address} sees ${as}`, 60, async () => (await seenAs(from, address, port, 1)) === as);
@@ -47,12 +52,15 @@ describe('NetworkAttachment', function () {
         },
       },
     );
+    // A pod gets its Subnet and its interfaces once, from what the controller knows by then.
+    for (const what of ['vsub/storage', 'vsub/far', 'vatt/storage']) await cluster.wait(what);
     [db, far] = await Promise.all([
       cluster.runPod('db', { node: 'n1', labels: { app: 'db' } }),
       cluster.runPod('far', { node: 'n2', namespace: 'far' }),
     ]);
     net1 = await net1Of('db');
     await cluster.apply(ip('twin', 'store', 'storage', { addresses: db.addresses, ...forPod('twin') }));
+    await cluster.wait('ips.subnetes.io/twin', 'condition=Ready', 30, '-n', 'store');
     twin = await cluster.runPod('twin', { node: 'n2', namespace: 'store' });
     await Promise.all([db, far].map(({ netns }) => serveWhoAsks(cluster.bed.manifest, netns, port)));
   });
@@ -90,6 +98,7 @@ describe('NetworkAttachment', function () {
       service('db', 'default', [{ port: 80, targetPort: port }]),
       ...endpointSlices('db', 'default', [{ port }], [db]),
     );
+    await cluster.wait('vatt/out');
     const out = await cluster.runPod('out', { node: 'n2', labels: { app: 'out' } });
     const own = await net1Of('out');
     for (const [index, address] of far.addresses.entries()) await assertSeen(out.from, address, own[index]);
@@ -107,6 +116,7 @@ describe('NetworkAttachment', function () {
         provision: 'OnRequest',
       },
     });
+    await cluster.wait('vatt/asked');
     const vm = await cluster.runPod('vm', { node: 'n1', labels: { app: 'vm' } });
     const runner = cluster.runners.get('n1')!;
     await assert.rejects(runner.addInterface('default', 'vm', 'pod1', { subnet: 'storage' }), /write "attachment"/);
@@ -130,8 +140,10 @@ describe('NetworkAttachment', function () {
     const links = await interfacesOf(cluster.bed.node('n1').netns);
     await cluster.deletePod('db');
     await eventually('its IPs are gone', 60, async () => (await net1Of('db')).length === 0);
-    const left = await interfacesOf(cluster.bed.node('n1').netns);
     // The restarted agent may still add interfaces of the node.
-    assert.equal(links.filter((name) => !left.includes(name)).length, 2, 'both interfaces');
+    await eventually('both interfaces are gone, and no other', 60, async () => {
+      const left = await interfacesOf(cluster.bed.node('n1').netns);
+      return links.filter((name) => !left.includes(name)).length === 2;
+    });
   });
 });

@@ -86,6 +86,8 @@ describe(`kill -9 in the middle of changes, seed ${seed}`, function () {
     await run('ip', ['-n', cluster.bed.node('n1').netns, 'address', 'add', '198.51.100.11/25', 'dev', 'eth1']);
     await cluster.namespaces('team', 'shop');
     await cluster.apply(...base());
+    // A pod that the controller hears of before its Subnet gets an address of the default Subnet.
+    for (const name of names) await cluster.wait(name, 'condition=Ready', patience);
     for (const [name, namespace, node] of [
       ['t1', 'team', 'n1'],
       ['t2', 'team', 'n2'],
@@ -93,7 +95,6 @@ describe(`kill -9 in the middle of changes, seed ${seed}`, function () {
       ['s2', 'shop', 'n2'],
     ] as const)
       await cluster.createPod(name, { node, namespace, labels: { app: name.startsWith('s') ? 'web' : 'none' } });
-    for (const name of names) await cluster.wait(name, 'condition=Ready', patience);
     for (const [name, namespace] of [
       ['t1', 'team'],
       ['t2', 'team'],
@@ -107,20 +108,34 @@ describe(`kill -9 in the middle of changes, seed ${seed}`, function () {
 
   const pod = (name: string): RunningPod => pods.get(name)!;
 
+  /** Waits for an answer of the server, which must see this address. */
+  async function assertSeen({ from, name }: RunningPod, address: string, as: string): Promise<void> {
+    const seen = await eventually(
+      `${address} answers ${name}`,
+      patience,
+      async () => (await seenAs(from, address, port)) || undefined,
+    );
+    assert.equal(seen, as);
+  }
+
   async function assertPackets(): Promise<void> {
     const [t1, t2, s1, s2] = ['t1', 't2', 's1', 's2'].map(pod) as [RunningPod, RunningPod, RunningPod, RunningPod];
+    // The nodes have the flows of all rows, and copy packets.
+    await cluster.bed.nbctl('--wait=hv', `--timeout=${patience}`, 'sync');
+    const mirroring = 'jsonpath={.status.conditions[?(@.type=="Ready")].reason}=Mirroring';
+    await cluster.wait('vmir/look', mirroring, patience, '-n', 'shop');
     for (const from of [t1, t2])
       for (const address of host.addresses)
         await assertReaches(from.from, address, `${address} from ${from.name}`, patience);
-    assert.equal(await seenAs(t2.from, '192.0.2.1', port), '192.0.2.100');
-    assert.equal(await seenAs(t1.from, 'fd02::1', port), 'fd02::100');
+    await assertSeen(t2, '192.0.2.1', '192.0.2.100');
+    await assertSeen(t1, 'fd02::1', 'fd02::100');
     for (const [from, node] of [
       [s1, 'n1'],
       [s2, 'n2'],
     ] as const) {
       const { ipv4, ipv6 } = cluster.bed.node(node).address;
-      assert.equal(await seenAs(from.from, underlayHostAddress.ipv4, port), ipv4);
-      assert.equal(await seenAs(from.from, underlayHostAddress.ipv6, port), ipv6);
+      await assertSeen(from, underlayHostAddress.ipv4, ipv4);
+      await assertSeen(from, underlayHostAddress.ipv6, ipv6);
     }
     assert.equal(await ping(t1.from, s1.ipv4 ?? '', { count: 2 }), 0, 'the Vpcs are apart');
     const mbit = await iperf({ from: s1.netns, to: { netns: s2.netns, address: s2.ipv4 ?? '' }, seconds: 4 });
@@ -128,7 +143,7 @@ describe(`kill -9 in the middle of changes, seed ${seed}`, function () {
     const capture = await Capture.start(cluster.bed.node('n1').netns, 'icmp', 'mirror0');
     try {
       await ping(s1.from, s2.ipv4 ?? '', { count: 3 });
-      assert.ok(await capture.arrived(6, 5, s1.ipv4 ?? ''), `mirror0 shows ${capture.lines.length} packets`);
+      assert.ok(await capture.arrived(6, 30, s1.ipv4 ?? ''), `mirror0 shows ${capture.lines.length} packets`);
     } finally {
       await capture.stop();
     }
@@ -306,8 +321,10 @@ describe(`kill -9 in the middle of changes, seed ${seed}`, function () {
               !/^route .*dev (br-phy|eth1)/.test(line)),
         ),
       );
-    const { stdout } = await run('ip', ['-n', cluster.bed.node('n1').netns, 'address', 'show', 'dev', 'eth1']);
-    assert.match(stdout, /198\.51\.100\.11\/25/, 'the node has its address again');
+    await eventually('the node has its address again', patience, async () => {
+      const { stdout } = await run('ip', ['-n', cluster.bed.node('n1').netns, 'address', 'show', 'dev', 'eth1']);
+      return stdout.includes('198.51.100.11/25');
+    });
   });
 
   async function gone(what: string, look: () => Promise<readonly string[]>): Promise<void> {

@@ -166,9 +166,13 @@ describe('policies with domain names', function () {
     const pod = await cluster.runPod('red', { node: 'n1', namespace: 'red' });
     await inForce(cluster, 'kube-system');
     const names = fresh(1);
-    // It resolves names, and has no way out.
+    // It resolves names as soon as the agent has connected its Vpc, and has no way out.
+    const outcomes = await eventually('the pod resolves names', 60, async () => {
+      const lines = await connect(pod, names);
+      return !lines.some((line) => line.endsWith(' unresolved')) && lines;
+    });
     assert.deepEqual(
-      await connect(pod, names),
+      outcomes,
       names.map((name) => `${name} silent`),
     );
     assert.deepEqual(await connect(client, names), allOk(names));

@@ -96,19 +96,19 @@ describe('a change of egress under running pods', function () {
     assert.deepEqual(JSON.parse(await inForce()), { mode: 'Centralized', gateways: ['gw'] });
     await assertSeen(gateway, 'by the Gateway when it is ready');
     assert.ok(longestGapMs < 5000, `no reply for ${longestGapMs} ms`);
-    const events = await cluster.kubectl(
-      'get',
-      'events',
-      '-A',
-      '--field-selector',
-      'reason=EgressChanged',
-      '-o',
-      'json',
+    // An event is a write of its own, after that of the status.
+    const events = await eventually('the change has an event', 30, async () => {
+      const { items } = await cluster.bed.kube.api.call<{
+        readonly items: readonly { readonly message: string; readonly type: string }[];
+      }>('GET', '/api/v1/events?fieldSelector=reason%3DEgressChanged');
+      return items.length >= 1 && items;
+    });
+    assert.deepEqual(
+      events.map(({ message }) => message),
+      [
+        'Distributed → Centralized via gw (192.0.2.100, fd02::100); 2 pods; connections through node addresses will reset',
+      ],
     );
-    const notes = (JSON.parse(events) as { items: readonly { message: string }[] }).items.map(({ message }) => message);
-    assert.deepEqual(notes, [
-      'Distributed → Centralized via gw (192.0.2.100, fd02::100); 2 pods; connections through node addresses will reset',
-    ]);
   });
 
   it('drops egress when the Gateway fails, and uses no other path', async () => {
@@ -128,14 +128,14 @@ describe('a change of egress under running pods', function () {
   it('switches between no egress, Gateway and nodes with the same pods', async () => {
     await egress('None', null);
     await assertSeen([undefined, undefined], 'mode None');
-    assert.match(await dropping(), /10\.81\.1\.0/);
+    await eventually('a policy drops what leaves', 30, async () => (await dropping()).includes('10.81.1.0'));
     await egress('Centralized', ['gw']);
     await assertSeen(gateway, 'mode Centralized');
     assert.notEqual(await nat(), '');
     await egress('Distributed', null);
     await assertSeen(node(), 'mode Distributed');
     assert.doesNotMatch(await dropping(), /10\.81\.1\.0/);
-    assert.equal(await nat(), '');
+    await eventually('no NAT is left', 30, async () => (await nat()) === '');
     assert.equal((await cluster.pod('pod', 'live')).uid, pod.uid);
   });
 });

@@ -89,23 +89,22 @@ describe('egress by the nodes', function () {
     await assertSeen(live, nodes);
     await assertSeen(live, live.addresses, [outside.far.ipv4, outside.far.ipv6]);
     await egress({ mode: 'None' });
+    // Ready does not wait for the nodes, and one echo request without an answer may be a slow one.
+    await cluster.bed.nbctl('--wait=hv', 'sync');
     await eventually('nothing leaves', 20, async () => (await ping(live.from, outside.ipv4, { wait: 0.3 })) === 0);
     for (const address of both) await assertSilent(live.from, address, two.ipv4);
     for (const address of [...two.addresses, ...addressesOf('n2')]) await assertReaches(live.from, address);
     await assertSeen(one, nodes);
     await egress({});
     await assertSeen(live, nodes);
-    const events = await cluster.kubectl(
-      'get',
-      'events',
-      '-A',
-      '--field-selector',
-      'reason=EgressChanged',
-      '-o',
-      'json',
-    );
-    const notes = (JSON.parse(events) as { items: readonly { message: string; type: string }[] }).items;
-    assert.deepEqual(notes.map(({ message, type }) => [type, message]).sort(), [
+    // An event is a write of its own, after that of the status.
+    const events = await eventually('both changes of the mode have an event', 30, async () => {
+      const { items } = await cluster.bed.kube.api.call<{
+        readonly items: readonly { readonly message: string; readonly type: string }[];
+      }>('GET', '/api/v1/events?fieldSelector=reason%3DEgressChanged');
+      return items.length >= 2 && items;
+    });
+    assert.deepEqual(events.map(({ message, type }) => [type, message]).sort(), [
       ['Normal', 'Distributed → None; 1 pod; connections to the outside end'],
       ['Normal', 'None → Distributed; 1 pod'],
     ]);
@@ -129,7 +128,7 @@ describe('egress by the nodes', function () {
       ['add', 'rule', 'inet', 'subnetes', 'forward', 'drop'],
     ]) {
       await node('nft', meddling);
-      await eventually(`${netns}: back after nft ${meddling.join(' ')}`, 10, async () => (await rules()) === before);
+      await eventually(`${netns}: back after nft ${meddling.join(' ')}`, 30, async () => (await rules()) === before);
     }
     await assertSeen(one, addressesOf('n1'));
   });

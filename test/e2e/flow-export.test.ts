@@ -10,6 +10,7 @@ import { Daemon } from '../bed/processes.ts';
 import { borrowCluster, returnCluster } from '../bed/shared-cluster.ts';
 import { runSubnetes } from '../bed/subnetes.ts';
 import { namespaceNamed, subnet, vpc } from '../expect/objects.ts';
+import { inForce } from '../expect/policies.ts';
 import { eventually, ping } from '../packets/traffic.ts';
 
 const protocols = [
@@ -52,6 +53,11 @@ describe('FlowExports', function () {
       command: [program, '-p', String(port), '-l', flows],
       manifest: cluster.bed.manifest,
       netns: cluster.bed.external.underlayHost.netns,
+    });
+    // A collector that misses the first messages lacks the templates, without which it can't read IPFIX.
+    await eventually(`${program} listens`, 30, async () => {
+      const { stdout } = await cluster.bed.external.underlayHost.from('ss', ['-Hlun', `sport = :${port}`]);
+      return stdout.trim() !== '';
     });
     return {
       protocol,
@@ -135,8 +141,9 @@ describe('FlowExports', function () {
       return nothingLeft();
     }
     await cluster.wait('flowexports/decisions');
+    await inForce(cluster, 'default');
     for (let second = 0; second < 3; second++) {
-      assert.ok((await ping(friend.from, guarded.ipv4 ?? '', { count: 5 })) > 0);
+      assert.ok((await ping(friend.from, guarded.ipv4 ?? '', { count: 5, wait: 10 })) > 0);
       assert.equal(await ping(from.from, guarded.ipv4 ?? '', { count: 5 }), 0);
     }
     const records = (await told('fmt:%sa %da %opid')).split('\n').map((line) => line.trim().split(/\s+/));

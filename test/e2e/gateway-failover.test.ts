@@ -74,8 +74,10 @@ describe('a Gateway', function () {
       gateway('out', 100, onFirstNodes),
       team('out'),
     );
-    pod = await cluster.runPod('pod', { node: 'n3', namespace: 'team' });
     await cluster.wait('vgw/out', 'condition=Ready', patience);
+    // A pod that the controller hears of before its Subnet gets an address of the default Subnet.
+    await cluster.wait('vsub/team', 'condition=Ready', patience);
+    pod = await cluster.runPod('pod', { node: 'n3', namespace: 'team' });
     await sessionsUp();
     await isOn('n1');
     for (const address of host.addresses) await assertReaches(pod.from, address, address, patience);
@@ -230,6 +232,8 @@ describe('a Gateway', function () {
       { name: 'n3', state: 'Standby' },
       { name: 'n1', state: 'Down', reason: 'ProviderNetwork phys is LinkDown.' },
     ]);
+    // The status of the ProviderNetwork is a write of its own.
+    await cluster.wait('vprov/phys', 'jsonpath={.status.conditions[?(@.type=="Ready")].reason}=NodesFailing', patience);
     assert.match(await cluster.kubectl('get', 'vprov', 'phys', '-o', 'wide'), /3 +2 +False +NodesFailing .*eth1.*link/);
     for (const node of ['n2', 'n3']) await external.cut(node);
     await says('no node has a link', (it) => ready(it)?.reason === 'UplinkMissing');

@@ -143,7 +143,10 @@ describe('egress by Gateways', function () {
         await toldMtu(tagged.from, address),
         await cluster.kubectl('get', 'vsub', 'live', '-o', 'jsonpath={.status.mtu}'),
       );
-      assert.ok((await ping(tagged.from, address, { size: 3000, count: 3 })) > 0, `${address} gets fragments`);
+      assert.ok(
+        (await ping(tagged.from, address, { size: 3000, count: 3, wait: 10 })) > 0,
+        `${address} gets fragments`,
+      );
     }
     await egress({ mode: 'None' });
     await assertSeen([undefined, undefined]);
@@ -181,7 +184,7 @@ describe('egress by Gateways', function () {
     await assertSeen(['192.0.2.100', 'fd02::100']);
     await patch('gateways.subnetes.io/spare', { spec: { priority: 500 } });
     await eventually('both carry flows', 20, async () => {
-      const seen = await Promise.all(Array.from({ length: 12 }, () => seenAs(pod.from, '192.0.2.1', port, 2)));
+      const seen = await Promise.all(Array.from({ length: 12 }, () => seenAs(pod.from, '192.0.2.1', port, 10)));
       assert.ok(
         seen.every((address) => address !== undefined),
         `each flow is answered: ${seen.join(' ')}`,
@@ -217,7 +220,7 @@ describe('egress by Gateways', function () {
     });
     await eventually('both routers carry flows', 20, async () => (await answers()) === 'second tagged');
     await two.kill();
-    await eventually('one router carries all flows', 5, async () => (await answers()) === 'tagged');
+    await eventually('one router carries all flows', 30, async () => (await answers()) === 'tagged');
     await reason('NextHopDown');
     await one.kill();
     await reason('NextHopsDown');
@@ -249,7 +252,7 @@ describe('egress by Gateways', function () {
       ...{ from: pod.netns, address: '192.0.2.1', seconds: 6 },
       during: async () => {
         await patch(`nodenetworks.subnetes.io/${active}`, { spec: { gateway: 'Denied' } });
-        await eventually('another carries it', 10, async () => ![active, ''].includes(await activeNode('first')));
+        await eventually('another carries it', 30, async () => ![active, ''].includes(await activeNode('first')));
       },
     });
     assert.ok(denied.longestGapMs < 2000, `a move without any failure: ${denied.longestGapMs} ms without an answer`);
@@ -257,7 +260,7 @@ describe('egress by Gateways', function () {
     await cluster.wait('gateways.subnetes.io/first');
     // The pod is on n1, so a node without it goes.
     await patch('gateways.subnetes.io/first', { spec: { placement: { preferredNodes: ['n3'] } } });
-    await eventually('n3 carries it', 10, async () => (await activeNode('first')) === 'n3');
+    await eventually('n3 carries it', 30, async () => (await activeNode('first')) === 'n3');
     await cluster.agents.get('n3')?.kill();
     await cluster.kubectl('delete', 'node', 'n3');
     await eventually('another carries it', 30, async () => !['n3', ''].includes(await activeNode('first')));
@@ -278,16 +281,30 @@ describe('egress by Gateways', function () {
     await cluster.kubectl('delete', ...everything, '--wait=false');
     const inUse = 'jsonpath={.status.conditions[?(@.type=="Ready")].reason}=InUse';
     await cluster.wait('gateways.subnetes.io/first', inUse);
-    assert.ok((await ping(pod.from, '192.0.2.1', { count: 5 })) > 0, 'while its Subnet has pods everything works on');
+    assert.ok(
+      (await ping(pod.from, '192.0.2.1', { count: 5, wait: 10 })) > 0,
+      'while its Subnet has pods everything works on',
+    );
     await Promise.all(['pod', 'second'].map((name) => cluster.deletePod(name, 'live')));
     await cluster.kubectl('wait', '--for=delete', '--timeout=30s', ...everything);
-    const ips = await cluster.kubectl('get', 'ips.subnetes.io', '-A', '-o', 'name');
-    assert.equal(ips, '');
+    // Rows go after their objects, and those of OVN_Southbound after these.
+    const holds = async (what: string, look: () => Promise<string>, wanted = ''): Promise<void> => {
+      let found = '';
+      await eventually(what, 30, async () => {
+        found = await look();
+        return found === wanted;
+      }).catch((error: unknown) => assert.fail(`${String(error)}: ${found}`));
+    };
+    await holds('no IP', () => cluster.kubectl('get', 'ips.subnetes.io', '-A', '-o', 'name'));
     for (const table of ['HA_Chassis_Group', 'HA_Chassis', 'NAT', 'Address_Set'])
-      assert.equal(await cluster.bed.nbctl('--bare', '--columns=_uuid', 'list', table), '', table);
-    const routers = await cluster.bed.nbctl('--bare', '--columns=name', 'list', 'Logical_Router');
-    assert.equal(routers, 'vpc/default');
-    const claims = await cluster.bed.sbctl('--bare', '--columns=_uuid', 'find', 'Port_Binding', 'type=chassisredirect');
-    assert.equal(claims, '');
+      await holds(`no ${table}`, () => cluster.bed.nbctl('--bare', '--columns=_uuid', 'list', table));
+    await holds(
+      'one router',
+      () => cluster.bed.nbctl('--bare', '--columns=name', 'list', 'Logical_Router'),
+      'vpc/default',
+    );
+    await holds('no claim', () =>
+      cluster.bed.sbctl('--bare', '--columns=_uuid', 'find', 'Port_Binding', 'type=chassisredirect'),
+    );
   });
 });

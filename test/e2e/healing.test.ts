@@ -54,6 +54,8 @@ describe('the northbound database', function () {
       return now.join('\n') === whole.join('\n');
     }).catch(() => {});
     assert.deepEqual(now, whole, what);
+    // Until then the nodes may have the flows of the damage.
+    await cluster.bed.nbctl('--wait=hv', 'sync');
   }
 
   const portOf = async (pod: string): Promise<string> =>
@@ -73,7 +75,6 @@ describe('the northbound database', function () {
     const port = await portOf('a');
     await cluster.bed.nbctl('lsp-set-port-security', port);
     await assertHealed('port security');
-    await cluster.bed.nbctl('--wait=hv', 'sync');
     const macs = await Promise.all(
       [pods.a, pods.b].map(async ({ from }) => (await from('cat', ['/sys/class/net/eth0/address'])).stdout.trim()),
     );

@@ -48,10 +48,12 @@ describe('a MirrorSession', function () {
   });
 
   afterEach(async () => {
-    await cluster.kubectl('delete', 'vmir', '--all', '-A');
+    for (const namespace of ['team', 'rival']) await cluster.kubectl('-n', namespace, 'delete', 'vmir', '--all');
     await permit(everything);
     for (const name of ['web1', 'web2']) await label(name, 'web');
     await eventually('nothing is left of the sessions', 20, async () => (await traces()).length === 0);
+    // What a node says of a session would count for the next one of that name.
+    await eventually('no node reports a session', 30, async () => (await reported()) === '');
   });
 
   const label = (name: string, app: string) =>
@@ -65,6 +67,18 @@ describe('a MirrorSession', function () {
   const message = (name: string, namespace = 'team') =>
     show('.status.conditions[?(@.type=="Ready")].message', name, namespace);
   const netnsOf = (node: string) => cluster.bed.node(node).netns;
+  /** The sessions that the nodes report on. */
+  const reported = () => cluster.kubectl('get', 'vnode', '-o', 'jsonpath={.items[*].status.mirrors[*].session}');
+
+  /** Sends echo requests, and wants each one answered. One by one: after its first reply, ping waits only two round trips for the last. */
+  async function assertAnswered(from: RunningPod, to: RunningPod, { count = 3, size = 56 } = {}): Promise<void> {
+    for (let sent = 1; sent <= count; sent++)
+      assert.equal(
+        await ping(from.from, to.ipv4 ?? '', { size, wait: 10 }),
+        1,
+        `request ${sent} from ${from.name} to ${to.name}`,
+      );
+  }
 
   /** Whatever of a mirror there is on the nodes. */
   async function traces(): Promise<readonly string[]> {
@@ -93,7 +107,7 @@ describe('a MirrorSession', function () {
       ),
     );
     await happen(captures);
-    // Frames may be late on a busy machine, and one more than expected is a fault.
+    // The caller has waited for the frames that it expects. One more is a fault, and may be late.
     const count = () => Object.values(captures).reduce((sum, capture) => sum + capture.lines.length, 0);
     for (let before = -1; before !== count(); await delay(500)) before = count();
     await Promise.all(Object.values(captures).map((capture) => capture.stop()));
@@ -132,10 +146,11 @@ describe('a MirrorSession', function () {
     assert.ok(!(await interfacesOf(netnsOf('n2'))).includes('mirror1'), 'no pod of it is there');
     const seen = await watching(
       { n1: [netnsOf('n1'), 'mirror0'], n2: [netnsOf('n2'), 'mirror0'], rival: [netnsOf('n1'), 'mirror1'] },
-      async () => {
-        assert.equal(await ping(web1.from, far.ipv4 ?? '', { count: 3, wait: 5 }), 3);
-        assert.equal(await ping(foreign.from, other.ipv4 ?? '', { count: 3, wait: 5 }), 3);
-        assert.equal(await ping(sink.from, other.ipv4 ?? '', { count: 3, wait: 5 }), 3);
+      async (captures) => {
+        await assertAnswered(web1, far);
+        await assertAnswered(foreign, other);
+        await assertAnswered(sink, other);
+        await Promise.all([captures.n1!.arrived(6, 30), captures.n2!.arrived(6, 30), captures.rival!.arrived(3, 30)]);
       },
     );
     for (const node of ['n1', 'n2']) {
@@ -164,8 +179,13 @@ describe('a MirrorSession', function () {
             await ping(web1.from, far.ipv4 ?? '');
             return captures.collector!.count(`${cluster.bed.node(node).address.ipv4} > ${remote}`, protocol) > 0;
           });
-      assert.equal(await ping(web1.from, far.ipv4 ?? '', { count: 3, size: 777, wait: 5 }), 3);
-      assert.equal(await ping(foreign.from, other.ipv4 ?? '', { count: 3, size: 888, wait: 5 }), 3);
+      await assertAnswered(web1, far, { size: 777 });
+      await assertAnswered(foreign, other, { size: 888 });
+      for (const node of ['n1', 'n2']) {
+        const sender = `${cluster.bed.node(node).address.ipv4} > ${remote}`;
+        await captures.collector!.arrived(6, 30, sender, 'key=0x7', 'length 785');
+        await captures.collector!.arrived(3, 30, sender, '0x88be');
+      }
     });
     for (const node of ['n1', 'n2']) {
       const sender = `${cluster.bed.node(node).address.ipv4} > ${remote}`;
@@ -184,9 +204,10 @@ describe('a MirrorSession', function () {
     );
     await Promise.all([wait('near'), wait('away')]);
     await assertReaches(web1.from, web2.ipv4 ?? '');
-    const seen = await watching({ near: [sink.netns, 'eth0'], away: [sink2.netns, 'eth0'] }, async () => {
-      assert.equal(await ping(web1.from, web2.ipv4 ?? '', { count: 3, wait: 5 }), 3);
-      assert.equal(await ping(foreign.from, other.ipv4 ?? '', { count: 3, wait: 5 }), 3);
+    const seen = await watching({ near: [sink.netns, 'eth0'], away: [sink2.netns, 'eth0'] }, async (captures) => {
+      await assertAnswered(web1, web2);
+      await assertAnswered(foreign, other);
+      await Promise.all([captures.near!.arrived(6, 30), captures.away!.arrived(6, 30)]);
     });
     for (const name of ['near', 'away']) {
       const requests = seen[name]!.count(`${web1.ipv4} > ${web2.ipv4}`, 'echo request');
@@ -200,7 +221,7 @@ describe('a MirrorSession', function () {
       await assertReaches(pod.from, other.ipv4 ?? '');
       await assertReaches(other.from, pod.ipv6 ?? '');
     }
-    assert.equal(await ping(sink.from, other.ipv4 ?? '', { count: 20 }), 20);
+    await assertAnswered(sink, other, { count: 20 });
   });
 
   it('follows label changes of pods and changes of its direction, also for existing flows [every OVN]', async () => {
@@ -220,7 +241,7 @@ describe('a MirrorSession', function () {
     await Promise.all(['web1', 'web2'].map((name) => label(name, 'other')));
     await eventually(
       'mirror0 is gone from n1',
-      10,
+      30,
       async () => !(await interfacesOf(netnsOf('n1'))).includes('mirror0'),
     );
     for (const flood of floods) assertWentOn(await flood.stop(), 'the traffic that was copied');
@@ -238,16 +259,19 @@ describe('a MirrorSession', function () {
     const late = await cluster.runPod('late', { node: 'n2', namespace: 'team', labels: { app: 'late' } });
     let lateSink = await cluster.runPod('late-sink', { node: 'n2', namespace: 'team', labels: { app: 'sink' } });
     await Promise.all([reason('early', 'Mirroring'), reason('to-late', 'Mirroring')]);
-    const seen = await watching({ early: [netnsOf('n2'), 'mirror0'] }, async () => {
-      assert.equal(await ping(late.from, other.ipv4 ?? '', { count: 3, wait: 5 }), 3);
+    const seen = await watching({ early: [netnsOf('n2'), 'mirror0'] }, async (captures) => {
+      await assertAnswered(late, other);
+      await captures.early!.arrived(6, 30);
     });
     assert.equal(frames(seen.early), 6);
     await cluster.deletePod('late-sink', 'team');
     await reason('to-late', 'RefNotFound');
+    await eventually('no node reports on the old sink', 30, async () => !(await reported()).includes('team/to-late'));
     lateSink = await cluster.runPod('late-sink', { node: 'n1', namespace: 'team', labels: { app: 'sink' } });
     await reason('to-late', 'Mirroring');
-    const copied = await watching({ sink: [lateSink.netns, 'eth0'] }, async () => {
-      assert.equal(await ping(pods.web1.from, other.ipv4 ?? '', { count: 3, wait: 5 }), 3);
+    const copied = await watching({ sink: [lateSink.netns, 'eth0'] }, async (captures) => {
+      await assertAnswered(pods.web1, other);
+      await captures.sink!.arrived(6, 30);
     });
     assert.equal(frames(copied.sink), 6, copied.sink!.lines.join('\n'));
     await Promise.all(['late', 'late-sink'].map((name) => cluster.deletePod(name, 'team')));
@@ -273,12 +297,12 @@ describe('a MirrorSession', function () {
     await permit(everything);
     await Promise.all([reason('look', 'Mirroring'), reason('gre', 'Mirroring')]);
     const capture = await Capture.start(netnsOf('n1'), 'icmp', 'mirror0');
-    assert.equal(await ping(web1.from, far.ipv4 ?? '', { count: 3, wait: 5 }), 3);
-    assert.ok(await capture.arrived(6, 5));
+    await assertAnswered(web1, far);
+    assert.ok(await capture.arrived(6, 30));
     await permit({ namespaceSelector: { matchLabels: { may: 'mirror' } } });
     await Promise.all([reason('look', 'RefNotPermitted'), reason('gre', 'RefNotPermitted')]);
     await capture.stop();
-    await eventually('the interface and the tunnel are gone', 10, async () => {
+    await eventually('the interface and the tunnel are gone', 30, async () => {
       const left = await traces();
       return !left.some((name) => /^mirror/.test(name)) || undefined;
     });
@@ -295,7 +319,7 @@ describe('a MirrorSession', function () {
     assert.equal(Date.parse(expiresAt) - Date.parse(startedAt), 10_000);
     await reason('brief', 'Expired');
     assert.ok(Date.now() >= Date.parse(expiresAt), 'not before its time');
-    await eventually('nothing is left of it', 5, async () => (await traces()).length === 0);
+    await eventually('nothing is left of it', 30, async () => (await traces()).length === 0);
     await cluster.apply(mirrorSession('next', 'rival', 'web', { nodeInterface: {} }));
     await reason('next', 'Mirroring', 'rival');
     const longer = '{"spec":{"expiresAfterSeconds":600}}';

@@ -23,9 +23,14 @@ describe("the nodes' own networks", function () {
       ['n2', 12],
     ] as const)
       await cluster.bed.node(name).exec('ip', ['address', 'add', `192.0.2.${last}/24`, 'dev', 'eth1']);
-    await eventually('agents report the second network', 20, async () =>
-      JSON.stringify((await object('nodenetworks/n2')).status?.hostNetworks).includes('"192.0.2.0/24"'),
-    );
+    for (const name of ['n1', 'n2']) {
+      await eventually(`${name} reports the second network`, 20, async () =>
+        JSON.stringify((await object(`nodenetworks/${name}`)).status?.hostNetworks ?? []).includes('"192.0.2.0/24"'),
+      );
+      await cluster.wait(`vnode/${name}`);
+    }
+    // The tests compare the routes before and after.
+    await eventually('the default Subnet has its route', 30, async () => (await routesTo('10.244.0.0/16')).length > 0);
   });
 
   after(() => cluster?.down());
@@ -81,7 +86,9 @@ describe("the nodes' own networks", function () {
       const ready = await condition('subnets/later', 'Ready');
       return ready?.status === 'True' && /198\.51\.100\.0\/24.*n1.*eth1/.test(ready.message);
     });
-    assert.match((await condition('nodenetworks/n1', 'Ready'))?.message ?? '', /198\.51\.100\.0\/24/);
+    await eventually('the condition of the node names the network', 20, async () =>
+      (await condition('nodenetworks/n1', 'Ready'))?.message.includes('198.51.100.0/24'),
+    );
     const second = await cluster.runPod('second', { node: 'n1', namespace: 'later' });
     await assertReaches(second.from, pod.ipv4 ?? '', 'another pod of the Subnet');
     await Promise.all([cluster.deletePod('first', 'later'), cluster.deletePod('second', 'later')]);
