@@ -1,0 +1,15 @@
+/**
+ * Keeps the node's kernel from acting on what a pod sends. The userspace datapath reads copies of the frames, so the kernel gets them too, before
+ * OVN has checked anything: a pod could reach the node and its networks past its Vpc and all policies.
+ */
+import { setSysctl } from '../host/sysctl.ts';
+
+/** Shields the node's end of a pod's link, which has no address (ip-sysctl in the kernel's documentation). */
+export async function shieldLink(hostInterface: string): Promise<void> {
+  await Promise.all([
+    // On an interface without addresses both modes drop every packet whose source has no route through it (fib_frontend.c, __fib_validate_source).
+    setSysctl(`ipv4/conf/${hostInterface}/rp_filter`, 1),
+    setSysctl(`ipv4/conf/${hostInterface}/arp_ignore`, 8),
+    setSysctl(`ipv6/conf/${hostInterface}/disable_ipv6`, 1),
+  ]);
+}
