@@ -27,6 +27,7 @@ const collections = {
   vpcs: '/apis/subnetes.io/v1alpha1/vpcs',
   gateways: '/apis/subnetes.io/v1alpha1/gateways',
   providernetworks: '/apis/subnetes.io/v1alpha1/providernetworks',
+  qospolicies: '/apis/subnetes.io/v1alpha1/qospolicies',
   networkconfigs: '/apis/subnetes.io/v1alpha1/networkconfigs',
   nodenetworks: '/apis/subnetes.io/v1alpha1/nodenetworks',
 } as const;
