@@ -36,6 +36,7 @@ type Condition = {
   readonly status: string;
   readonly reason?: string;
   readonly message?: string;
+  readonly lastTransitionTime?: string;
 };
 
 type AgentPod = KubeObject & {
@@ -54,6 +55,8 @@ export class AgentPresence {
   readonly #pods: Reflector<AgentPod>;
   /** Nodes whose agent is not ready: the timer of the grace period; `undefined` when that is over. */
   readonly #unready = new Map<string, NodeJS.Timeout | undefined>();
+  /** Nodes whose agent had no NetworkConfig: their grace period begins anew when there is one. */
+  readonly #excused = new Set<string>();
 
   constructor(context: StageContext, options: { readonly graceMs?: number } = {}) {
     this.#context = context;
@@ -90,13 +93,18 @@ export class AgentPresence {
       clearTimeout(this.#unready.get(node));
       this.#unready.delete(node);
       this.#queue.add(node);
-    } else if (!this.#unready.has(node)) {
-      const timer = setTimeout(() => {
-        this.#unready.set(node, undefined);
-        this.#queue.add(node);
-      }, this.#graceMs);
-      this.#unready.set(node, timer);
-    }
+    } else if (!this.#unready.has(node)) this.#beginGrace(node);
+    // The reason may be another one now.
+    else if (this.#unready.get(node) === undefined) this.#queue.add(node);
+  }
+
+  #beginGrace(node: string): void {
+    clearTimeout(this.#unready.get(node));
+    const timer = setTimeout(() => {
+      this.#unready.set(node, undefined);
+      this.#queue.add(node);
+    }, this.#graceMs);
+    this.#unready.set(node, timer);
   }
 
   /** The agent's pods on a node: two while one replaces the other, and none while Subnetes is being uninstalled. */
@@ -108,6 +116,8 @@ export class AgentPresence {
     const { client, store, log } = this.#context;
     // Without a NetworkConfig no agent is ready. The events of new pods say so, which helps more than nodes that take none.
     const configured = store.world.get('NetworkConfig', defaultName) !== undefined;
+    if (!configured && this.#unready.has(name)) this.#excused.add(name);
+    else if (this.#excused.delete(name) && this.#unready.has(name)) this.#beginGrace(name);
     const away = configured && this.#unready.has(name) && this.#unready.get(name) === undefined;
     const node = await client.get(sources.Node.type, { name }).catch((error: unknown) => {
       if (error instanceof KubeError && error.notFound) return undefined;
@@ -119,10 +129,11 @@ export class AgentPresence {
     const present = conditions.find(({ type }) => type === 'NetworkUnavailable');
     const isOurs = present?.status === 'True' && present.reason === awayReason;
     // A cloud's route controller uses the condition as well. Its value stays.
-    if (away ? present?.status === 'True' : !isOurs) return false;
+    if (isOurs ? away && present.message === this.#explain(name) : !away || present?.status === 'True') return false;
     const now = new Date().toISOString().replace(/\.\d+Z$/, 'Z');
+    const since = (away && isOurs && present.lastTransitionTime) || now;
     const condition = {
-      ...{ type: 'NetworkUnavailable', lastHeartbeatTime: now, lastTransitionTime: now },
+      ...{ type: 'NetworkUnavailable', lastHeartbeatTime: now, lastTransitionTime: since },
       ...(away
         ? { status: 'True', reason: awayReason, message: this.#explain(name) }
         : { status: 'False', reason: backReason, message: 'The Subnetes agent can attach pods.' }),

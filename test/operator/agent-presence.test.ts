@@ -27,13 +27,14 @@ describe('the controller and a node whose agent is away', () => {
   let server: ScriptedServer;
   let client: KubeClient;
   let presence: AgentPresence;
+  let listener: { put(kind: string): void };
 
-  const pod = (version: number, ready: boolean) => ({
+  const pod = (version: number, ready: boolean, reason = 'CrashLoopBackOff') => ({
     metadata: { namespace: 'subnetes-system', name: 'agent-x', uid: 'u', resourceVersion: String(version) },
     spec: { nodeName: 'n1' },
     status: {
       conditions: [{ type: 'Ready', status: ready ? 'True' : 'False' }],
-      containerStatuses: [{ state: ready ? {} : { waiting: { reason: 'CrashLoopBackOff' } } }],
+      containerStatuses: [{ state: ready ? {} : { waiting: { reason } } }],
     },
   });
   const bookmark = { metadata: { resourceVersion: '5', annotations: { 'k8s.io/initial-events-end': 'true' } } };
@@ -72,7 +73,7 @@ describe('the controller and a node whose agent is away', () => {
     });
     client = new KubeClient({ server: server.url });
     const store = { world: { get: () => (hasNetworkConfig ? {} : undefined) }, raw: () => nodeNetwork };
-    const feed = { listen: () => {}, put: () => {} };
+    const feed = { listen: (given: typeof listener) => (listener = given), put: () => {} };
     const line = { submit: (act: () => void) => act() };
     const context = { client, store, feed, line, log: silentLog } as unknown as StageContext;
     presence = new AgentPresence(context, { graceMs: 50 });
@@ -103,6 +104,27 @@ describe('the controller and a node whose agent is away', () => {
     watch?.write(eventLine('MODIFIED', pod(8, true)));
     while (writes === 1) await delay(5);
     assert.equal(unavailable()?.status, 'False');
+  });
+
+  it('names the latest reason', async () => {
+    await start();
+    while (writes === 0) await delay(5);
+    watch?.write(eventLine('MODIFIED', pod(8, false, 'ErrImagePull')));
+    while (writes === 1) await delay(5);
+    assert.equal(unavailable()?.status, 'True');
+    assert.match(String(unavailable()?.message), /ErrImagePull/);
+  });
+
+  it('gives agents the grace period again when the NetworkConfig is created', async () => {
+    hasNetworkConfig = false;
+    await start();
+    const looks = () =>
+      server.requests.filter(({ method, path }) => method === 'GET' && path.endsWith('/nodes/n1')).length;
+    while (looks() === 0) await delay(5);
+    hasNetworkConfig = true;
+    listener.put('NetworkConfig');
+    while (writes === 0) await delay(5);
+    assert.equal(looks(), 3, 'after the first grace period, for the NetworkConfig, and after the second');
   });
 
   it('writes nothing when another controller uses the condition', async () => {
