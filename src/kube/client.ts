@@ -286,6 +286,7 @@ export class KubeClient {
     const gate = write && options.unfenced !== true ? this.#options.fence : undefined;
     const backoff = new Backoff(100, 5_000);
     let renewToken = false;
+    let earlier: unknown;
     for (let attempt = 1; ; attempt += 1) {
       if (this.#closed) throw new KubeError('the client is closed', { reason: 'Closed', executed: 'no' });
       const started = performance.now();
@@ -301,6 +302,10 @@ export class KubeClient {
         status = response.status;
         return readBody(`${verb} ${type.plural}`, response);
       } catch (error) {
+        // The last attempt can have milliseconds left. The one before it says why the server was not reached.
+        if (error instanceof KubeError && error.reason === 'DeadlineExceeded' && error.executed === 'no')
+          throw earlier ?? error;
+        earlier = error;
         const again = retryDelayMs(error, write, attempt, renewToken, backoff);
         if (again === undefined || this.#closed || performance.now() + again >= ends) throw error;
         renewToken = (error as KubeError).status === 401;

@@ -1,6 +1,8 @@
 // The client against a scripted server: what may be tried again, what must not be, and answers that are not what they should be.
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import {
@@ -97,6 +99,22 @@ describe('the client at a server that misbehaves', () => {
       client.get(configMaps, ref),
       (error: KubeError) => error.status === 429 && error.retryAfterSeconds === 3600,
     );
+  });
+
+  it('says why the server was not reached when the last attempt runs out of time', async () => {
+    let connections = 0;
+    // It ends the first TLS handshake and never answers another.
+    const server = createServer((socket) =>
+      connections++ === 0 ? socket.destroy() : socket.on('error', () => {}).resume(),
+    );
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    const { port } = server.address() as AddressInfo;
+    const client = new KubeClient({ server: `https://127.0.0.1:${port}` }, { deadlineMs: 3_000 });
+    closers.push(
+      () => client.close(),
+      () => void server.close(),
+    );
+    await assert.rejects(client.get(configMaps, ref), { reason: 'Unreachable' });
   });
 
   it('ends a call whose answer begins and never ends', async () => {
