@@ -194,14 +194,24 @@ export class LeaderElection {
     this.#ended.abort();
     await this.#renewing;
     await this.#watch.stop();
-    const lease = this.#seen;
-    if (!held || lease?.spec?.holderIdentity !== this.identity) return;
+    if (!held) return;
     try {
-      await this.#write(lease, { ...lease.spec, holderIdentity: '', leaseDurationSeconds: 1, renewTime: microTime() });
-      this.#log.info('leadership released', { lease: this.#options.name, identity: this.identity });
+      await this.#giveBack().catch(async (error: unknown) => {
+        if (!(error instanceof KubeError && error.conflict)) throw error;
+        // A successor has just answered, or a client has set a label.
+        await this.#reread(undefined);
+        await this.#giveBack();
+      });
     } catch (error) {
       this.#log.warn('the lease could not be released, it will run out', { error: message(error) });
     }
+  }
+
+  async #giveBack(): Promise<void> {
+    const lease = this.#seen;
+    if (lease?.spec?.holderIdentity !== this.identity) return;
+    await this.#write(lease, { ...lease.spec, holderIdentity: '', leaseDurationSeconds: 1, renewTime: microTime() });
+    this.#log.info('leadership released', { lease: this.#options.name, identity: this.identity });
   }
 
   /** Waits until the Lease may be taken, and tries to. Undefined: another candidate was faster, or the server did not answer. */

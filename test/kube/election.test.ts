@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { type ChildProcess, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
+import { mock } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import {
   type KubeClient,
@@ -99,6 +100,19 @@ describe('leader election', () => {
     assert.equal(first.leader.holds(), false);
     const lease = await changed;
     assert.equal(lease.spec?.leaseTransitions, first.leadership.transitions + 1);
+  });
+
+  it('hands back a Lease that another client changes at that moment', async () => {
+    const leader = candidate();
+    await leader.acquire(patience());
+    const replace = client.replace.bind(client);
+    const replacing = mock.method(client, 'replace', async (...args: Parameters<typeof replace>) => {
+      if ((args[1] as Lease).spec?.holderIdentity === '')
+        await client.patch(leases, { namespace, name: 'leader' }, { metadata: { labels: { seen: 'yes' } } });
+      return replace(...args);
+    });
+    await leader.release().finally(() => replacing.mock.restore());
+    assert.equal((await readLease()).spec?.holderIdentity ?? '', '');
   });
 
   it('finds a successor that can lead, and stays the leader while none can', async () => {
