@@ -128,14 +128,14 @@ export function resourceOf({ apiVersion, kind, metadata }: Manifest): ResourceTy
   return { group, version, kind, plural, namespaced: metadata.namespace !== undefined };
 }
 
-/** An object without what every write of it may change. */
+/** An object without what every write of it may change, and without the status, which controllers write at any time. */
 function contentOf(object: Manifest): string {
   const {
     managedFields: _managed,
     resourceVersion: _version,
     ...metadata
   } = object.metadata as Record<string, unknown>;
-  return JSON.stringify({ ...object, metadata }, (_key, value) =>
+  return JSON.stringify({ ...object, metadata, status: undefined }, (_key, value) =>
     typeof value === 'object' && value !== null && !Array.isArray(value)
       ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
       : value,
