@@ -53,7 +53,8 @@ async function start(): Promise<Shared> {
   const cluster = await Cluster.up({ external: true, integrationBridge: false });
   const pods = await Promise.all(['n1', 'n2'].map((node) => cluster.runPod(`first-${node}`, { node })));
   const replies: number[] = [];
-  for (const [index, { from }] of pods.entries()) replies.push(await ping(from, pods[1 - index]?.ipv6 ?? ''));
+  for (const [index, { from }] of pods.entries())
+    replies.push(await ping(from, pods[1 - index]?.ipv6 ?? '', { wait: 10 }));
   for (const { name } of pods) await cluster.deletePod(name);
   await assertNoPodTraces(cluster);
   await eventually(

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import type { Cluster } from '../bed/cluster.ts';
 import { interfacesOf } from '../bed/cluster.ts';
+import type { KubeObject } from '../bed/kube-api.ts';
 import { eventually } from '../packets/traffic.ts';
 import { writtenTables } from './northbound-tables.ts';
 
@@ -31,19 +32,13 @@ export async function podTraces(cluster: Cluster): Promise<PodTraces> {
       )
     ).flat();
   const [ips, logical, switchPorts, links] = await Promise.all([
-    bed.kubectl(
-      'get',
-      'ips.subnetes.io',
-      '-A',
-      '-o',
-      'jsonpath={range .items[*]}{.metadata.namespace}/{.metadata.name}{"\\n"}{end}',
-    ),
+    bed.kube.api.call<{ readonly items: readonly KubeObject[] }>('GET', '/apis/subnetes.io/v1alpha1/ips'),
     bed.nbctl('--bare', '--no-headings', '--columns=name', 'list', 'Logical_Switch_Port'),
     perNode(async (node) => lines(await bed.node(node).vsctl('list-ports', 'br-int')).filter(isPodLink)),
     perNode(async (node) => (await interfacesOf(bed.node(node).netns)).filter(isPodLink)),
   ]);
   return {
-    ips: [...lines(ips)].sort(),
+    ips: ips.items.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`).sort(),
     // Ports of infrastructure have a slash in their names, which no Kubernetes name has.
     logicalPorts: lines(logical)
       .filter((name) => !name.includes('/'))

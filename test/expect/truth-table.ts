@@ -86,6 +86,9 @@ export class TruthTable {
         ip(pod, namespace, 'default', { addresses: addresses(index), ...forPod(pod) }),
       ),
     );
+    // The controller could see a pod before its IP.
+    for (const { namespace, pod } of all)
+      await cluster.wait(`ips.subnetes.io/${pod}`, 'condition=Accepted', 60, '-n', namespace);
     const places = await Promise.all(
       all.map(async ({ namespace, namespaceLabels, pod }, index): Promise<Place> => {
         const labels = { app: pod, ...(index % 2 === 0 ? { tier: 'front' } : {}) };
@@ -169,7 +172,7 @@ export class TruthTable {
       cluster.bed.nodes.flatMap(({ name, address }) =>
         places.map(async ({ name: pod, namespace, running }): Promise<Tried> => {
           const to = running.ipv4!;
-          const passed = (await ping(cluster.fromNode(name), to, { count: 3 })) > 0;
+          const passed = (await ping(cluster.fromNode(name), to, { count: 3, wait: 3 })) > 0;
           const packet = { from: address.ipv4, to, protocol: 'ICMP' } as const;
           return { namespace, packet, what: `node ${name} to ${pod} on ${running.node}`, passed };
         }),

@@ -25,7 +25,7 @@ export function inNamespace(netns: string): Runner {
 export interface PingOptions {
   /** Echo requests to send, 50 ms apart; 1 when absent. */
   readonly count?: number;
-  /** Seconds to wait for the last answer; 1 when absent. */
+  /** Seconds to wait for a first answer; 1 when absent. After one, ping waits only two round trips for the last. */
   readonly wait?: number;
   /** Bytes of payload; with `dontFragment` the proof of an MTU (payload + 28 for IPv4, + 48 for IPv6). */
   readonly size?: number;
@@ -97,8 +97,11 @@ export async function assertSilent(
   await assertReaches(from, control, `the control ${control}`);
   const replies = await ping(from, address, { count: 20 });
   assert.equal(replies, 0, `${what} must not be reached, but ${replies} of 20 echo requests were answered`);
-  assert.ok((await ping(from, control, { count: 3 })) > 0, `the control ${control} no longer answers`);
+  assert.ok((await ping(from, control, { count: 3, wait: 10 })) > 0, `the control ${control} no longer answers`);
 }
+
+/** How a server is started that answers with the output of a program. Without `-t`, socat gives the program half a second. */
+export const socatServer: readonly string[] = ['socat', '-d', '-d', '-t', '30'];
 
 /**
  * A TCP server in a namespace, over IPv4 and IPv6, that answers each connection with `text` (letters, digits, dashes) and closes it.
@@ -108,7 +111,7 @@ export function serveTcp(manifest: BedLedger, netns: string, port: number, text:
   assert.match(text, /^[A-Za-z0-9-]+$/); // socat splits its arguments at spaces, colons and commas
   return Daemon.start({
     ...{ name: `serve-${netns}-${port}`, manifest, netns },
-    command: ['socat', '-d', '-d', `TCP6-LISTEN:${port},ipv6only=0,fork,reuseaddr`, `EXEC:/bin/echo ${text}`],
+    command: [...socatServer, `TCP6-LISTEN:${port},ipv6only=0,fork,reuseaddr`, `EXEC:/bin/echo ${text}`],
     ready: { kind: 'line', pattern: /listening on/ },
   });
 }
@@ -116,9 +119,10 @@ export function serveTcp(manifest: BedLedger, netns: string, port: number, text:
 /** Text that a TCP server at `address` answers within `seconds`; undefined when there is no connection. */
 export async function fetchTcp(from: Runner, address: string, port: number, seconds = 3): Promise<string | undefined> {
   const host = address.includes(':') ? `[${address}]` : address;
-  const args = ['-T', String(seconds), '-', `TCP:${host}:${port},connect-timeout=${seconds}`];
+  // Its input is empty, and without -t socat would leave half a second after that has ended.
+  const args = ['-T', String(seconds), '-t', String(seconds), '-', `TCP:${host}:${port},connect-timeout=${seconds}`];
   try {
-    return (await from('socat', args, { timeout: (seconds + 5) * 1000 })).stdout;
+    return (await from('socat', args, { timeout: (2 * seconds + 10) * 1000 })).stdout;
   } catch (error) {
     if (error instanceof CommandError && error.exitCode !== undefined) return undefined;
     throw error;

@@ -2,7 +2,7 @@
 import { formatAddress, parseAddress } from '../../src/net/address.ts';
 import type { BedLedger } from '../bed/bed-ledger.ts';
 import { Daemon } from '../bed/processes.ts';
-import { fetchTcp, type Runner } from './traffic.ts';
+import { fetchTcp, type Runner, socatServer } from './traffic.ts';
 
 /** A TCP server in a namespace, over IPv4 and IPv6, that answers each connection with the address that it comes from. */
 export async function serveWhoAsks(manifest: BedLedger, netns: string, port: number): Promise<void> {
@@ -11,7 +11,7 @@ export async function serveWhoAsks(manifest: BedLedger, netns: string, port: num
     Object.entries(listeners).map(([family, listener]) =>
       Daemon.start({
         ...{ name: `who-asks-${netns}-${port}-${family}`, manifest, netns },
-        command: ['socat', '-d', '-d', listener, 'EXEC:printenv SOCAT_PEERADDR'],
+        command: [...socatServer, listener, 'EXEC:printenv SOCAT_PEERADDR'],
         ready: { kind: 'line', pattern: /listening on/ },
       }),
     ),
