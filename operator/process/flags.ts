@@ -43,6 +43,6 @@ function usage(program: string, { options = {}, allowPositionals = false }: Pars
     const standard = option.default === undefined || option.default === '' ? '' : ` (${String(option.default)})`;
     return `  --${name}=…${standard}`;
   });
-  const head = `usage: ${program}${allowPositionals ? ' what' : ''} [flags]; what they mean is in README.md, On a cluster`;
+  const head = `usage: ${program}${allowPositionals ? ' what' : ''} [flags]; what they mean is in docs/flags.md`;
   return [head, ...flags].join('\n');
 }
