@@ -16,6 +16,12 @@ describe('objects that share parts', () => {
       assert.deepEqual(withSharedParts(structuredClone(each)), each);
   });
 
+  it('keep keys that every object has as their own', () => {
+    const text =
+      '{"metadata":{"name":"a","labels":{"__proto__":"a text of some length","constructor":"a text of some length"}}}';
+    assert.equal(JSON.stringify(withSharedParts(JSON.parse(text))), text);
+  });
+
   it('hold what is equal once', () => {
     const [a, b, c] = [pod('a', 'web'), pod('b', 'web'), pod('c', 'db')].map((each) => withSharedParts(each));
     assert.equal(a!.metadata.labels, b!.metadata.labels);
