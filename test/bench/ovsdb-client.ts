@@ -27,16 +27,19 @@ export async function ovsdbClient(): Promise<readonly Finding[]> {
   const bed = await OvsdbBed.create();
   try {
     const found: Finding[] = [];
-    const tell = (what: string, rows: number, unit: string, goal: boolean, costs: Readonly<Record<Who, Costs>>) =>
-      found.push(...findings({ what, rows, unit, goal, costs, versions, sizes, python: python !== undefined }));
+    const tell = (what: string, rows: number, costs: Readonly<Record<Who, Costs>>) =>
+      found.push(...findings({ what, rows, costs, versions, sizes }));
     for (const count of counts) {
       const server = await bed.standalone({ file: bed.root.schema('ovn-nb') });
       await fill(server, count);
       const columns = await columnsOf(server);
-      // Large dumps take Python most of a minute.
-      const fewer = count > 50_000 ? { ...rounds, rounds: Math.min(2, rounds.rounds) } : rounds;
-      const costs = await interleave(sides('dump', server, count, bed, python !== undefined, columns), fewer);
-      tell(`dump of ${count.toLocaleString('en')} rows`, count, 'rows/s', true, costs);
+      // A large dump takes Python most of a minute, and the others long enough to need no warm-up.
+      const isLarge = count > 50_000;
+      const costs = await interleave(
+        sides('dump', server, count, bed, python !== undefined && !isLarge, columns),
+        isLarge ? { rounds: Math.min(2, rounds.rounds), warmUp: 0 } : rounds,
+      );
+      tell(`dump of ${count.toLocaleString('en')} rows`, count, costs);
       await server.kill();
     }
     const server = await bed.standalone({ file: bed.root.schema('ovn-nb') });
@@ -44,8 +47,6 @@ export async function ovsdbClient(): Promise<readonly Finding[]> {
     tell(
       `${written.toLocaleString('en')} rows in batches of ${batchSize}`,
       written,
-      'rows/s',
-      true,
       await interleave(
         {
           ours: (round) => emptied(server, () => writers.ours(round)),
@@ -95,18 +96,16 @@ function sides(
 interface Told {
   readonly what: string;
   readonly rows: number;
-  readonly unit: string;
-  readonly goal: boolean;
   readonly costs: Readonly<Record<Who, Costs>>;
-  readonly python: boolean;
   readonly versions: Finding['versions'];
   readonly sizes: Finding['sizes'];
 }
 
-function findings({ what, rows, unit, costs, python, versions, sizes }: Told): readonly Finding[] {
+function findings({ what, rows, costs, versions, sizes }: Told): readonly Finding[] {
   const { ours, bare, python: idl } = costs;
+  const python = !Number.isNaN(idl.wall);
   const cpu = `CPU time of the client: ours ${ours.cpu.toFixed(2)} s, bare ${bare.cpu.toFixed(2)} s${python ? `, Python ${idl.cpu.toFixed(2)} s` : ''}; wall ${ours.wall.toFixed(2)}, ${bare.wall.toFixed(2)}${python ? `, ${idl.wall.toFixed(2)}` : ''} s.`;
-  const common = { item: 'ovsdb-client', unit, versions, sizes, value: rows / ours.wall } as const;
+  const common = { item: 'ovsdb-client', unit: 'rows/s', versions, sizes, value: rows / ours.wall } as const;
   return [
     {
       ...{ ...common, what, note: cpu, goal: { of: 'ratio', atLeast: 0.7 } },

@@ -52,7 +52,7 @@ async function measure(): Promise<Found> {
     const count = countOf(round);
     await cluster.createPods(namespace, count);
     // What pods of the last round have still to be told, they are told now.
-    await controller.quiet();
+    if (round >= 0) await controller.quiet();
     const [before, transactionsBefore] = [await controller.writesBySort(), await controller.transactions()];
     await controller.vitals();
     const arrived = cluster.rowsOf(namespace, () => true, count, 120);
@@ -67,6 +67,9 @@ async function measure(): Promise<Found> {
     if (round >= 0) {
       vitals.push(await controller.vitals());
       transactions.push(((await controller.transactions()) - transactionsBefore) / count);
+    }
+    // Counting means waiting until the controller is silent, so one round does it.
+    if (round === rounds - 1) {
       await controller.quiet();
       const after = [...(await controller.writesBySort())];
       const more = after.map(([sort, number]) => [sort, number - (before.get(sort) ?? 0)] as const);

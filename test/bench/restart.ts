@@ -4,6 +4,7 @@ import { run } from '../../tools/command.ts';
 import { processorSeconds, residentBytes } from '../expect/cpu-time.ts';
 import { bytesOf, type Part, partsOfController, timesOf } from './attribution.ts';
 import { type BenchCluster, benchCluster } from './cluster.ts';
+import type { BenchController } from './controller.ts';
 import { type Finding, median } from './measurement.ts';
 import type { Vitals } from './probe.ts';
 import { type Cost, costOf, interleave, size, sizeList } from './runner.ts';
@@ -57,6 +58,9 @@ async function measure(): Promise<Found> {
     const seen: Vitals[] = [];
     const namespace = await cluster.namespace();
     await cluster.serve(namespace);
+    // This life also warms the servers up for those that count.
+    const times = await timeParts(cluster, namespace);
+    const lives = Math.min(rounds, count > 20_000 ? 2 : 3);
     const costs = await interleave(
       {
         ours: async (round): Promise<Cost> => {
@@ -68,28 +72,25 @@ async function measure(): Promise<Found> {
           });
           const cpu = processorSeconds(controller.daemon.program);
           controller = await controller.leading();
-          if (round >= 0) {
-            seen.push(await controller.vitals());
-            const milestones = [...(await controller.milestones())].toReversed();
-            phases.push(milestones.map(([message, seconds]) => `${seconds.toFixed(1)} s ${message}`).join('; '));
-          }
+          seen.push(await controller.vitals());
+          const milestones = [...(await controller.milestones())].toReversed();
+          phases.push(milestones.map(([message, seconds]) => `${seconds.toFixed(1)} s ${message}`).join('; '));
+          // The last life writes the statuses that all of them have put off.
+          if (round === lives - 1) await controller.quiet();
           await cluster.stopController();
           return { wall, cpu };
         },
         bare: () => bare(cluster),
       },
-      { rounds: Math.min(rounds, 3), warmUp: 1 },
+      { rounds: lives, warmUp: 0 },
     );
-    const times = await timeParts(cluster, namespace);
-    // What the last lives had still to say, they say now.
-    await (await cluster.controller()).quiet();
-    await cluster.stopController();
     const before = await cluster.subnetStatuses();
-    const silent = await cluster.controller();
+    const silent = await (await cluster.startController({ BENCH_HEAP: '1' })).leading();
     await silent.quiet();
     const changed = differences(before, await cluster.subnetStatuses());
     const writes = [...(await silent.writesBySort())].filter(([, number]) => number > 0);
     const transactions = await silent.transactions();
+    const parts = await heapParts(silent, cluster.ports);
     await cluster.stopController();
     const place = `${count.toLocaleString('en')} pods in place`;
     restart.push(
@@ -115,7 +116,6 @@ async function measure(): Promise<Found> {
         note: `${writes.map(([sort, number]) => `${number} × ${sort}`).join(', ') || 'Nothing'}.${changed === '' ? '' : ` Fields that changed: ${changed}.`} NB transactions of the line: ${transactions}; the epoch is one more.`,
       },
     );
-    const parts = await heapParts(cluster);
     const live = median(seen.map((each) => each.live));
     const rss = median(seen.map((each) => each.rss));
     memory.push(
@@ -146,13 +146,10 @@ function differences(before: ReadonlyMap<string, object>, after: ReadonlyMap<str
 }
 
 /** Who made what a controller holds beside these pods, by samples; nobody who made less than 50 bytes for each. */
-async function heapParts(cluster: BenchCluster): Promise<readonly Part[]> {
-  const controller = await (await cluster.startController({ BENCH_HEAP: '1' })).leading();
-  await controller.quiet();
+async function heapParts(controller: BenchController, pods: number): Promise<readonly Part[]> {
   const { head } = await controller.heap();
-  await cluster.stopController();
   const parts = await partsOfController(bytesOf(head));
-  return parts.filter(({ amount }) => amount / cluster.ports >= 50);
+  return parts.filter(({ amount }) => amount / pods >= 50);
 }
 
 /** Where the main thread's time goes from the start to the first new pod served. */
