@@ -12,12 +12,12 @@ export interface ProgramOptions extends Omit<DaemonOptions, 'ready' | 'patience'
   readonly healthPort: number;
 }
 
-/** Asks ten times a second. One process does it, because each costs more than an answer. */
+/** Asks ten times a second. One process does it, because each costs more than an answer. It ends with the test. */
 const untilReady = `
 is_ready() {
   { printf 'GET /readyz HTTP/1.0\\r\\n\\r\\n' >&3 && read -r _ status _ <&3 && [ "$status" = 200 ]; } 3<>/dev/tcp/127.0.0.1/$1
 }
-until is_ready $1 2>/dev/null; do sleep 0.1; done`;
+until is_ready $1 2>/dev/null; do kill -0 $PPID || exit 1; sleep 0.1; done`;
 
 /** An HTTP answer of a program. */
 export interface HealthAnswer {

@@ -8,6 +8,7 @@ import { chosenOvnVersion, OvnUnavailableError, type OvnVersion, ovnRoot } from 
 import { Bed } from '../bed/bed.ts';
 import { type Deadlines, runJob } from './job.ts';
 import { runPool } from './pool.ts';
+import { prepare } from './prepare.ts';
 import { recordedTimes, recordTimes } from './recorded-times.ts';
 import { isEndToEnd, type Job, schedule, timeKey } from './schedule.ts';
 import { type FinishedJob, nameOf, summary, totals } from './summary.ts';
@@ -37,6 +38,7 @@ if (!Number.isInteger(lanes) || lanes < 1) throw new Error(`LANES=${process.env.
 const files = chooseFiles();
 const chosen = chosenOvnVersion();
 const others = await availableVersions((['23.03', '26.03'] as const).filter((version) => version !== chosen));
+await prepare(files, (line) => console.log(line));
 const { pool, alone } = schedule(files, { chosen, others, seconds: recordedTimes(), full: options.full });
 const count = pool.length + alone.length;
 const directory = mkdtempSync(join(tmpdir(), 'subnetes-tests-'));

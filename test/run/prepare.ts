@@ -1,0 +1,15 @@
+// Builds what only some test files need, before any test runs: beside a compiler, the clusters of other tests miss their deadlines.
+import { helmBinary } from '../../tools/helm/build.ts';
+import { ovnImage } from '../../tools/ovn-image.ts';
+import type { TestFile } from './schedule.ts';
+
+const needs = [
+  { named: /\bhelmBinary\(/, build: helmBinary },
+  { named: /\b(?:ovnImage|installBundled)\(/, build: ovnImage },
+] as const;
+
+/** Finds or builds what these files call for. After a failure their tests try again, and fail or skip themselves. */
+export async function prepare(files: readonly TestFile[], log: (line: string) => void): Promise<void> {
+  for (const { named, build } of needs)
+    if (files.some(({ text }) => named.test(text))) await build(log).catch((error: unknown) => log(String(error)));
+}
