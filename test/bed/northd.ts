@@ -1,4 +1,5 @@
 // ovn-northd between a northbound database of a test and a southbound one of its own, without nodes: what our rows cost it.
+import { readFile } from 'node:fs/promises';
 import { silentLog } from '../../src/log.ts';
 import { type Operation, OvsdbClient } from '../../src/ovsdb/index.ts';
 import type { OvsdbBed } from './ovsdb-server.ts';
@@ -63,6 +64,20 @@ export class Northd {
   async recomputations(node: string): Promise<number> {
     const args = ['-t', this.#control, 'inc-engine/show-stats', node, 'recompute'];
     return Number((await this.#bed.tool('ovn-appctl', args)).trim().replaceAll('"', ''));
+  }
+
+  /** Milliseconds that each node of its engine takes during some work, by its log. */
+  async profile(work: () => Promise<void>): Promise<ReadonlyMap<string, number>> {
+    const setLevel = (level: string) =>
+      this.#bed.tool('ovn-appctl', ['-t', this.#control, 'vlog/set', `inc_proc_eng:console:${level}`]);
+    const { length } = await readFile(this.#daemon.logFile, 'utf8');
+    await setLevel('dbg');
+    await work().finally(() => setLevel('info'));
+    const log = (await readFile(this.#daemon.logFile, 'utf8')).slice(length);
+    const times = new Map<string, number>();
+    for (const [, node = '', milliseconds] of log.matchAll(/node: (\w+), .* took (\d+)ms/g))
+      times.set(node, (times.get(node) ?? 0) + Number(milliseconds));
+    return times;
   }
 
   async stop(): Promise<void> {

@@ -94,19 +94,25 @@ export async function economy(): Promise<readonly Finding[]> {
     const changes: Finding[] = [];
     for (const [what, objects] of commonChanges(counts.subnets)) {
       const before = await northd.recomputations('lflow');
-      const cost = await meter.each(repeats, async (index) => {
+      const change = async (index: number) => {
         life.put(...objects(index));
         await life.settled();
-      });
+      };
+      const cost = await meter.each(repeats, change);
       const anew = (await northd.recomputations('lflow')) - before;
+      const times = await northd.profile(() => change(repeats).then(() => northd.sync()));
+      const slowest = [...times]
+        .sort(([, a], [, b]) => b - a)
+        .slice(0, 4)
+        .filter(([, ms]) => ms > 0);
+      const why =
+        anew > 0
+          ? `It computed all flows anew ${anew} times for ${repeats} changes: docs/decisions/incremental-northd.md says why.`
+          : 'It computed incrementally.';
       changes.push({
         ...{ ...common, what: `ovn-northd's CPU time for ${what}`, value: cost.cpu * 1000, unit: 'ms' },
         goal: { of: 'value', atMost: 100 },
-        ...(anew > 0
-          ? {
-              note: `It computed all flows anew ${anew} times for ${repeats} changes: docs/decisions/incremental-northd.md says why.`,
-            }
-          : {}),
+        note: `${why} One more change by node of its engine: ${slowest.map(([node, ms]) => `${node} ${ms} ms`).join(', ') || 'none takes 1 ms'}.`,
       });
     }
     await northd.stop();
