@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { run } from '../../tools/command.ts';
 import { OvnUnavailableError, type OvnVersion } from '../../tools/ovn-root.ts';
 import { startTimeOf } from '../../tools/process-start-time.ts';
-import { assertNothingLeft, pidsIn } from '../expect/bed-residue.ts';
+import { assertNothingLeft, startedBy } from '../expect/bed-residue.ts';
 import {
   assertDropped,
   assertReaches,
@@ -64,7 +64,7 @@ describe('test bed', function () {
         console.log(`      ${error.message}`);
         return this.skip();
       });
-      const pids = pidsIn(bed.directory);
+      const processes = startedBy(bed.directory);
       try {
         const { a, b } = await wirePair(bed);
         await assertReaches(inNamespace(a), '10.0.0.2');
@@ -103,7 +103,7 @@ describe('test bed', function () {
       } finally {
         await bed.down();
       }
-      await assertNothingLeft(bed, pids);
+      await assertNothingLeft(bed, processes);
     });
     it(`has outside hosts on VLANs with OVN ${version}`, async function () {
       const bed = await Bed.up({ nodes: 1, ovn: version, external: true }).catch((error: unknown) => {
@@ -111,7 +111,7 @@ describe('test bed', function () {
         console.log(`      ${error.message}`);
         return this.skip();
       });
-      const pids = pidsIn(bed.directory);
+      const processes = startedBy(bed.directory);
       try {
         const { external } = bed;
         const [red, same, untagged] = await Promise.all([
@@ -154,7 +154,7 @@ describe('test bed', function () {
       } finally {
         await bed.down();
       }
-      await assertNothingLeft(bed, pids);
+      await assertNothingLeft(bed, processes);
     });
   }
 
@@ -247,30 +247,30 @@ describe('test bed', function () {
   it('is swept away after its owner was killed, and only then', async () => {
     await apartFromOthers(async () => {
       const { owner, directory, prefix } = await startOwner();
-      const pids = pidsIn(directory);
+      const processes = startedBy(directory);
       assert.equal((await Bed.sweep()).includes(prefix), false, 'a bed with a living owner is left alone');
       owner.kill('SIGKILL');
       await once(owner, 'exit');
       assert.ok(
-        pids.every((pid) => startTimeOf(pid) !== undefined),
+        processes.every(({ pid }) => startTimeOf(pid) !== undefined),
         'its daemons outlive it',
       );
       assert.ok((await Bed.sweep()).includes(prefix));
-      await assertNothingLeft({ directory, prefix }, pids);
+      await assertNothingLeft({ directory, prefix }, processes);
     });
   });
 
   it('outlives its owner when it is kept, until a sweep by its label', async () => {
     const label = `test-${process.pid}`;
     const { owner, directory, prefix } = await startOwner(label);
-    const pids = pidsIn(directory);
+    const processes = startedBy(directory);
     owner.kill('SIGINT');
     await once(owner, 'exit');
     assert.equal((await Bed.sweep()).includes(prefix), false, 'crashed beds are swept, kept ones are not');
     assert.deepEqual(await Bed.sweep({ label: `${label}-other` }), []);
-    assert.ok(pids.every((pid) => startTimeOf(pid) !== undefined));
+    assert.ok(processes.every(({ pid }) => startTimeOf(pid) !== undefined));
     assert.deepEqual(await Bed.sweep({ label }), [prefix]);
-    await assertNothingLeft({ directory, prefix }, pids);
+    await assertNothingLeft({ directory, prefix }, processes);
   });
 
   it('of real nodes is swept away after its owner was killed', async function () {
@@ -281,20 +281,20 @@ describe('test bed', function () {
     }
     await apartFromOthers(async () => {
       const { owner, directory, prefix } = await startOwner(undefined, { kubelets: true });
-      const pids = pidsIn(directory);
+      const processes = startedBy(directory);
       owner.kill('SIGKILL');
       await once(owner, 'exit');
       assert.ok((await Bed.sweep()).includes(prefix));
-      await assertNothingLeft({ directory, prefix }, pids);
+      await assertNothingLeft({ directory, prefix }, processes);
     });
   });
 
   it('goes down when its owner is interrupted', async () => {
     const { owner, directory, prefix } = await startOwner();
-    const pids = pidsIn(directory);
+    const processes = startedBy(directory);
     owner.kill('SIGINT');
     const [, signal] = (await once(owner, 'exit')) as [number | null, NodeJS.Signals | null];
     assert.equal(signal, 'SIGINT');
-    await assertNothingLeft({ directory, prefix }, pids);
+    await assertNothingLeft({ directory, prefix }, processes);
   });
 });

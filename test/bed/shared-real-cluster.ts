@@ -2,7 +2,7 @@
 // pods. When the cluster goes down, nothing of it may be left on this machine.
 import type { Context } from 'mocha';
 import { corednsBinary } from '../../tools/coredns/build.ts';
-import { assertNothingLeft, pidsIn } from '../expect/bed-residue.ts';
+import { assertNothingLeft, startedBy } from '../expect/bed-residue.ts';
 import type { Cluster } from './cluster.ts';
 import { corednsPath } from './cluster-dns.ts';
 import { realCluster } from './real-cluster.ts';
@@ -14,9 +14,9 @@ after(async function () {
   this.timeout(60_000);
   if (shared === undefined) return;
   const { bed } = shared;
-  const pids = pidsIn(bed.directory);
+  const processes = startedBy(bed.directory);
   await shared.down();
-  if (process.env.KEEP !== '1') await assertNothingLeft(bed, pids);
+  if (process.env.KEEP !== '1') await assertNothingLeft(bed, processes);
 });
 
 /** The shared cluster: nodes n1, n2 and n3, with the images of `clusterDns`. On a machine that can't have one the tests of the context's suite are skipped. */

@@ -3,22 +3,22 @@ import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { startTimeOf } from '../../tools/process-start-time.ts';
-import { listNetns } from '../bed/bed-ledger.ts';
+import { listNetns, type ProcessIdentity } from '../bed/bed-ledger.ts';
 import { cgroupHierarchies } from '../bed/cgroups.ts';
 
-/** Process ids of everything that a bed has started, by its state folder. */
-export function pidsIn(directory: string): readonly number[] {
+/** Everything that a bed has started, by its state folder. With start times, because a busy machine uses each process id again within minutes. */
+export function startedBy(directory: string): readonly ProcessIdentity[] {
   const lines = readFileSync(`${directory}/manifest.jsonl`, 'utf8').trimEnd().split('\n');
   return lines.flatMap((line) => {
-    const entry = JSON.parse(line) as { kind: string; process?: { pid: number } };
-    return entry.kind === 'process' && entry.process !== undefined ? [entry.process.pid] : [];
+    const entry = JSON.parse(line) as { kind: string; process?: ProcessIdentity };
+    return entry.kind === 'process' && entry.process !== undefined ? [entry.process] : [];
   });
 }
 
 /** Proves that the state folder, the network namespaces, the control groups and these processes are gone. */
 export async function assertNothingLeft(
   bed: { readonly directory: string; readonly prefix: string },
-  pids: readonly number[],
+  started: readonly ProcessIdentity[],
 ): Promise<void> {
   assert.equal(existsSync(bed.directory), false, 'the state folder is gone');
   assert.deepEqual(
@@ -32,9 +32,9 @@ export async function assertNothingLeft(
     [],
     'no control group is left',
   );
-  assert.ok(pids.length > 0);
+  assert.ok(started.length > 0);
   assert.deepEqual(
-    pids.filter((pid) => startTimeOf(pid) !== undefined),
+    started.filter(({ pid, startTime }) => startTimeOf(pid) === startTime),
     [],
     'no process is left',
   );
