@@ -203,7 +203,11 @@ describe('real nodes', function () {
     // What died with the node is still counted as spread over it, so the new ones find no place until it is gone.
     await eventually('no pod is bound to the dead node', 90, async () => (await membersNames('n3')).length === 0);
     await cluster.kubectl('delete', 'node', 'n3');
-    await cluster.kubectl('rollout', 'status', 'deployment/web', '--timeout=60s');
+    // The scheduler tries waiting pods again before it forgets the node (deleteNodeFromCache), and then only after five minutes.
+    await cluster.kubectl('delete', 'pods', '-l', 'app=web', '--field-selector=spec.nodeName=');
+    await cluster.kubectl('rollout', 'status', 'deployment/web', '--timeout=120s').catch(async (error: unknown) => {
+      assert.fail(`${error}\n${await cluster.kubectl('describe', 'pods', '-l', 'app=web')}`);
+    });
     await eventually('its chassis is gone', 30, async () => !(await chassis()).includes('n3'));
     await assertCounts(full);
     for (const node of ['n1', 'n2']) {
