@@ -34,6 +34,6 @@ function typeOf(word: string): ResourceType | undefined {
     ...Object.values(kinds),
     ...Object.values(sources).map(({ type }) => type),
   ];
-  const plural = shortNames[word] ?? word;
+  const plural = Object.hasOwn(shortNames, word) ? shortNames[word]! : word;
   return types.find((type) => [type.kind.toLowerCase(), type.plural, ...(type.shortNames ?? [])].includes(plural));
 }

@@ -57,7 +57,8 @@ async function find(api: Api, text: string, namespace: string): Promise<NamedEnd
   const family = familyOf(address);
   if (family) return { title: address, addresses: [address], ports: [], ...(await floatingAt(api, family, address)) };
   const parts = text.split('/');
-  const kind = parts.length > 1 ? words[parts[0]!.toLowerCase()] : undefined;
+  const word = parts[0]!.toLowerCase();
+  const kind = parts.length > 1 && Object.hasOwn(words, word) ? words[word] : undefined;
   const path = parts.slice(kind ? 1 : 0);
   const name = path.pop() ?? '';
   const place = path.pop() ?? namespace;

@@ -8,7 +8,7 @@ import { junit } from '../../../operator/cli/check/junit.ts';
 import { idOf } from '../../../operator/cli/object-names.ts';
 import { separateVpcs } from '../../../operator/cli/separate-vpcs.ts';
 import { question, told, transportOf } from '../../../operator/cli/trace.ts';
-import { hostNamed, type NamedEnd } from '../../../operator/cli/trace-ends.ts';
+import { findEnd, hostNamed, type NamedEnd } from '../../../operator/cli/trace-ends.ts';
 
 const web: NamedEnd = {
   ...{ title: 'pod shop/web', pod: { namespace: 'shop', name: 'web' } },
@@ -140,6 +140,13 @@ describe('subnetes bundle', () => {
     );
     assert.equal(execFileSync('tar', ['-tf', '-'], { input: archive }).toString(), 'a/b.txt\nempty\n');
     assert.equal(execFileSync('tar', ['-xOf', '-', 'a/b.txt'], { input: archive }).toString(), 'grüß');
+  });
+});
+
+describe('an end of a connection', () => {
+  it('can be in a namespace with a name that every JavaScript object has', async () => {
+    const api = { find: async () => ({ status: { podIPs: [{ ip: '10.1.0.2' }] } }) } as unknown as Api;
+    assert.deepEqual((await findEnd(api, 'constructor/web', 'default')).pod, { namespace: 'constructor', name: 'web' });
   });
 });
 
