@@ -36,7 +36,7 @@ function shareTexts(value: object): void {
   }
 }
 
-/** An equal object, which shares parts with others. */
+/** An equal object, which shares parts with others. It writes equal texts into the given object, which must not be frozen. */
 export function withSharedParts<T extends KubeObject>(object: T): T {
   shareTexts(object);
   const { metadata } = object;

@@ -7,8 +7,9 @@ import { setSysctl } from '../host/sysctl.ts';
 /** Shields the node's end of a pod's link, which has no address (ip-sysctl in the kernel's documentation). */
 export async function shieldLink(hostInterface: string): Promise<void> {
   await Promise.all([
-    // On an interface without addresses both modes drop every packet whose source has no route through it (fib_frontend.c, __fib_validate_source).
+    // On an interface without addresses any rp_filter but 0 drops every packet whose source has no route through it (fib_frontend.c, __fib_validate_source).
     setSysctl(`ipv4/conf/${hostInterface}/rp_filter`, 1),
+    // 8: the kernel answers no ARP request.
     setSysctl(`ipv4/conf/${hostInterface}/arp_ignore`, 8),
     setSysctl(`ipv6/conf/${hostInterface}/disable_ipv6`, 1),
   ]);

@@ -45,7 +45,7 @@ export async function shareNic(device: string, mac: string, mtu: number, links: 
   await Promise.all([outer, inner].map((link) => setSysctl(`ipv6/conf/${link}/disable_ipv6`, 1)));
   await runBatch([
     ['link', 'set', 'dev', outer, 'address', mac, 'mtu', String(mtu), 'up'],
-    // Outside its bridge the kernel would answer ARP for the node's addresses there, and neighbours would learn the wrong MAC address.
+    // While this link is in no bridge, the kernel would answer ARP for the node's addresses on it, and neighbours would learn the wrong MAC address.
     ['link', 'set', 'dev', inner, 'arp', 'off', 'mtu', String(mtu), 'up'],
     ['link', 'set', 'dev', device, 'promisc', 'on'],
   ]);
