@@ -212,6 +212,22 @@ describe('pods on a physical network', function () {
     }
   });
 
+  it('can have IPv4 alone', async () => {
+    await cluster.namespaces('plant');
+    const machine = await cluster.bed.external.host({ name: 'plant', vlan: 101, addresses: ['198.18.0.1/24'] });
+    await cluster.apply({
+      ...{ apiVersion, kind: 'Subnet', metadata: { name: 'plant' } },
+      spec: {
+        ...{ type: 'External', vpc: 'default', physical: { providerNetwork: 'physnet', vlan: 101 } },
+        ...{ cidrs: ['198.18.0.0/24'], gateways: ['198.18.0.1'], ...namespaceNamed('plant') },
+      },
+    });
+    const pod = await cluster.runPod('old', { node: 'n1', namespace: 'plant' });
+    assert.equal(pod.ipv6, undefined);
+    await assertReaches(machine.from, pod.ipv4!, 'the pod from the host');
+    await assertReaches(pod.from, db.ipv4!, 'a pod of the Vpc');
+  });
+
   it('never get the address of a host', async () => {
     // The next ones in the range.
     const taken = [103, 104].map((last) => `192.0.2.${last}`);

@@ -175,14 +175,9 @@ async function announce({ netns, ifname, mac, addresses }: SandboxFacts): Promis
   ];
   // Without IPv6 in the kernel there are no such settings.
   await runCommand('nsenter', [inside, 'sysctl', '-e', '-q', '-w', ...settings]);
-  const isIPv4 = addresses.every(({ cidr }) => !cidr.includes(':'));
-  await runBatch(
-    [
-      ...(isIPv4 ? [['-6', 'address', 'flush', 'dev', ifname, 'scope', 'global']] : []),
-      ['link', 'set', 'dev', ifname, 'address', mac],
-    ],
-    { netns },
-  );
+  if (addresses.every(({ cidr }) => !cidr.includes(':')))
+    await runBatch([['address', 'flush', 'dev', ifname, 'scope', 'global']], { netns, family: 'ipv6' });
+  await runBatch([['link', 'set', 'dev', ifname, 'address', mac]], { netns });
 }
 
 /** The routes in a table of a pod, those that an earlier agent process has set among them. */
