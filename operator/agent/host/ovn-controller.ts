@@ -2,7 +2,9 @@
  * Notices when the node's ovn-controller has ended. Open vSwitch's database does not tell, because what ovn-controller wrote there stays. The
  * agent shares the node's processes (hostPID), and looks at the one process until that is gone.
  */
-import { readdir, readFile, readlink } from 'node:fs/promises';
+import { closeSync, openSync, readSync } from 'node:fs';
+import { readdir, readlink } from 'node:fs/promises';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 
 /** How an {@link OvnController} is set up. */
 export type OvnControllerOptions = {
@@ -19,10 +21,15 @@ const program = 'ovn-controller';
 /** It runs on each node: an agent that does not see it in its own network does not see the node's processes. */
 const witness = 'ovs-vswitchd';
 
+/** Names that are read before the event loop gets its turn: a few milliseconds. */
+const namesPerTurn = 200;
+
 /** The ovn-controller of this node. */
 export class OvnController {
   readonly #options: OvnControllerOptions;
   readonly #processes: string;
+  /** Room for the name of a process, which has 15 bytes at most. */
+  readonly #name = Buffer.alloc(64);
   #timer: NodeJS.Timeout | undefined;
   /** Its last process; `undefined` before the first was seen. */
   #pid: string | undefined;
@@ -64,10 +71,11 @@ export class OvnController {
   }
 
   async #runs(): Promise<boolean> {
-    if (this.#pid !== undefined && (await this.#nameOf(this.#pid)) === program) return true;
+    if (this.#pid !== undefined && this.#nameOf(this.#pid) === program) return true;
     const entries = await readdir(this.#processes).catch(() => []);
     const pids = entries.filter((entry) => /^[0-9]+$/.test(entry));
-    const names = await Promise.all(pids.map((pid) => this.#nameOf(pid)));
+    const names: (string | undefined)[] = [];
+    for (const pid of pids) if (names.push(this.#nameOf(pid)) % namesPerTurn === 0) await nextTurn();
     const own = await this.#networkOf('self');
     const find = async (name: string) => {
       const all = pids.filter((_, index) => names[index] === name);
@@ -83,10 +91,17 @@ export class OvnController {
     return (await find(witness)).ours === undefined || (found.all.length > 0 && this.#pid === undefined);
   }
 
-  /** A process's name; `undefined` when it has ended. */
-  async #nameOf(pid: string): Promise<string | undefined> {
-    const text = await readFile(`${this.#processes}/${pid}/comm`, 'utf8').catch(() => undefined);
-    return text?.trim();
+  /** A process's name; `undefined` when it has ended. Not by `readFile`, which allocates 64 KiB for each read of a file of proc(5). */
+  #nameOf(pid: string): string | undefined {
+    let file: number | undefined;
+    try {
+      file = openSync(`${this.#processes}/${pid}/comm`, 'r');
+      return this.#name.toString('utf8', 0, readSync(file, this.#name)).trim();
+    } catch {
+      return undefined;
+    } finally {
+      if (file !== undefined) closeSync(file);
+    }
   }
 
   async #networkOf(pid: string): Promise<string | undefined> {
