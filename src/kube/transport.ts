@@ -5,6 +5,7 @@
 import { type ClientRequest, Agent as HttpAgent, type IncomingMessage, request as requestHttp } from 'node:http';
 import { Agent as HttpsAgent, request as requestHttps } from 'node:https';
 import type { Socket } from 'node:net';
+import { createSecureContext, type SecureContext, type SecureContextOptions } from 'node:tls';
 import { promisify } from 'node:util';
 import { gunzip } from 'node:zlib';
 import type { KubeConnection } from './connection.ts';
@@ -55,7 +56,7 @@ export class Transport implements HttpTransport {
     if (proxyAgent) return Object.assign(proxyAgent(), pool);
     if (!this.#secure) return new HttpAgent(pool);
     const server = serverName === undefined ? {} : { servername: serverName };
-    return new HttpsAgent({ ...pool, ca, cert, key, rejectUnauthorized: insecure !== true, ...server });
+    return new HttpsAgent({ ...pool, ...parsed({ ca, cert, key }), rejectUnauthorized: insecure !== true, ...server });
   }
 
   /** Reads renewed certificates for new connections. Open connections go on. */
@@ -255,6 +256,16 @@ class Exchange {
     this.#verdict ??= verdict ?? new Error('aborted');
     // Not with the verdict: Node.js reads the stack of such an error, and parses all source maps for it.
     this.#outgoing.destroy();
+  }
+}
+
+/** Certificates for a pool. As text, Node.js would parse them for each connection, and compare them for each request. */
+function parsed(texts: SecureContextOptions): SecureContextOptions & { readonly secureContext?: SecureContext } {
+  try {
+    return { secureContext: createSecureContext(texts) };
+  } catch {
+    // A file may be half written. Each request then fails with the cause, until the certificates are read again.
+    return texts;
   }
 }
 

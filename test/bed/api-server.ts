@@ -6,6 +6,7 @@ import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { Agent, type RequestOptions, request } from 'node:https';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { createSecureContext } from 'node:tls';
 import { fileURLToPath } from 'node:url';
 import { run } from '../../tools/command.ts';
 import { kubectlProgram } from '../../tools/kubectl.ts';
@@ -414,7 +415,7 @@ export class ApiServer {
         certificate === undefined ? undefined : readFile(certificate.cert),
         certificate === undefined ? undefined : readFile(certificate.key),
       ]);
-      agent = new Agent({ keepAlive: true, ca, ...(cert && privateKey ? { cert, key: privateKey } : {}) });
+      agent = new Agent({ keepAlive: true, secureContext: createSecureContext({ ca, cert, key: privateKey }) });
       this.#agents.set(key, agent);
     }
     return { agent, headers: user !== undefined && 'token' in user ? { authorization: `Bearer ${user.token}` } : {} };

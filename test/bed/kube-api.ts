@@ -3,6 +3,7 @@
 import type { IncomingMessage } from 'node:http';
 import { Agent, request } from 'node:https';
 import { setTimeout as delay } from 'node:timers/promises';
+import { createSecureContext } from 'node:tls';
 
 /** Address of the API server and the client's credentials, as PEM text. */
 export interface KubeCredentials {
@@ -95,13 +96,7 @@ export class KubeApi {
   constructor(credentials: KubeCredentials) {
     this.#credentials = credentials;
     const { ca, cert, key } = credentials;
-    this.#agent = new Agent({
-      keepAlive: true,
-      maxSockets: 40,
-      ca,
-      ...(cert === undefined ? {} : { cert }),
-      ...(key === undefined ? {} : { key }),
-    });
+    this.#agent = new Agent({ keepAlive: true, maxSockets: 40, secureContext: createSecureContext({ ca, cert, key }) });
   }
 
   /** Closes idle connections. */
