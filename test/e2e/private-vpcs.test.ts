@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { run } from '../../tools/command.ts';
+import { type CommandError, run } from '../../tools/command.ts';
 import { inCgroups, removeCgroup } from '../bed/cgroups.ts';
 import type { Cluster, RunningPod } from '../bed/cluster.ts';
 import { Daemon } from '../bed/processes.ts';
@@ -264,6 +264,20 @@ while True: s.sendto(b'server', s.recvfrom(99)[1])`,
         async () =>
           (await cluster.kubectl('get', 'vnode', 'n1', '-o', 'jsonpath={.status.privateProbes}')) === 'Supported',
       );
+    });
+
+    it('do not keep the agent setting their route, and get it back when it is deleted', async () => {
+      const node = cluster.fromNode('n1');
+      await eventually('a second without a change of routes', 20, async () => {
+        const { stdout } = await node('timeout', ['1', 'ip', 'monitor', 'route']).catch((error: CommandError) => error);
+        return stdout === '';
+      });
+      for (const family of ['-4', '-6']) {
+        await node('ip', [family, 'route', 'delete', 'default', 'table', '8300']);
+        await eventually(`the route is back (${family})`, 20, async () =>
+          (await node('ip', [family, 'route', 'show', 'table', 'all'])).stdout.includes('table 8300'),
+        );
+      }
     });
 
     it('go on when the kubelet was restarted, and its control group made anew', async () => {

@@ -6,7 +6,7 @@ import { isLinkDevice } from '../../../src/node/node-links.ts';
 import { equal } from '../../../src/store/equal.ts';
 import { hostAddresses } from './host.ts';
 import { isHostInterfaceName } from './host-interface-name.ts';
-import { Retrigger } from './retrigger.ts';
+import { gather, Retrigger } from './retrigger.ts';
 import { readRoutes } from './routing-table.ts';
 import { type Server, ServerAddresses } from './server-addresses.ts';
 
@@ -34,6 +34,7 @@ export class HostState {
     this.#options = options;
     this.#facts = options.initial;
     this.#due = new Retrigger(() => this.read(), {
+      gatherMs: gather.atLeisure,
       onError: (error) => options.log.warn("cannot read the node's addresses and routes", { error }),
     });
   }

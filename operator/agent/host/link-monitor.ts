@@ -11,6 +11,9 @@ export type LinkMonitorOptions = Pick<NetlinkMonitorOptions, 'onChange' | 'log' 
 /** Whether a line is about a neighbour. On busy links there are many such lines, and few listeners need them. */
 export const isAboutNeighbour = (line: string): boolean => line.startsWith('[NEIGH]');
 
+/** Whether a line says that a route was added or replaced. */
+export const isNewRoute = (line: string): boolean => line.startsWith('[ROUTE]') && !line.startsWith('[ROUTE]Deleted');
+
 /** Watches the network namespace that the process is in. */
 export class LinkMonitor extends NetlinkMonitor {
   constructor(options: LinkMonitorOptions) {

@@ -1,12 +1,17 @@
 /** Runs one piece of work on request: one run at a time, and once more if it was requested during a run. */
 import { CommandError } from './command.ts';
 
+/** Values of `gatherMs`: for work that a pod or a user may be waiting for, and for the rest. */
+export const gather = { briefly: 20, atLeisure: 200 } as const;
+
 /** How a {@link Retrigger} is set up. */
 export type SignalOptions = {
   /** Called with what the work threw. If this throws too, the process ends. Without it, every error except a {@link CommandError} ends the process. */
   readonly onError?: (error: unknown) => void;
   /** First pause after a failure, in milliseconds; it doubles up to 30 s. */
   readonly backOffMs?: number | undefined;
+  /** Milliseconds to wait before each run. The kernel reports one change in many lines, and each run starts processes. */
+  readonly gatherMs?: number;
 };
 
 /**
@@ -17,16 +22,18 @@ export class Retrigger {
   readonly #work: () => Promise<void>;
   readonly #onError: (error: unknown) => void;
   readonly #backOffMs: number;
+  readonly #gatherMs: number;
   #raised = false;
   #stopped = false;
   #running: Promise<void> | undefined;
   /** Ends the pause that is under way, if one is. */
   #hurry: () => void = () => {};
 
-  constructor(work: () => Promise<void>, { onError = throwBugs, backOffMs = 500 }: SignalOptions = {}) {
+  constructor(work: () => Promise<void>, { onError = throwBugs, backOffMs = 500, gatherMs = 0 }: SignalOptions = {}) {
     this.#work = work;
     this.#onError = onError;
     this.#backOffMs = backOffMs;
+    this.#gatherMs = gatherMs;
   }
 
   /** Asks for the work. */
@@ -47,6 +54,8 @@ export class Retrigger {
   async #run(): Promise<void> {
     let pauseMs = this.#backOffMs;
     while (this.#raised && !this.#stopped) {
+      if (this.#gatherMs > 0) await new Promise((resolve) => setTimeout(resolve, this.#gatherMs));
+      if (this.#stopped) break;
       this.#raised = false;
       try {
         await this.#work();

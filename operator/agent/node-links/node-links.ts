@@ -12,7 +12,8 @@ import { isLinkDevice, linkLossesOf, type NodeLink } from '../../../src/node/nod
 import { equal } from '../../../src/store/equal.ts';
 import { CommandError, runCommand } from '../host/command.ts';
 import { type IpCommand, runBatch } from '../host/ip-batch.ts';
-import { Retrigger, settleEach } from '../host/retrigger.ts';
+import { isAboutNeighbour, isNewRoute } from '../host/link-monitor.ts';
+import { gather, Retrigger, settleEach } from '../host/retrigger.ts';
 import { agentProtocol, parseRoutes } from '../host/routing-table.ts';
 import { enableForwarding } from '../host/sysctl.ts';
 import type { DevicePort } from '../interfaces/attachment-devices.ts';
@@ -66,7 +67,7 @@ export class NodeLinks {
 
   constructor(options: NodeLinksOptions) {
     this.#options = options;
-    this.#due = new Retrigger(() => this.#settleAll());
+    this.#due = new Retrigger(() => this.#settleAll(), { gatherMs: gather.briefly });
     this.#probes = new ProbeSteering({
       kubeletPort: () => kubeletPortOf(options.nodeObject()),
       onState: options.onProbes,
@@ -87,12 +88,14 @@ export class NodeLinks {
   }
 
   /**
-   * Takes a line of `ip monitor`. If it is about an interface of a link, all links are checked: another program may have deleted it.
-   * @returns whether it is
+   * Takes a line of `ip monitor`. If an interface of a link may have lost something, all links are checked.
+   * @returns whether the line is about such an interface
    */
   hear(line: string): boolean {
     const isOurs = line.split(/[\s:@]+/).some(isLinkDevice);
-    if (isOurs && this.#present.size > 0) this.#due.raise();
+    // Neighbours change all the time. A new route is no loss, and each check sets one: the kernel reports that even if nothing changed.
+    const isHarmless = isAboutNeighbour(line) || isNewRoute(line);
+    if (isOurs && !isHarmless && this.#present.size > 0) this.#due.raise();
     return isOurs;
   }
 
