@@ -4,12 +4,10 @@ import { randomUUID } from 'node:crypto';
 import { copyFile, mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type CommandOutput, type RunOptions, run } from '../../tools/command.ts';
-import type { ContainerRuntime } from '../../tools/container-runtime.ts';
-import type { ContainerImages } from '../../tools/images.ts';
 import type { OvnRoot } from '../../tools/ovn-root.ts';
 import { type BedLedger, listNetns } from './bed-ledger.ts';
 import type { CertificateFiles } from './certificates.ts';
-import { installPlugin, Kubelet, type KubeletCredentials } from './kubelet.ts';
+import { installPlugin, Kubelet, type KubeletCredentials, type KubeletOptions } from './kubelet.ts';
 import { Machine } from './machine.ts';
 import { type OpenVSwitchDaemon, openVSwitchDaemon, openVSwitchEnvironment } from './open-vswitch.ts';
 import { Daemon } from './processes.ts';
@@ -38,7 +36,7 @@ export interface BedNodeOptions {
   /** `false`: nothing of OVN and Open vSwitch runs on the node until someone installs it. */
   readonly openVSwitch?: boolean | undefined;
   /** Makes it a machine that can run a kubelet. */
-  readonly kubelet?: { readonly runtime: ContainerRuntime; readonly images: ContainerImages };
+  readonly kubelet?: Pick<KubeletOptions, 'runtime' | 'images' | 'archives'>;
 }
 
 /** A port that a test wires by hand, see {@link BedNode.wire}. */

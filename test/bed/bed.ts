@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { run } from '../../tools/command.ts';
 import { type ContainerRuntime, containerRuntime } from '../../tools/container-runtime.ts';
+import type { BuiltImage } from '../../tools/image-cache.ts';
 import { type ContainerImages, containerImages, type ImageAdditions } from '../../tools/images.ts';
 import { clusterPrograms, kubernetesBinary } from '../../tools/kubernetes/build.ts';
 import { chosenOvnVersion, type OvnRoot, type OvnVersion, ovnRoot } from '../../tools/ovn-root.ts';
@@ -39,6 +40,8 @@ export interface BedOptions {
   readonly kubelets?: boolean;
   /** What the container images of real nodes hold beside the usual. */
   readonly images?: ImageAdditions;
+  /** Further images that real nodes have, such as the product's. */
+  readonly preloaded?: readonly (() => Promise<BuiltImage>)[];
   /** `false`: ovn-controller of a new node finds no bridge br-int and makes it, as on a node whose packages were just installed. */
   readonly integrationBridge?: boolean;
   /** `false`: nodes have neither OVN nor Open vSwitch until someone installs them. */
@@ -116,7 +119,7 @@ export class Bed {
     const log = options.log ?? (() => {});
     const [root, kubelet] = await Promise.all([
       ovnRoot(options.ovn ?? chosenOvnVersion(), log),
-      options.kubelets === true ? kubeletParts(log, options.images) : undefined,
+      options.kubelets === true ? kubeletParts(log, options) : undefined,
     ]);
     const started = performance.now();
     const manifest = BedLedger.create();
@@ -354,13 +357,15 @@ export class Bed {
 interface KubeletParts {
   readonly runtime: ContainerRuntime;
   readonly images: ContainerImages;
+  readonly archives: readonly string[];
 }
 
 // All that takes long the first time, before anything is made.
-async function kubeletParts(log: (line: string) => void, additions?: ImageAdditions): Promise<KubeletParts> {
+async function kubeletParts(log: (line: string) => void, options: BedOptions): Promise<KubeletParts> {
   for (const program of clusterPrograms) await kubernetesBinary(program, log);
-  const [runtime, images] = await Promise.all([containerRuntime(log), containerImages(log, additions)]);
-  return { runtime, images };
+  const [runtime, images] = await Promise.all([containerRuntime(log), containerImages(log, options.images)]);
+  const further = await Promise.all((options.preloaded ?? []).map((image) => image()));
+  return { runtime, images, archives: further.map(({ archive }) => archive) };
 }
 
 const underlayName = (manifest: BedLedger): string => `${manifest.prefix}-ul`;

@@ -1,6 +1,4 @@
 // The product with the bundled OVN and Open vSwitch, installed on nodes that have none.
-import { rm } from 'node:fs/promises';
-import { join } from 'node:path';
 import { installation, type Manifest, toYaml } from '../../operator/install/install.ts';
 import { type BundledOvnSettings, bundledDatabase, ovnPrograms } from '../../operator/install/ovn.ts';
 import { componentLabel } from '../../operator/install/programs.ts';
@@ -9,6 +7,10 @@ import { ovnImage } from '../../tools/ovn-image.ts';
 import { productImage } from '../../tools/product-image.ts';
 import type { Bed } from './bed.ts';
 import { systemNamespace } from './bed-kubernetes.ts';
+import { removePlugins } from './installed.ts';
+
+/** What the nodes of such a bed must have: `preloaded` of its options. */
+export const bundledImages = [productImage, ovnImage] as const;
 
 /** Settings of an OVN whose databases are on the first nodes of the bed. */
 export const ovnSettings = (bed: Bed, databases: 1 | 3): BundledOvnSettings => ({
@@ -33,13 +35,7 @@ export async function bundledManifests(
 
 /** Installs everything and waits until the nodes take pods. */
 export async function installBundled(bed: Bed, manifests: readonly Manifest[]): Promise<void> {
-  const images = await Promise.all([productImage(), ovnImage()]);
-  await Promise.all(
-    bed.nodes.map(async (node) => {
-      await rm(join(node.binDirectory, 'subnetes'), { force: true });
-      for (const { archive } of images) await node.kubelet.ctr('images', 'import', archive);
-    }),
-  );
+  await removePlugins(bed);
   const apply = (objects: readonly Manifest[]) =>
     bed.kube.kubectl(['apply', '--server-side', '--force-conflicts', '-f', '-'], toYaml(objects));
   // The kinds must be served before an object of one can be made.

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { run } from '../../tools/command.ts';
+import { productImage } from '../../tools/product-image.ts';
 import { inNamespace, type Runner, serveTcp } from '../packets/traffic.ts';
 import { serviceCidrs } from './api-server.ts';
 import { type AgentOptions, Bed, type BedOptions, type ControllerOptions, type RunnerOptions } from './bed.ts';
@@ -98,7 +99,8 @@ export class Cluster {
   /** Brings everything up and waits until controller and agents are ready and the nodes take pods. */
   static async up(options: ClusterOptions = {}): Promise<Cluster> {
     const log = options.log ?? (() => {});
-    const bed = await Bed.up({ ...options, kubernetes: true });
+    const preloaded = options.asPods === true ? [productImage] : [];
+    const bed = await Bed.up({ preloaded, ...options, kubernetes: true });
     const started = performance.now();
     try {
       if (options.asPods === true) {

@@ -25,9 +25,9 @@ export async function installSettings(
   };
 }
 
-/** Installs the product and waits until all its pods are ready and the nodes take pods. */
+/** Installs the product, whose image the nodes have, and waits until all its pods are ready and the nodes take pods. */
 export async function installAsPods(bed: Bed, networkConfig: Readonly<Record<string, unknown>>): Promise<void> {
-  await loadImage(bed);
+  await removePlugins(bed);
   const settings = await installSettings(bed, networkConfig);
   const schemas = await loadKindSchemas(new URL('../../crds/schemas/', import.meta.url));
   const manifests = installation(schemas, settings);
@@ -63,16 +63,9 @@ export async function uninstallPods(bed: Bed, networkConfig: Readonly<Record<str
   await bed.kube.kubectl(['delete', '--ignore-not-found', '--timeout=90s', '-f', '-'], toYaml(applied));
 }
 
-/** Puts the image on all nodes, and takes away the plugin that the bed itself installed. @returns the image's name */
-export async function loadImage(bed: Bed): Promise<string> {
-  const { archive, name } = await productImage();
-  await Promise.all(
-    bed.nodes.map(async (node) => {
-      await rm(join(node.binDirectory, 'subnetes'), { force: true });
-      await node.kubelet.ctr('images', 'import', archive);
-    }),
-  );
-  return name;
+/** Takes away the CNI plugin that the bed itself installed: the product's image brings its own. */
+export async function removePlugins(bed: Bed): Promise<void> {
+  await Promise.all(bed.nodes.map((node) => rm(join(node.binDirectory, 'subnetes'), { force: true })));
 }
 
 async function makeSecret(bed: Bed): Promise<void> {

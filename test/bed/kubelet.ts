@@ -10,7 +10,7 @@ import type { BedLedger } from './bed-ledger.ts';
 import type { CertificateFiles } from './certificates.ts';
 import { cgroupHierarchies, cgroupRoot, inCgroups } from './cgroups.ts';
 import type { Machine } from './machine.ts';
-import { keepImages, takeImages } from './node-images.ts';
+import { provideImages } from './node-images.ts';
 import { Daemon } from './processes.ts';
 
 /** How {@link Kubelet.start} starts a node's programs. */
@@ -26,6 +26,8 @@ export interface KubeletOptions {
   readonly binDirectory: string;
   readonly runtime: ContainerRuntime;
   readonly images: ContainerImages;
+  /** Archives of further images. */
+  readonly archives: readonly string[];
   /** Environment of containerd, which hands it on to the CNI plugins. */
   readonly env: Readonly<Record<string, string>>;
 }
@@ -56,9 +58,13 @@ export class Kubelet {
   /** Starts containerd and loads the images; the kubelet itself needs credentials: {@link startKubelet}. */
   static async prepare(machine: Machine, options: KubeletOptions): Promise<Kubelet> {
     const node = new Kubelet(machine, options);
-    await takeImages(options, node.#containerdFolder);
+    const images = { version: options.runtime.version, archives: [options.images.archive, ...options.archives] };
+    await provideImages(images, node.#containerdFolder, async (archive) => {
+      await node.startContainerd();
+      await node.ctr('images', 'import', archive);
+      await node.containerd.stop();
+    });
     await node.startContainerd();
-    await node.#loadImages();
     return node;
   }
 
@@ -89,6 +95,8 @@ export class Kubelet {
           ...[await kubernetesBinary('kubelet'), '--config', join(directory, 'kubelet.json')],
           ...['--kubeconfig', kubeconfig, '--hostname-override', this.#machine.name],
           ...['--node-ip', addresses.join(','), '-v=2'],
+          // It reads the control groups of all containers this often, for statistics that no test asks for.
+          '--housekeeping-interval=1m',
         ]),
       ),
       env: { GOMEMLIMIT: '200MiB' },
@@ -135,17 +143,6 @@ export class Kubelet {
     const tasks = (await this.ctr('tasks', 'list')).split('\n').map((line) => line.trim().split(/\s+/));
     const running = tasks.find(([id = '', , status]) => ids.has(id) && status === 'RUNNING');
     return running === undefined ? undefined : Number(running[1]);
-  }
-
-  // What another node has kept, or was loaded in an earlier life of this one, is on its disk.
-  async #loadImages(): Promise<void> {
-    const { archive, agnhost } = this.#options.images;
-    const present = await this.ctr('images', 'list', '--quiet');
-    if (present.includes(agnhost)) return;
-    await this.ctr('images', 'import', archive);
-    await this.containerd.stop();
-    await keepImages(this.#options, this.#containerdFolder);
-    await this.startContainerd();
   }
 
   // What the machine has at /var/lib/containerd.

@@ -1,42 +1,61 @@
 // The folder of a containerd that has the images of tests, made by the first real node and kept in the user's cache folder. Others begin
 // with links to its files: to import the images takes a node more CPU time than everything else about its start.
 import { createHash } from 'node:crypto';
+import { existsSync } from 'node:fs';
 import { mkdir, mkdtemp, readdir, rename, rm, utimes } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { run } from '../../tools/command.ts';
-import type { ContainerRuntime } from '../../tools/container-runtime.ts';
-import type { ContainerImages } from '../../tools/images.ts';
 import { removeUnused } from './installed-data.ts';
 
 const cache = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'subnetes', 'node-images');
 
 /** What the images on a node depend on. */
 export interface NodeImages {
-  readonly runtime: Pick<ContainerRuntime, 'version'>;
-  readonly images: Pick<ContainerImages, 'archive'>;
+  /** Version of containerd. */
+  readonly version: string;
+  /** Paths of archives, whose names change with their content. */
+  readonly archives: readonly string[];
 }
 
-const keptFolder = ({ runtime, images }: NodeImages): string => {
-  const key = createHash('sha256').update(JSON.stringify([runtime.version, images.archive]));
+/** Makes a containerd import an archive into its folder, and stops it. */
+type Import = (archive: string) => Promise<void>;
+
+const keptFolder = ({ version, archives }: NodeImages): string => {
+  const key = createHash('sha256').update(JSON.stringify([version, ...archives]));
   return join(cache, key.digest('hex').slice(0, 16));
 };
 
-/** Makes the folder of a containerd that has yet to start, unless it is there or no node has kept these images. */
-export async function takeImages(of: NodeImages, folder: string): Promise<void> {
-  const kept = keptFolder(of);
+/** The nodes of this process take turns, so that one imports and the others take what it has kept. */
+let turn: Promise<unknown> = Promise.resolve();
+
+/** Makes the folder of a containerd that has yet to start. One that is there from an earlier life of the node stays. */
+export async function provideImages(images: NodeImages, folder: string, importThem: Import): Promise<void> {
+  await mkdir(dirname(folder), { recursive: true });
+  if (existsSync(folder)) return;
+  const provided = turn.then(() => provide(images, folder, importThem));
+  turn = provided.catch(() => {});
+  await provided;
+}
+
+// The archives that change least come first: a new build of the product is imported on top of the images of tests.
+async function provide(images: NodeImages, folder: string, importThem: Import): Promise<void> {
+  const { version, archives } = images;
+  if (archives.length === 0) return;
+  const kept = keptFolder(images);
   const now = new Date();
   const isKept = await utimes(kept, now, now).then(
     () => true,
     () => false,
   );
-  await mkdir(dirname(folder), { recursive: true });
-  const isThere = (await readdir(dirname(folder))).includes('containerd');
-  if (isKept && !isThere) await copyByLinks(kept, folder);
+  if (isKept) return copyByLinks(kept, folder);
+  await provide({ version, archives: archives.slice(0, -1) }, folder, importThem);
+  await importThem(archives.at(-1)!);
+  await keepImages(images, folder);
 }
 
 /** Keeps the folder of a containerd that has imported the images and has stopped. */
-export async function keepImages(of: NodeImages, folder: string): Promise<void> {
+async function keepImages(of: NodeImages, folder: string): Promise<void> {
   await mkdir(cache, { recursive: true });
   await removeUnused(cache);
   const work = await mkdtemp(join(cache, '.new-'));

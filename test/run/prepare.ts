@@ -1,11 +1,13 @@
 // Builds what only some test files need, before any test runs: beside a compiler, the clusters of other tests miss their deadlines.
 import { helmBinary } from '../../tools/helm/build.ts';
 import { ovnImage } from '../../tools/ovn-image.ts';
+import { productImage } from '../../tools/product-image.ts';
 import type { TestFile } from './schedule.ts';
 
 const needs = [
   { named: /\bhelmBinary\(/, build: helmBinary },
-  { named: /\b(?:ovnImage|installBundled)\(/, build: ovnImage },
+  { named: /\b(?:productImage|bundledImages|asPods)\b/, build: productImage },
+  { named: /\b(?:ovnImage|bundledImages)\b/, build: ovnImage },
 ] as const;
 
 /** Finds or builds what these files call for. After a failure their tests try again, and fail or skip themselves. */

@@ -11,7 +11,15 @@ import { loadConnection } from '../../../src/kube/index.ts';
 import { CommandError, run } from '../../../tools/command.ts';
 import { Bed } from '../../bed/bed.ts';
 import { systemNamespace } from '../../bed/bed-kubernetes.ts';
-import { type BundledPod, bundledManifests, inOvn, installBundled, ovnSettings, podsOf } from '../../bed/bundled.ts';
+import {
+  type BundledPod,
+  bundledImages,
+  bundledManifests,
+  inOvn,
+  installBundled,
+  ovnSettings,
+  podsOf,
+} from '../../bed/bundled.ts';
 import { defaultNetworkConfig, testServer } from '../../bed/cluster.ts';
 import { underlayHostAddress } from '../../bed/external.ts';
 import { isUnavailable } from '../../bed/real-cluster.ts';
@@ -31,7 +39,7 @@ describe('the bundled OVN on real nodes', function () {
 
   before(async function () {
     try {
-      bed = await Bed.up({ kubelets: true, openVSwitch: false, external: true, nodes: 3 });
+      bed = await Bed.up({ kubelets: true, openVSwitch: false, external: true, nodes: 3, preloaded: bundledImages });
     } catch (error) {
       if (!isUnavailable(error)) throw error;
       console.log(`      ${error.message}`);
@@ -79,7 +87,8 @@ describe('the bundled OVN on real nodes', function () {
     try {
       way.mark();
       await replace('openvswitch');
-      await way.goesOn();
+      // TCP doubles its pause after each retransmission, so it may stay silent for as long again as the way was broken.
+      await way.goesOn(20 + way.count.longestGap / 1000);
       console.log(`      longest interruption of a connection: ${way.count.longestGap} ms`);
       await assertReaches(inNamespace(a.netns), underlayHostAddress.far.ipv4);
     } finally {

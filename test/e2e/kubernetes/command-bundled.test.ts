@@ -1,9 +1,9 @@
 // One command on a cluster whose nodes have neither OVN nor Open vSwitch: pods reach each other, a second run changes nothing, and the
 // uninstallation leaves the nodes as they were.
 import assert from 'node:assert/strict';
-import { ovnImage } from '../../../tools/ovn-image.ts';
+import { bundledImages } from '../../bed/bundled.ts';
 import { Cluster } from '../../bed/cluster.ts';
-import { loadImage } from '../../bed/installed.ts';
+import { removePlugins } from '../../bed/installed.ts';
 import { isUnavailable } from '../../bed/real-cluster.ts';
 import { runSubnetes } from '../../bed/subnetes.ts';
 import { assertReaches } from '../../packets/traffic.ts';
@@ -14,15 +14,13 @@ describe('subnetes install on nodes without OVN', function () {
 
   before(async function () {
     try {
-      cluster = await Cluster.bare({ kubelets: true, openVSwitch: false });
+      cluster = await Cluster.bare({ kubelets: true, openVSwitch: false, preloaded: bundledImages });
     } catch (error) {
       if (!isUnavailable(error)) throw error;
       console.log(`      ${error.message}`);
       this.skip();
     }
-    await loadImage(cluster.bed);
-    const { archive } = await ovnImage();
-    await Promise.all(cluster.bed.nodes.map((node) => node.kubelet.ctr('images', 'import', archive)));
+    await removePlugins(cluster.bed);
   });
   after(() => cluster?.down());
 

@@ -1,7 +1,8 @@
 // The command `subnetes` on a cluster of real nodes, as a new user runs it: install, look, break something, upgrade, uninstall.
 import assert from 'node:assert/strict';
+import { productImage } from '../../../tools/product-image.ts';
 import { Cluster, podCidrs } from '../../bed/cluster.ts';
-import { loadImage } from '../../bed/installed.ts';
+import { removePlugins } from '../../bed/installed.ts';
 import { isUnavailable } from '../../bed/real-cluster.ts';
 import { runSubnetes } from '../../bed/subnetes.ts';
 import { vpc } from '../../expect/objects.ts';
@@ -14,13 +15,14 @@ describe('the command subnetes on real nodes', function () {
 
   before(async function () {
     try {
-      cluster = await Cluster.bare({ kubelets: true, tls: true });
+      cluster = await Cluster.bare({ kubelets: true, tls: true, preloaded: [productImage] });
     } catch (error) {
       if (!isUnavailable(error)) throw error;
       console.log(`      ${error.message}`);
       this.skip();
     }
-    image = await loadImage(cluster.bed);
+    await removePlugins(cluster.bed);
+    image = (await productImage()).name;
   });
   after(() => cluster?.down());
 
