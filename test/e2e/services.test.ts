@@ -4,7 +4,15 @@ import type { Cluster, RunningPod } from '../bed/cluster.ts';
 import { borrowCluster, returnCluster } from '../bed/shared-cluster.ts';
 import { endpointSlices, namespaceNamed, service, subnet, vpc } from '../expect/objects.ts';
 import { networkPolicy } from '../expect/policies.ts';
-import { askUdp, assertReaches, eventually, fetchTcp, type Runner, serveUdp } from '../packets/traffic.ts';
+import {
+  askUdp,
+  assertReaches,
+  eventually,
+  fetchTcp,
+  fetchTcpTimes,
+  type Runner,
+  serveUdp,
+} from '../packets/traffic.ts';
 
 const http = { name: 'http', protocol: 'TCP', port: 80 };
 const served = { name: 'http', protocol: 'TCP', port: 8080 };
@@ -43,7 +51,7 @@ describe('Services', function () {
     times: number,
     seconds = 2,
   ): Promise<ReadonlySet<string | undefined>> =>
-    new Set(await Promise.all(Array.from({ length: times }, () => answer(from, address, seconds))));
+    new Set((await fetchTcpTimes(from, address, 80, times, seconds)).map((name) => name?.trim()));
   /** Proves that a connection is refused: told so, and not only never answered. */
   const assertRefused = async (from: Runner, address: string): Promise<void> => {
     await eventually(`${address} refuses`, 15, async () => {

@@ -5,6 +5,7 @@ import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import type { Readable } from 'node:stream';
 import { setTimeout as delay } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
 import { CommandError, run } from '../../tools/command.ts';
 import type { BedLedger } from '../bed/bed-ledger.ts';
 import { Daemon } from '../bed/processes.ts';
@@ -127,6 +128,19 @@ export async function fetchTcp(from: Runner, address: string, port: number, seco
     if (error instanceof CommandError && error.exitCode !== undefined) return undefined;
     throw error;
   }
+}
+
+/** The same for several connections at once, from one process. */
+export async function fetchTcpTimes(
+  from: Runner,
+  address: string,
+  port: number,
+  times: number,
+  seconds = 3,
+): Promise<readonly (string | undefined)[]> {
+  const program = fileURLToPath(new URL('connections.py', import.meta.url));
+  const { stdout } = await from('/usr/bin/python3', ['-S', program, address, ...[port, times, seconds].map(String)]);
+  return (JSON.parse(stdout) as readonly (string | null)[]).map((answer) => answer ?? undefined);
 }
 
 /**

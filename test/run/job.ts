@@ -55,8 +55,7 @@ export async function runJob(
     cwd: repository,
     stdio: ['ignore', 'pipe', 'pipe'],
     ...(signal ? { signal } : {}),
-    // The API servers and kubectl spend a sixth of their time on collecting garbage by Go's default.
-    env: { GOGC: '400', ...process.env, OVN: job.ovn, SUBNETES_EVENTS: eventFile },
+    env: { ...process.env, OVN: job.ovn, SUBNETES_EVENTS: eventFile },
   });
   let killed: string | undefined;
   const kill = (reason: string): void => {

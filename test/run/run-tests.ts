@@ -29,8 +29,6 @@ if (options.full) {
   // Each leaves about 6 MB in the heap, and the default limit is 4 GB.
   process.env.NODE_OPTIONS = `--max-old-space-size=8192 ${process.env.NODE_OPTIONS ?? ''}`;
 }
-// Kubernetes' programs collect garbage less often. kube-apiserver then starts with a third less processor time.
-process.env.GOGC ??= '400';
 /** Mocha processes side by side. Most of a test's time is waiting: for OVN, for packets, for silence. */
 const lanes = Number(process.env.LANES || 4);
 if (!Number.isInteger(lanes) || lanes < 1) throw new Error(`LANES=${process.env.LANES} is not a number from 1 on`);
@@ -39,6 +37,9 @@ const files = chooseFiles();
 const chosen = chosenOvnVersion();
 const others = await availableVersions((['23.03', '26.03'] as const).filter((version) => version !== chosen));
 await prepare(files, (line) => console.log(line));
+// Kubernetes' programs collect garbage less often, and have no more threads than their lane has cores: spare ones spin while they look for work.
+process.env.GOGC ??= '400';
+process.env.GOMAXPROCS ??= String(Math.ceil(cpus().length / lanes));
 const { pool, alone } = schedule(files, { chosen, others, seconds: recordedTimes(), full: options.full });
 const count = pool.length + alone.length;
 const directory = mkdtempSync(join(tmpdir(), 'subnetes-tests-'));
