@@ -103,6 +103,7 @@ export function hostModules(
     });
     return server;
   };
+  const { readFileSync } = fs;
   const done = async (): Promise<void> => {};
   return [
     via(child_process, 'spawn', (host, file, args) => host.spawn(time.current, file, args)),
@@ -135,6 +136,9 @@ export function hostModules(
       return { type: 0x6e736673 };
     }),
     via(fs, 'watch', () => Object.assign(new EventEmitter(), { close: () => {} })),
+    via(fs, 'readFileSync', (host, path, options) =>
+      /^\/proc\/\d+\//.test(path) ? host.read(path) : readFileSync(path, options),
+    ),
     via(fs, 'existsSync', (host, path) => host.files.has(path) || host.namespaces.has(path)),
     via(net, 'createServer', (host, accept) => listening(host, accept)),
     via(http, 'createServer', (host) => listening(host)),

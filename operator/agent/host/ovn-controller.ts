@@ -2,7 +2,7 @@
  * Notices when the node's ovn-controller has ended. Open vSwitch's database does not tell, because what ovn-controller wrote there stays. The
  * agent shares the node's processes (hostPID), and looks at the one process until that is gone.
  */
-import { closeSync, openSync, readSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { readdir, readlink } from 'node:fs/promises';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 
@@ -28,8 +28,6 @@ const namesPerTurn = 200;
 export class OvnController {
   readonly #options: OvnControllerOptions;
   readonly #processes: string;
-  /** Room for the name of a process, which has 15 bytes at most. */
-  readonly #name = Buffer.alloc(64);
   #timer: NodeJS.Timeout | undefined;
   /** Its last process; `undefined` before the first was seen. */
   #pid: string | undefined;
@@ -91,16 +89,12 @@ export class OvnController {
     return (await find(witness)).ours === undefined || (found.all.length > 0 && this.#pid === undefined);
   }
 
-  /** A process's name; `undefined` when it has ended. Not by `readFile`, which allocates 64 KiB for each read of a file of proc(5). */
+  /** A process's name; `undefined` when it has ended. The asynchronous `readFile` would allocate 64 KiB for each read of a file of proc(5). */
   #nameOf(pid: string): string | undefined {
-    let file: number | undefined;
     try {
-      file = openSync(`${this.#processes}/${pid}/comm`, 'r');
-      return this.#name.toString('utf8', 0, readSync(file, this.#name)).trim();
+      return readFileSync(`${this.#processes}/${pid}/comm`, 'utf8').trim();
     } catch {
       return undefined;
-    } finally {
-      if (file !== undefined) closeSync(file);
     }
   }
 

@@ -55,7 +55,6 @@ export class Retrigger {
     let pauseMs = this.#backOffMs;
     while (this.#raised && !this.#stopped) {
       if (this.#gatherMs > 0) await new Promise((resolve) => setTimeout(resolve, this.#gatherMs));
-      if (this.#stopped) break;
       this.#raised = false;
       try {
         await this.#work();

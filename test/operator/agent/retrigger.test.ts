@@ -32,6 +32,17 @@ const turns = () => new Promise((resolve) => setImmediate(resolve));
 describe('work on request', function () {
   this.timeout(10_000);
 
+  it('runs once for requests that come together, if it gathers them', async () => {
+    const work = new Work();
+    const signal = new Retrigger(work.do, { gatherMs: 1 });
+    signal.raise();
+    signal.raise();
+    (await work.next()).end();
+    await turns();
+    await signal.stop();
+    assert.equal(work.times, 1);
+  });
+
   it('runs once at a time, and once more for all requests during a run', async () => {
     const work = new Work();
     const signal = new Retrigger(work.do);
