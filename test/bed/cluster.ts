@@ -135,7 +135,14 @@ export class Cluster {
       if (networkConfig !== false) {
         await bed.kubectl('wait', '--for=condition=Ready', patience, 'networkconfigs/default');
         await Promise.all(agents.map((agent) => agent.ready(bringUpSeconds)));
-        await bed.kubectl('wait', '--for=condition=Ready', patience, ...names.map((name) => `node/${name}`));
+        const nodes = names.map((name) => `node/${name}`);
+        await bed.kubectl('wait', '--for=condition=Ready', patience, ...nodes).catch(async (error: unknown) => {
+          const said = 'jsonpath={.items[*].status.conditions[?(@.type=="Ready")].message}';
+          const logs = [controller, ...agents].flatMap((program) =>
+            lastLines(program, 5, /"level":"(info|warn|error)"/),
+          );
+          assert.fail([String(error), await bed.kubectl('get', 'vnode', '-o', said), ...logs].join('\n'));
+        });
       }
       // Made by the controller manager; no pod is admitted without.
       if (options.kubelets === true)

@@ -112,7 +112,7 @@ export function serveTcp(manifest: BedLedger, netns: string, port: number, text:
   assert.match(text, /^[A-Za-z0-9-]+$/); // socat splits its arguments at spaces, colons and commas
   return Daemon.start({
     ...{ name: `serve-${netns}-${port}`, manifest, netns },
-    command: [...socatServer, `TCP6-LISTEN:${port},ipv6only=0,fork,reuseaddr`, `EXEC:/bin/echo ${text}`],
+    command: [...socatServer, `TCP6-LISTEN:${port},ipv6only=0,fork,reuseaddr,backlog=128`, `EXEC:/bin/echo ${text}`],
     ready: { kind: 'line', pattern: /listening on/ },
   });
 }
