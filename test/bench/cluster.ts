@@ -3,6 +3,7 @@
 
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { componentLabel } from '../../operator/install/programs.ts';
@@ -30,7 +31,8 @@ const nodes = core('nodes', 'Node', false);
 
 /** Writes at the same time: as many as the controller's queues allow themselves (src/kube/keyed-queue.ts). */
 export const concurrency = 16;
-const nodeCount = 100;
+/** Nodes n0, n1 and so on. */
+export const nodeCount = 100;
 const label = 'bench';
 
 /** The shared cluster. */
@@ -51,6 +53,7 @@ export class BenchCluster {
   readonly #awaiting = new Set<(namespace: string, pod: string) => void>();
   #namespaces = 0;
   #pods = 0;
+  #placed = 0;
 
   private constructor(parts: {
     readonly server: ApiServer;
@@ -188,7 +191,7 @@ export class BenchCluster {
 
   async createPod(namespace: string, name = `p${this.#pods++}`): Promise<string> {
     const spec = {
-      nodeName: `n${this.#pods % nodeCount}`,
+      nodeName: `n${this.#placed++ % nodeCount}`,
       containers: [{ name: 'main', image: 'none' }],
       terminationGracePeriodSeconds: 0,
     };
@@ -215,6 +218,16 @@ export class BenchCluster {
       }, seconds * 1000);
       this.#awaiting.add(seen);
     });
+  }
+
+  /** Resolves when every IP has its status. Ports stay down here, which the controller writes ten seconds after their rows. */
+  async settled(): Promise<void> {
+    const deadline = performance.now() + 300_000;
+    const path = `${resourcePath(kinds.IP)}?limit=1&fieldSelector=status.node%3D`;
+    while ((await this.server.request('GET', path)).body.items.length > 0) {
+      if (performance.now() > deadline) throw new Error('some IP has no status after 300 s');
+      await delay(1000);
+    }
   }
 
   async stop(): Promise<void> {

@@ -1,5 +1,6 @@
 // Item `data-path`: what packets between pods get through: on one node and on two, through a Service, under many policies, and with limits.
 // Ceiling, in turns: two plain network namespaces at the same Open vSwitch, in a bridge that only learns addresses.
+import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { run } from '../../tools/command.ts';
 import type { BedNode } from '../bed/bed-node.ts';
@@ -51,9 +52,16 @@ export async function dataPath(): Promise<readonly Finding[]> {
   const seconds = size('DATA_SECONDS', 1);
   const policies = size('DATA_POLICIES', 100);
   const cluster = await Cluster.up();
+  const cores = await coresOf(process.pid);
   try {
     const plain = await plainPaths(cluster);
     const pods = await podPaths(cluster, policies);
+    // Left to the scheduler, a round trip takes half as long again whenever sender and switch share a core. Senders and servers start from here.
+    for (const node of cluster.bed.nodes) {
+      const monitor = node.daemon('ovs-vswitchd').program;
+      await pin(Number(await readFile(`/proc/${monitor}/task/${monitor}/children`, 'utf8')), cores.slice(0, 1));
+    }
+    await pin(process.pid, cores.slice(-1));
     const paths = new Map<string, Path>(Object.entries({ ...plain, ...pods }));
     for (const netns of new Set([...paths.values()].map(({ to }) => to.netns)))
       await serveEcho(cluster.bed.manifest, netns, echoPort);
@@ -84,9 +92,22 @@ export async function dataPath(): Promise<readonly Finding[]> {
       );
     });
   } finally {
+    await pin(process.pid, cores);
     await cluster.down();
   }
 }
+
+/** The cores on which a process may run, from a list such as 0-3,8. */
+async function coresOf(pid: number): Promise<readonly number[]> {
+  const [, list = ''] = /^Cpus_allowed_list:\s*(\S+)/m.exec(await readFile(`/proc/${pid}/status`, 'utf8')) ?? [];
+  return list.split(',').flatMap((range) => {
+    const [first = 0, last = first] = range.split('-').map(Number);
+    return Array.from({ length: last - first + 1 }, (_, index) => first + index);
+  });
+}
+
+const pin = (pid: number, cores: readonly number[]) =>
+  run('taskset', ['--all-tasks', '--cpu-list', '--pid', cores.join(), String(pid)]);
 
 async function measure({ bed }: Cluster, path: Path, seconds: number): Promise<Sample> {
   const used = () => bed.nodes.reduce((sum, node) => sum + processorSeconds(node.daemon('ovs-vswitchd').program), 0);

@@ -11,7 +11,7 @@ import { eventually } from '../packets/traffic.ts';
 import { Attacher, barePort, wireBarePort } from './attacher.ts';
 import { eachOf } from './cluster.ts';
 import { type Finding, median, quantile } from './measurement.ts';
-import { size, sizeList } from './runner.ts';
+import { size, sizeList, step } from './runner.ts';
 import { benchEtcd, kubernetesVersions, ovsdbVersions } from './versions.ts';
 
 /** Nodes that are objects only, on which the pods in place are. */
@@ -41,7 +41,9 @@ export async function firstPacket(): Promise<readonly Finding[]> {
     const versions = { ...(await kubernetesVersions()), ...(await ovsdbVersions()) };
     const findings: Finding[] = [];
     for (const inPlace of places) {
+      step(`${inPlace.toLocaleString('en')} pods`);
       await cluster.fill(inPlace);
+      step(`${count} more that come and go, in turns with bare ports`);
       await cluster.measure(2);
       const { pod, bare } = await cluster.measure(count);
       const common = { item: 'first-packet', versions, sizes: { IN_PLACE: inPlace, FIRST_PACKETS: count } } as const;

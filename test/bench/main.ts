@@ -9,12 +9,12 @@
 // Sizes, with their defaults:
 //
 //   change        PORTS=1000,10000,100000   ports in one store;  CHANGES=10 of each sort in a round;  ROUNDS=5
-//   ovsdb-client  DUMP_ROWS=20000,200000;  WRITE_ROWS=10000;  ROUNDS=5, and 2 of more than 50,000 rows
+//   ovsdb-client  DUMP_ROWS=20000,100000;  WRITE_ROWS=10000;  ROUNDS=3, and 2 of more than 50,000 rows
 //   pods          PODS=5000 on 100 nodes, in ROUNDS=3 parts
 //   profile       the pods of one round of item pods
 //   latency       SAMPLES=500 pods of each sort
-//   restart       REST=10000,50000 pods in place
-//   memory        the pods of restart;  CYCLES=100000 pods that come and go
+//   restart       REST=10000,50000 pods in place; beyond the first size or 10,000 they are copies, written into etcd
+//   memory        the pods of restart;  GROWTH=3200 pods in a new cluster;  CYCLES=100000 pods that come and go
 //   event-loop    the pods of item pods
 //   agents        AGENTS=200,2000 that watch;  AGENT_CHANGES=100 of each sort
 //   economy       NODES=10 SUBNETS=300 ECONOMY_PORTS=10000 POLICIES=1000
@@ -77,7 +77,7 @@ for (const item of itemNames) {
   await writeReport(folder, [result]);
 }
 await removeBenchCluster();
-console.log(`\nwritten to ${folder}`);
+console.log(`\nwritten to ${folder} after ${(performance.now() / 60_000).toFixed(1)} min`);
 const failed = results.filter(({ failure }) => failure !== undefined);
 process.exit(failed.length === 0 ? 0 : 1);
 

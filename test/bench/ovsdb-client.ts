@@ -18,9 +18,9 @@ type Who = 'ours' | 'bare' | 'python';
 
 /** Measures dumps of each size, then writes. */
 export async function ovsdbClient(): Promise<readonly Finding[]> {
-  const counts = sizeList('DUMP_ROWS', [20_000, 200_000]);
+  const counts = sizeList('DUMP_ROWS', [20_000, 100_000]);
   const written = size('WRITE_ROWS', 10_000);
-  const rounds = { rounds: size('ROUNDS', 5), warmUp: 1 };
+  const rounds = { rounds: size('ROUNDS', 3), warmUp: 1 };
   const python = await pythonVersions();
   const versions = { ...(await ovsdbVersions()), ...(python ?? { 'python3-openvswitch': 'not installed' }) };
   const sizes = { DUMP_ROWS: counts.join(','), WRITE_ROWS: written, ROUNDS: rounds.rounds };

@@ -52,7 +52,7 @@ async function measure(): Promise<Found> {
     const count = countOf(round);
     await cluster.createPods(namespace, count);
     // What pods of the last round have still to be told, they are told now.
-    if (round >= 0) await controller.quiet();
+    if (round >= 0) await cluster.settled();
     const [before, transactionsBefore] = [await controller.writesBySort(), await controller.transactions()];
     await controller.vitals();
     const arrived = cluster.rowsOf(namespace, () => true, count, 120);

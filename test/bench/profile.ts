@@ -14,7 +14,7 @@ export async function profile(): Promise<readonly Finding[]> {
   const cluster = await benchCluster();
   const controller = await cluster.controller();
   await cluster.servePods(warmUp);
-  await controller.quiet();
+  await cluster.settled();
   const namespace = await cluster.namespace();
   await cluster.createPods(namespace, count);
   const arrived = cluster.rowsOf(namespace, () => true, count, 120);
@@ -22,7 +22,7 @@ export async function profile(): Promise<readonly Finding[]> {
     await cluster.serve(namespace);
     await arrived;
   });
-  await controller.quiet();
+  await cluster.settled();
   await cluster.stopController();
   const parts = await partsOfController(timesOf(seen));
   const versions = { ...(await kubernetesVersions()), ...(await ovsdbVersions()) };

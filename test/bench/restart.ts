@@ -3,11 +3,12 @@
 import { run } from '../../tools/command.ts';
 import { processorSeconds, residentBytes } from '../expect/cpu-time.ts';
 import { bytesOf, type Part, partsOfController, timesOf } from './attribution.ts';
-import { type BenchCluster, benchCluster } from './cluster.ts';
+import { type BenchCluster, benchCluster, removeBenchCluster } from './cluster.ts';
 import type { BenchController } from './controller.ts';
+import { copyPods } from './copies.ts';
 import { type Finding, median } from './measurement.ts';
 import type { Vitals } from './probe.ts';
-import { type Cost, costOf, interleave, size, sizeList } from './runner.ts';
+import { type Cost, costOf, interleave, size, sizeList, step } from './runner.ts';
 import { kubernetesVersions, ovsdbVersions } from './versions.ts';
 import { Worker } from './worker.ts';
 
@@ -15,6 +16,9 @@ interface Found {
   readonly restart: readonly Finding[];
   readonly memory: readonly Finding[];
 }
+
+/** The controller serves the pods of the smallest size itself, up to so many. All others are copies. */
+const mostServed = 10_000;
 
 let found: Promise<Found> | undefined;
 
@@ -27,7 +31,27 @@ export async function restart(): Promise<readonly Finding[]> {
 /** Item 5: memory with the pods of item 3, and over many cycles of one line. */
 export async function memory(): Promise<readonly Finding[]> {
   found ??= measure();
-  return [...(await found).memory, await overCycles()];
+  const { memory: atRest } = await found;
+  await removeBenchCluster();
+  return [await whileGrowing(), ...atRest, await overCycles()];
+}
+
+/** What a controller needs more while the first pods of a cluster come. */
+async function whileGrowing(): Promise<Finding> {
+  const count = size('GROWTH', 3200);
+  const cluster = await benchCluster();
+  await grow(cluster, 1);
+  const { daemon } = await cluster.controller();
+  const before = residentBytes(daemon);
+  await grow(cluster, count);
+  const value = (residentBytes(daemon) - before) / (count - 1) / 1024;
+  await removeBenchCluster();
+  return {
+    ...{ item: 'memory', versions: await kubernetesVersions(), sizes: { GROWTH: count } },
+    ...{ what: `1 to ${count.toLocaleString('en')} pods: resident memory for one more`, value, unit: 'KiB' },
+    goal: { of: 'value', atMost: 24 },
+    note: 'In one life of the controller, without a collection that we ask for.',
+  };
 }
 
 async function measure(): Promise<Found> {
@@ -40,20 +64,12 @@ async function measure(): Promise<Found> {
   const restart: Finding[] = [];
   const memory: Finding[] = [];
   for (const count of counts) {
-    const from = cluster.ports;
-    const added = await grow(cluster, count);
-    if (from < 100)
-      memory.push({
-        ...{
-          ...common,
-          item: 'memory',
-          what: `${from} to ${cluster.ports} pods: resident memory for one more`,
-          unit: 'KiB',
-        },
-        ...{ value: added / (cluster.ports - from) / 1024, goal: { of: 'value', atMost: 24 } },
-        note: 'In one life of the controller, without a collection that we ask for.',
-      });
+    const served = Math.min(...counts, mostServed);
+    step(`${count.toLocaleString('en')} pods`);
+    await grow(cluster, served);
+    if (count > Math.max(served, cluster.ports)) await growByCopies(cluster, count);
     await cluster.stopController();
+    step('starts of the controller beside them');
     const phases: string[] = [];
     const seen: Vitals[] = [];
     const namespace = await cluster.namespace();
@@ -76,7 +92,7 @@ async function measure(): Promise<Found> {
           const milestones = [...(await controller.milestones())].toReversed();
           phases.push(milestones.map(([message, seconds]) => `${seconds.toFixed(1)} s ${message}`).join('; '));
           // The last life writes the statuses that all of them have put off.
-          if (round === lives - 1) await controller.quiet();
+          if (round === lives - 1) await cluster.settled().then(() => controller.quiet(6));
           await cluster.stopController();
           return { wall, cpu };
         },
@@ -168,10 +184,9 @@ function partText({ part, amount, functions }: Part, unit: number): string {
   return `${part} ${text(amount)} (${functions.map((each) => `${each.name} ${text(each.amount)}`).join(', ')})`;
 }
 
-/** Pods until there are so many ports, in namespaces that are served. Says how many bytes more of the controller are resident then. */
-async function grow(cluster: BenchCluster, count: number): Promise<number> {
-  const controller = await cluster.controller();
-  const before = residentBytes(controller.daemon);
+/** Pods until there are so many ports, in namespaces that are served. */
+async function grow(cluster: BenchCluster, count: number): Promise<void> {
+  await cluster.controller();
   while (cluster.ports < count) {
     const part = Math.min(5000, count - cluster.ports);
     const namespace = await cluster.namespace();
@@ -179,8 +194,21 @@ async function grow(cluster: BenchCluster, count: number): Promise<number> {
     await cluster.serve(namespace);
     await Promise.all([cluster.createPods(namespace, part), arrived]);
   }
-  await controller.quiet();
-  return residentBytes(controller.daemon) - before;
+  await cluster.settled();
+}
+
+/** The same with copies of a pod, whose rows a new controller writes. */
+async function growByCopies(cluster: BenchCluster, count: number): Promise<void> {
+  const counts = new Map<string, number>();
+  for (let left = count - cluster.ports; left > 0; left -= 5000) {
+    const namespace = await cluster.namespace();
+    await cluster.serve(namespace);
+    counts.set(namespace, Math.min(5000, left));
+  }
+  await cluster.stopController();
+  await copyPods(cluster, counts);
+  const arrived = [...counts].map(([namespace, part]) => cluster.rowsOf(namespace, () => true, part, 600));
+  await Promise.all([cluster.startController(), ...arrived]);
 }
 
 async function bare(cluster: BenchCluster): Promise<Cost> {

@@ -72,6 +72,11 @@ function idleShare(): { readonly idle: number; readonly all: number } {
   return { idle: (ticks[3] ?? 0) + (ticks[4] ?? 0), all: ticks.reduce((sum, each) => sum + each, 0) };
 }
 
+/** Says what a long item does next, with the minutes and seconds since the bench began. */
+export function step(text: string): void {
+  console.log(`  ${new Date(performance.now()).toISOString().slice(14, 19)} ${text} …`);
+}
+
 /** A size from the environment. */
 export function size(name: string, otherwise: number): number {
   const value = Number(process.env[name] ?? otherwise);
