@@ -56,7 +56,7 @@ export async function dataPath(): Promise<readonly Finding[]> {
   try {
     const plain = await plainPaths(cluster);
     const pods = await podPaths(cluster, policies);
-    // Left to the scheduler, a round trip takes half as long again whenever sender and switch share a core. Senders and servers start from here.
+    // The switches get one core, and senders and servers, which start from this process, another: both sides are measured in the same places.
     for (const node of cluster.bed.nodes) {
       const monitor = node.daemon('ovs-vswitchd').program;
       await pin(Number(await readFile(`/proc/${monitor}/task/${monitor}/children`, 'utf8')), cores.slice(0, 1));
