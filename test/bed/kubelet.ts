@@ -95,7 +95,7 @@ export class Kubelet {
           ...[await kubernetesBinary('kubelet'), '--config', join(directory, 'kubelet.json')],
           ...['--kubeconfig', kubeconfig, '--hostname-override', this.#machine.name],
           ...['--node-ip', addresses.join(','), '-v=2'],
-          // It reads the control groups of all containers this often, for statistics that no test asks for.
+          // The kubelet reads the control groups of all containers this often, for statistics that no test asks for.
           '--housekeeping-interval=1m',
         ]),
       ),

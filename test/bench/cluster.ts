@@ -3,7 +3,6 @@
 
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { componentLabel } from '../../operator/install/programs.ts';
@@ -16,6 +15,7 @@ import { systemNamespace } from '../bed/bed-kubernetes.ts';
 import { BedLedger } from '../bed/bed-ledger.ts';
 import { KubeApi } from '../bed/kube-api.ts';
 import { OvsdbBed } from '../bed/ovsdb-server.ts';
+import { eventually } from '../packets/traffic.ts';
 import { BenchController, type ControllerPlace } from './controller.ts';
 import type { Vitals } from './probe.ts';
 import { benchEtcd } from './versions.ts';
@@ -220,16 +220,6 @@ export class BenchCluster {
     });
   }
 
-  /** Resolves when every IP has its status. Ports stay down here, which the controller writes ten seconds after their rows. */
-  async settled(): Promise<void> {
-    const deadline = performance.now() + 300_000;
-    const path = `${resourcePath(kinds.IP)}?limit=1&fieldSelector=status.node%3D`;
-    while ((await this.server.request('GET', path)).body.items.length > 0) {
-      if (performance.now() > deadline) throw new Error('some IP has no status after 300 s');
-      await delay(1000);
-    }
-  }
-
   async stop(): Promise<void> {
     await this.#controller?.stop();
     this.admin.close();
@@ -310,6 +300,16 @@ export async function eachOf<T>(
     Array.from({ length: abreast }, async () => {
       for (const value of left) await work(value);
     }),
+  );
+}
+
+/** Resolves when every IP has its status. For a port that stays down, the controller writes it some seconds after the row. */
+export async function statusesWritten(server: ApiServer): Promise<void> {
+  const path = `${resourcePath(kinds.IP)}?limit=1&fieldSelector=status.node%3D`;
+  await eventually(
+    'every IP has its status',
+    300,
+    async () => (await server.request('GET', path)).body.items.length === 0,
   );
 }
 

@@ -1,5 +1,5 @@
 // Many pods in place in seconds: copies of one pod and its IP, as the API server and the controller made them, written straight into etcd.
-// The ordinary way takes three writes to the API server for each. A controller that wrote anything to a copy would show in item restart.
+// The ordinary way takes three writes to the API server for each.
 import { randomUUID } from 'node:crypto';
 import { ipName } from '../../src/allocation/need.ts';
 import { type IP, kinds } from '../../src/api/index.ts';

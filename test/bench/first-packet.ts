@@ -7,9 +7,8 @@ import { OvsdbClient } from '../../src/ovsdb/index.ts';
 import { run } from '../../tools/command.ts';
 import { Bed } from '../bed/bed.ts';
 import { processorSeconds } from '../expect/cpu-time.ts';
-import { eventually } from '../packets/traffic.ts';
 import { Attacher, barePort, wireBarePort } from './attacher.ts';
-import { eachOf } from './cluster.ts';
+import { eachOf, statusesWritten } from './cluster.ts';
 import { type Finding, median, quantile } from './measurement.ts';
 import { size, sizeList, step } from './runner.ts';
 import { benchEtcd, kubernetesVersions, ovsdbVersions } from './versions.ts';
@@ -127,14 +126,7 @@ class Cluster {
       });
     });
     await this.#ports(count);
-    // Their ports stay down, which the controller writes into each IP a while later. That must be over.
-    await eventually('every IP has its status', 300, async () => {
-      const path = `${resourcePath(kinds.IP)}?limit=1&fieldSelector=status.node%3D`;
-      const { items } = (await this.#bed.kube.api.call('GET', path)) as unknown as {
-        readonly items: readonly unknown[];
-      };
-      return items.length === 0;
-    });
+    await statusesWritten(this.#bed.kube.server);
     await this.#bed.nbctl('--timeout=300', '--wait=hv', 'sync');
   }
 

@@ -4,7 +4,7 @@
 import { apiVersion, kinds, labels } from '../../src/api/index.ts';
 import type { KubeObject } from '../../src/kube/index.ts';
 import { processorSeconds } from '../expect/cpu-time.ts';
-import { type BenchCluster, benchCluster, concurrency, deleteAll, eachOf } from './cluster.ts';
+import { type BenchCluster, benchCluster, concurrency, deleteAll, eachOf, statusesWritten } from './cluster.ts';
 import { type Finding, median } from './measurement.ts';
 import { hex } from './ports.ts';
 import type { Vitals } from './probe.ts';
@@ -52,7 +52,7 @@ async function measure(): Promise<Found> {
     const count = countOf(round);
     await cluster.createPods(namespace, count);
     // What pods of the last round have still to be told, they are told now.
-    if (round >= 0) await cluster.settled();
+    if (round >= 0) await statusesWritten(cluster.server);
     const [before, transactionsBefore] = [await controller.writesBySort(), await controller.transactions()];
     await controller.vitals();
     const arrived = cluster.rowsOf(namespace, () => true, count, 120);

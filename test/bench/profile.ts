@@ -1,6 +1,6 @@
 // Where the controller's time goes while pods get their rows: why item 1 is what it is. Not compared with anything.
 import { partsOfController, timesOf } from './attribution.ts';
-import { benchCluster } from './cluster.ts';
+import { benchCluster, statusesWritten } from './cluster.ts';
 import type { Finding } from './measurement.ts';
 import { size } from './runner.ts';
 import { kubernetesVersions, ovsdbVersions } from './versions.ts';
@@ -14,7 +14,7 @@ export async function profile(): Promise<readonly Finding[]> {
   const cluster = await benchCluster();
   const controller = await cluster.controller();
   await cluster.servePods(warmUp);
-  await cluster.settled();
+  await statusesWritten(cluster.server);
   const namespace = await cluster.namespace();
   await cluster.createPods(namespace, count);
   const arrived = cluster.rowsOf(namespace, () => true, count, 120);
@@ -22,7 +22,7 @@ export async function profile(): Promise<readonly Finding[]> {
     await cluster.serve(namespace);
     await arrived;
   });
-  await cluster.settled();
+  await statusesWritten(cluster.server);
   await cluster.stopController();
   const parts = await partsOfController(timesOf(seen));
   const versions = { ...(await kubernetesVersions()), ...(await ovsdbVersions()) };

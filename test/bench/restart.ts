@@ -3,7 +3,7 @@
 import { run } from '../../tools/command.ts';
 import { processorSeconds, residentBytes } from '../expect/cpu-time.ts';
 import { bytesOf, type Part, partsOfController, timesOf } from './attribution.ts';
-import { type BenchCluster, benchCluster, removeBenchCluster } from './cluster.ts';
+import { type BenchCluster, benchCluster, removeBenchCluster, statusesWritten } from './cluster.ts';
 import type { BenchController } from './controller.ts';
 import { copyPods } from './copies.ts';
 import { type Finding, median } from './measurement.ts';
@@ -64,10 +64,9 @@ async function measure(): Promise<Found> {
   const restart: Finding[] = [];
   const memory: Finding[] = [];
   for (const count of counts) {
-    const served = Math.min(...counts, mostServed);
     step(`${count.toLocaleString('en')} pods`);
-    await grow(cluster, served);
-    if (count > Math.max(served, cluster.ports)) await growByCopies(cluster, count);
+    await grow(cluster, Math.min(...counts, mostServed));
+    if (count > cluster.ports) await growByCopies(cluster, count);
     await cluster.stopController();
     step('starts of the controller beside them');
     const phases: string[] = [];
@@ -92,7 +91,7 @@ async function measure(): Promise<Found> {
           const milestones = [...(await controller.milestones())].toReversed();
           phases.push(milestones.map(([message, seconds]) => `${seconds.toFixed(1)} s ${message}`).join('; '));
           // The last life writes the statuses that all of them have put off.
-          if (round === lives - 1) await cluster.settled().then(() => controller.quiet(6));
+          if (round === lives - 1) await statusesWritten(cluster.server).then(() => controller.quiet(6));
           await cluster.stopController();
           return { wall, cpu };
         },
@@ -194,7 +193,7 @@ async function grow(cluster: BenchCluster, count: number): Promise<void> {
     await cluster.serve(namespace);
     await Promise.all([cluster.createPods(namespace, part), arrived]);
   }
-  await cluster.settled();
+  await statusesWritten(cluster.server);
 }
 
 /** The same with copies of a pod, whose rows a new controller writes. */

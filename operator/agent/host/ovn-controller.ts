@@ -73,7 +73,10 @@ export class OvnController {
     const entries = await readdir(this.#processes).catch(() => []);
     const pids = entries.filter((entry) => /^[0-9]+$/.test(entry));
     const names: (string | undefined)[] = [];
-    for (const pid of pids) if (names.push(this.#nameOf(pid)) % namesPerTurn === 0) await nextTurn();
+    for (const pid of pids) {
+      names.push(this.#nameOf(pid));
+      if (names.length % namesPerTurn === 0) await nextTurn();
+    }
     const own = await this.#networkOf('self');
     const find = async (name: string) => {
       const all = pids.filter((_, index) => names[index] === name);

@@ -44,7 +44,7 @@ export class Retrigger {
     this.#running ??= this.#run();
   }
 
-  /** Resolves when the present run has ended; no other one will start. */
+  /** Resolves when the present run has ended, also one that still waits for `gatherMs`; no other one will start. */
   async stop(): Promise<void> {
     this.#stopped = true;
     this.#hurry();
