@@ -2,7 +2,10 @@
 // objects, and the credentials of the programs under test. For real nodes: a whole control plane in the underlay.
 import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
+import { kinds } from '../../src/api/generated/kinds.ts';
+import { apiVersion } from '../../src/api/group.ts';
 import { CommandError } from '../../tools/command.ts';
+import { eventually } from '../packets/traffic.ts';
 import { type ApiAnswer, ApiServer } from './api-server.ts';
 import type { BedLedger } from './bed-ledger.ts';
 import type { BedNode } from './bed-node.ts';
@@ -199,6 +202,12 @@ export class BedKubernetes {
   /** Applies the operator's manifests without its programs (CRDs, RBAC, policies) and waits until the CRDs are served. */
   async install(): Promise<void> {
     if (!this.#installed) await install(this.server);
+    // The server compiles a CRD's rules at its first request. A controller that asks for all at once makes it too slow to renew the Lease.
+    for (const { plural } of Object.values(kinds))
+      await eventually(`the API server serves ${plural}`, 120, async () => {
+        const { status } = await this.request('GET', `/apis/${apiVersion}/${plural}?resourceVersion=0`);
+        return status === 200;
+      });
   }
 
   /**

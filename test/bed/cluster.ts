@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { run } from '../../tools/command.ts';
 import { productImage } from '../../tools/product-image.ts';
-import { inNamespace, type Runner, serveTcp } from '../packets/traffic.ts';
+import { eventually, inNamespace, type Runner, serveTcp } from '../packets/traffic.ts';
 import { serviceCidrs } from './api-server.ts';
 import { type AgentOptions, Bed, type BedOptions, type ControllerOptions, type RunnerOptions } from './bed.ts';
 import { installAsPods } from './installed.ts';
@@ -102,6 +102,7 @@ export class Cluster {
     const preloaded = options.asPods === true ? [productImage] : [];
     const bed = await Bed.up({ preloaded, ...options, kubernetes: true });
     const started = performance.now();
+    let cluster: Cluster | undefined;
     try {
       if (options.asPods === true) {
         await installAsPods(bed, options.networkConfig || defaultNetworkConfig);
@@ -122,6 +123,8 @@ export class Cluster {
       ]);
       const names = bed.nodes.map((node) => node.name);
       const runners = new Map<string, SandboxRunner>();
+      const byNode = new Map(names.map((name, index) => [name, agents[index]!]));
+      cluster = new Cluster(bed, controller, byNode, runners, options.controller);
       await Promise.all(
         names.map(async (name) => {
           // Real nodes run their pods themselves.
@@ -130,7 +133,7 @@ export class Cluster {
           else runners.set(name, await bed.startRunner(name, options.runner));
         }),
       );
-      await controller.ready(bringUpSeconds);
+      await cluster.#controllerReady();
       // Agents are ready only when there is a NetworkConfig to work from.
       if (networkConfig !== false) {
         await bed.kubectl('wait', '--for=condition=Ready', patience, 'networkconfigs/default');
@@ -148,10 +151,9 @@ export class Cluster {
       if (options.kubelets === true)
         await bed.kubectl('wait', '--for=create', patience, 'serviceaccount/default', '-n', 'default');
       log(`controller, ${names.length} agents ready after ${Math.round(performance.now() - started)} ms`);
-      const byNode = new Map(names.map((name, index) => [name, agents[index]!]));
-      return new Cluster(bed, controller, byNode, runners, options.controller);
+      return cluster;
     } catch (error) {
-      await bed.down();
+      await (cluster ?? bed).down();
       throw error;
     }
   }
@@ -180,7 +182,7 @@ export class Cluster {
     const controller = this.#controller;
     void controller?.daemon.exited.then(async ({ code }) => {
       const current = (): boolean => !this.#down && controller === this.#controller;
-      if (code !== 1 || !current() || !lastLines(controller, 3).join().includes('must be restarted')) return;
+      if (code !== 1 || !current() || !lostLease(controller)) return;
       // Tokens for it come from the API server, which may be what it ended over.
       for (let pause = 500; current(); pause = Math.min(pause * 2, 5_000)) {
         const next = await this.bed.startController(this.#options).catch(() => undefined);
@@ -188,6 +190,17 @@ export class Cluster {
         else if (current()) this.controller = next;
         else await next.kill();
       }
+    });
+  }
+
+  /** Waits until the controller is ready, or the one that takes its place. */
+  async #controllerReady(): Promise<void> {
+    await eventually('a controller keeps its Lease until it is ready', bringUpSeconds, async () => {
+      const { controller } = this;
+      return controller.ready(bringUpSeconds).catch((error: unknown) => {
+        if (lostLease(controller)) return undefined;
+        throw error;
+      });
     });
   }
 
@@ -344,7 +357,7 @@ export class Cluster {
     await this.controller.kill();
     this.#options = options;
     this.controller = await this.bed.startController(options);
-    await this.controller.ready(bringUpSeconds);
+    await this.#controllerReady();
   }
 
   /** Kills a node's agent as a crash would and starts a new one. */
@@ -378,6 +391,8 @@ const lastLines = ({ daemon }: Program, count: number, pattern = /./): readonly 
     .split('\n')
     .filter((line) => pattern.test(line))
     .slice(-count);
+
+const lostLease = (controller: Program): boolean => lastLines(controller, 3).join().includes('must be restarted');
 
 function networkConfigObject(spec: Readonly<Record<string, unknown>>): unknown {
   return { apiVersion: 'subnetes.io/v1alpha1', kind: 'NetworkConfig', metadata: { name: 'default' }, spec };
