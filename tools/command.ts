@@ -1,6 +1,7 @@
 // Runs one program to its end and hands back what it printed; the only way the test bed calls ip, ovs-vsctl, kubectl and the like.
 // Arguments are always arrays: nothing here passes through a shell.
 import { execFile, execFileSync } from 'node:child_process';
+import { patient } from './patience.ts';
 
 /** How {@link run} starts a program. */
 export interface RunOptions {
@@ -69,7 +70,7 @@ export function run(program: string, args: readonly string[], options: RunOption
       rest,
       {
         env: { ...process.env, PATH: searchPath, ...options.env },
-        timeout: options.timeout ?? 60_000,
+        timeout: patient(options.timeout ?? 60_000),
         killSignal: 'SIGKILL',
         maxBuffer: 256 * 1024 * 1024,
         ...(options.cwd === undefined ? {} : { cwd: options.cwd }),

@@ -11,11 +11,12 @@ import { fileURLToPath } from 'node:url';
 import { run } from '../../tools/command.ts';
 import { kubectlProgram } from '../../tools/kubectl.ts';
 import { kubernetesBinary } from '../../tools/kubernetes/build.ts';
+import { patient } from '../../tools/patience.ts';
 import { BedLedger } from './bed-ledger.ts';
 import { CertificateAuthority, type CertificateFiles } from './certificates.ts';
 import { copyData, startEtcd, suspended } from './etcd.ts';
 import { freePorts } from './free-ports.ts';
-import { Daemon, DaemonError } from './processes.ts';
+import { Daemon, DaemonError, preferred } from './processes.ts';
 
 /** How {@link ApiServer.start} starts the servers. */
 export interface ApiServerOptions {
@@ -232,7 +233,7 @@ export class ApiServer {
   async startServer(): Promise<void> {
     const server = await Daemon.start({
       name: 'kube-apiserver',
-      command: this.#command,
+      command: [...preferred, ...this.#command],
       ...(this.#netns === undefined ? {} : { netns: this.#netns }),
       manifest: this.#manifest,
       logDirectory: this.directory,
@@ -241,7 +242,7 @@ export class ApiServer {
     });
     this.#server = server;
     // There is no event for "ready": ask with a growing pause.
-    const deadline = performance.now() + 60_000;
+    const deadline = performance.now() + patient(60_000);
     for (let pause = 20; ; pause = Math.min(pause * 1.5, 250)) {
       if (
         await this.request('GET', '/readyz').then(
@@ -252,7 +253,7 @@ export class ApiServer {
         return;
       if (!server.running) throw new DaemonError('kube-apiserver', 'ended at once', server.logFile);
       if (performance.now() > deadline)
-        throw new DaemonError('kube-apiserver', 'was not ready after 60 s', server.logFile);
+        throw new DaemonError('kube-apiserver', `was not ready after ${patient(60)} s`, server.logFile);
       await delay(pause);
     }
   }
@@ -366,7 +367,8 @@ export class ApiServer {
     const cache = `--cache-dir=${join(this.directory, 'kubectl')}`;
     // Longer than what any "kubectl wait" is told.
     const options = { timeout: 150_000, ...(input === undefined ? {} : { input }) };
-    return (await run(await kubectlProgram(), [`--kubeconfig=${this.kubeconfig}`, cache, ...args], options)).stdout;
+    const words = args.map((word) => word.replace(/(?<=^--timeout=)\d+/, (time) => String(patient(Number(time)))));
+    return (await run(await kubectlProgram(), [`--kubeconfig=${this.kubeconfig}`, cache, ...words], options)).stdout;
   }
 
   /**

@@ -392,7 +392,8 @@ const lastLines = ({ daemon }: Program, count: number, pattern = /./): readonly 
     .filter((line) => pattern.test(line))
     .slice(-count);
 
-const lostLease = (controller: Program): boolean => lastLines(controller, 3).join().includes('must be restarted');
+const lostLease = (controller: Program): boolean =>
+  lastLines(controller, 1, /(Deposed|Fenced|\blease\b).*must be restarted/i).length > 0;
 
 function networkConfigObject(spec: Readonly<Record<string, unknown>>): unknown {
   return { apiVersion: 'subnetes.io/v1alpha1', kind: 'NetworkConfig', metadata: { name: 'default' }, spec };

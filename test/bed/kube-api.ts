@@ -4,6 +4,7 @@ import type { IncomingMessage } from 'node:http';
 import { Agent, request } from 'node:https';
 import { setTimeout as delay } from 'node:timers/promises';
 import { createSecureContext } from 'node:tls';
+import { patient } from '../../tools/patience.ts';
 
 /** Address of the API server and the client's credentials, as PEM text. */
 export interface KubeCredentials {
@@ -109,7 +110,7 @@ export class KubeApi {
    * @throws KubeApiError for an answer other than 2xx
    */
   async call<T = KubeObject>(method: Method, path: string, body?: unknown, accept?: string): Promise<T> {
-    const response = await this.#send(method, path, body, AbortSignal.timeout(60_000), accept);
+    const response = await this.#send(method, path, body, AbortSignal.timeout(patient(60_000)), accept);
     const chunks: Buffer[] = [];
     for await (const chunk of response) chunks.push(chunk as Buffer);
     const text = Buffer.concat(chunks).toString('utf8');

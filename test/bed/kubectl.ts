@@ -2,6 +2,7 @@
 // module does not know, and whatever fails, is left to kubectl itself, so errors are always kubectl's own words.
 import { setTimeout as delay } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
+import { patient } from '../../tools/patience.ts';
 import { parseJsonPath, printJsonPath, textOf, valuesAt } from './json-path.ts';
 import type { ApiResource, KubeApi, KubeObject } from './kube-api.ts';
 
@@ -67,7 +68,7 @@ export class QuickKubectl {
     const output = await verb?.run({ words: words.slice(1), flags }, input).catch(() => undefined);
     if (output !== undefined) return output;
     // The time to wait is over already when kubectl is asked what it thinks of it.
-    const isLate = performance.now() > started + secondsOf(flags) * 1000;
+    const isLate = performance.now() > started + patient(secondsOf(flags) * 1000);
     return this.#kubectl(isLate ? args.map((arg) => arg.replace(/^--timeout=.*/, '--timeout=1s')) : args, input);
   }
 
@@ -181,7 +182,7 @@ export class QuickKubectl {
 
   // Asks again and again: for the second that most waits take, a watch costs more.
   async #until(path: string, flags: Command['flags'], isMet: Condition, uid?: string): Promise<boolean> {
-    const deadline = performance.now() + secondsOf(flags) * 1000;
+    const deadline = performance.now() + patient(secondsOf(flags) * 1000);
     let known = uid;
     for (let pause = 30; ; pause = Math.min(pause * 1.3, 300)) {
       const object = await this.#api.callIfThere('GET', path);

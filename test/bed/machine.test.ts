@@ -4,6 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { CommandError, run } from '../../tools/command.ts';
+import { patient } from '../../tools/patience.ts';
 import { startTimeOf } from '../../tools/process-start-time.ts';
 import { eventually } from '../packets/traffic.ts';
 import { BedLedger } from './bed-ledger.ts';
@@ -88,10 +89,10 @@ describe('machine', function () {
     const start = (command: readonly string[]): Promise<Daemon> =>
       Daemon.start({ name: 'program', manifest, entered: true, command: machine.daemonCommand(command) });
     const program = await start(['sh', '-c', 'trap "exit 7" TERM; echo ready; while :; do sleep 0.02; done']);
-    await program.waitForLine(/^ready$/, AbortSignal.timeout(10_000));
+    await program.waitForLine(/^ready$/, AbortSignal.timeout(patient(10_000)));
     assert.deepEqual(await program.stop(), { code: 7, signal: null });
     const deaf = await start(['sh', '-c', 'trap "" TERM; echo deaf; while :; do sleep 0.02; done']);
-    await deaf.waitForLine(/^deaf$/, AbortSignal.timeout(10_000));
+    await deaf.waitForLine(/^deaf$/, AbortSignal.timeout(patient(10_000)));
     await deaf.kill();
     await eventually('the program has ended', 30, async () => (await pgrep(machine, '-f', 'trap ""')) === undefined);
   });

@@ -4,6 +4,7 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { type CommandOutput, type RunOptions, run } from '../../tools/command.ts';
+import { patient } from '../../tools/patience.ts';
 import type { BedLedger } from './bed-ledger.ts';
 import {
   type CgroupHierarchy,
@@ -106,7 +107,7 @@ export class Machine {
   /** Cuts the power: every process of the machine is killed, its disk stays. */
   async powerOff(): Promise<void> {
     await this.#daemon.kill();
-    const deadline = performance.now() + deathPatience;
+    const deadline = performance.now() + patient(deathPatience);
     // The kernel sends no event when the last process has left a version 1 group.
     for (let pause = 5; this.#cgroups.some((path) => !removeCgroup(path)); pause = Math.min(pause * 1.5, 100)) {
       if (performance.now() > deadline)
@@ -157,7 +158,7 @@ async function writeFileSystems(options: MachineOptions, hierarchies: readonly C
 
 // The process 1 of the machine: the only child of unshare. There is no event for its birth.
 async function findInit(daemon: Daemon): Promise<number> {
-  const deadline = performance.now() + 60_000;
+  const deadline = performance.now() + patient(60_000);
   for (let pause = 2; ; pause = Math.min(pause * 1.5, 50)) {
     const children = await readFile(`/proc/${daemon.pid}/task/${daemon.pid}/children`, 'utf8').catch(() => '');
     const pid = Number(children.trim().split(' ')[0]);

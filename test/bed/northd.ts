@@ -2,6 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { silentLog } from '../../src/log.ts';
 import { type Operation, OvsdbClient } from '../../src/ovsdb/index.ts';
+import { patient } from '../../tools/patience.ts';
 import type { OvsdbBed } from './ovsdb-server.ts';
 import { Daemon } from './processes.ts';
 
@@ -30,8 +31,8 @@ export class Northd {
       ...{ database: 'OVN_Southbound', endpoints: [server.endpoint], tables: {}, log: silentLog },
     });
     southbound.start();
-    await southbound.synced(AbortSignal.timeout(20_000));
-    await southbound.transact([{ op: 'insert', table: 'SB_Global', row: {} }], AbortSignal.timeout(10_000));
+    await southbound.synced(AbortSignal.timeout(patient(20_000)));
+    await southbound.transact([{ op: 'insert', table: 'SB_Global', row: {} }], AbortSignal.timeout(patient(10_000)));
     const control = bed.path('northd.ctl');
     const daemon = await Daemon.start({
       name: control.slice(control.lastIndexOf('/') + 1),
@@ -56,7 +57,7 @@ export class Northd {
   /** How many logical flows there are. */
   async flows(): Promise<number> {
     const select: Operation = { op: 'select', table: 'Logical_Flow', where: [], columns: ['_uuid'] };
-    const [found] = await this.southbound.transact([select], AbortSignal.timeout(60_000));
+    const [found] = await this.southbound.transact([select], AbortSignal.timeout(patient(60_000)));
     return (found as { readonly rows: readonly unknown[] }).rows.length;
   }
 

@@ -4,6 +4,7 @@ import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { run } from '../../tools/command.ts';
 import { chosenOvnVersion, type OvnRoot, ovnRoot } from '../../tools/ovn-root.ts';
+import { patient } from '../../tools/patience.ts';
 import { BedLedger } from './bed-ledger.ts';
 import type { CertificateFiles } from './certificates.ts';
 import { Daemon } from './processes.ts';
@@ -137,7 +138,7 @@ export class OvsdbServer {
       ready: { kind: 'socket', path: socket },
     });
     if (network.length > 0 && this.#port === undefined) {
-      const line = await this.#daemon.waitForLine(/listening on port \d+/, AbortSignal.timeout(10_000));
+      const line = await this.#daemon.waitForLine(/listening on port \d+/, AbortSignal.timeout(patient(10_000)));
       this.#port = Number(/listening on port (\d+)/.exec(line)?.[1]);
     }
   }

@@ -6,6 +6,7 @@ import { connect } from 'node:net';
 import { basename, dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { inNetns, searchPath } from '../../tools/command.ts';
+import { patient } from '../../tools/patience.ts';
 import type { BedLedger } from './bed-ledger.ts';
 
 /** What shows that a program is up. */
@@ -32,6 +33,12 @@ export interface DaemonOptions {
   /** Milliseconds to become ready in; 20 000 when absent. */
   readonly patience?: number;
 }
+
+/**
+ * Before the command of a server for which all others wait: on a busy machine it gets three times their share, so that Leases are renewed
+ * in time. Without the right to that, `nice` warns and runs the command.
+ */
+export const preferred: readonly string[] = ['nice', '-n', '-5'];
 
 /** How a program ended. */
 export interface Exit {
@@ -98,7 +105,8 @@ export class Daemon {
     }
     options.manifest.recordProcess(options.name, pid);
     const daemon = new Daemon(options.name, child, pid, logFile, options.entered ?? false);
-    if (options.ready !== undefined) await daemon.#becomeReady(options.ready, options.patience ?? 20_000, before);
+    if (options.ready !== undefined)
+      await daemon.#becomeReady(options.ready, patient(options.patience ?? 20_000), before);
     return daemon;
   }
 

@@ -1,5 +1,6 @@
 // Objects that the tests of this folder write, and how long they wait; also used by processes that a test starts.
 import type { KubeObject, ResourceType } from '../../src/kube/index.ts';
+import { patient } from '../../tools/patience.ts';
 
 /** The resource that most tests use, because the server attaches no meaning to it. */
 export const configMaps: ResourceType = {
@@ -31,7 +32,7 @@ export function configMap(namespace: string, name: string, data: Readonly<Record
 }
 
 /** How long a test waits for something that must happen, in milliseconds: a bound for hangs, not a measure. */
-export const patienceMs = 20_000;
+export const patienceMs = patient(20_000);
 
 /** A signal that ends a wait which takes too long. */
 export function patience(): AbortSignal {

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { type KubeClient, KubeError, Reflector, type ReflectorOptions } from '../../src/kube/index.ts';
 import { silentLog } from '../../src/log.ts';
+import { patient } from '../../tools/patience.ts';
 import { Recording } from './recording.ts';
 import {
   adminClient,
@@ -103,9 +104,9 @@ describe('the reflector at a real API server', () => {
     await server.startServer();
     await create('after');
     // Only a watch that is open again sees the deletion itself; a new list would only miss the object.
-    await recording.until((lines) => lines.includes('put after'), AbortSignal.timeout(60_000));
+    await recording.until((lines) => lines.includes('put after'), AbortSignal.timeout(patient(60_000)));
     await remove('before');
-    await recording.until((lines) => lines.includes('delete before'), AbortSignal.timeout(60_000));
+    await recording.until((lines) => lines.includes('delete before'), AbortSignal.timeout(patient(60_000)));
     assert.deepEqual(recording.lines, ['put before', 'put after', 'delete before']);
   });
 
@@ -125,7 +126,7 @@ describe('the reflector at a real API server', () => {
     await server.restore(backup);
     await create('created-after');
     // The new list may have this object already; then the deletions come after it.
-    await recording.until((lines) => lines.includes('put created-after'), AbortSignal.timeout(60_000));
+    await recording.until((lines) => lines.includes('put created-after'), AbortSignal.timeout(patient(60_000)));
     await reflector.barrier(patience());
     assert.deepEqual([...reflector.objects()].map(({ metadata }) => metadata.name).sort(), [
       'created-after',
@@ -158,7 +159,7 @@ describe('the reflector at a real API server', () => {
     // A server that starts from the compacted store knows nothing before it.
     await server.startServer();
     await other.create(configMaps, configMap(namespace, 'reborn'));
-    await recording.until((lines) => lines.includes('delete vanishes (relist)'), AbortSignal.timeout(60_000));
+    await recording.until((lines) => lines.includes('delete vanishes (relist)'), AbortSignal.timeout(patient(60_000)));
     await reflector.barrier(patience());
     assert.notEqual(reflector.version, held);
     assert.ok(resyncs >= 2);

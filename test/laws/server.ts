@@ -3,6 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { silentLog } from '../../src/log.ts';
 import { northbound } from '../../src/northbound/ownership.ts';
 import { type Operation, OvsdbClient, type Row } from '../../src/ovsdb/index.ts';
+import { patient } from '../../tools/patience.ts';
 import { OvsdbBed, type OvsdbServer } from '../bed/ovsdb-server.ts';
 
 /** Tables in which anything of ours, or of a foreigner in these tests, can stand. */
@@ -40,7 +41,7 @@ export class NorthboundBed {
     const bed = await OvsdbBed.create();
     const server = await bed.standalone({ file: bed.root.schema('ovn-nb') });
     const made = new NorthboundBed(bed, server);
-    await made.hand.synced(AbortSignal.timeout(15_000));
+    await made.hand.synced(AbortSignal.timeout(patient(15_000)));
     return made;
   }
 
@@ -49,7 +50,7 @@ export class NorthboundBed {
   }
 
   async write(...operations: readonly Operation[]): Promise<void> {
-    await this.hand.transact(operations, AbortSignal.timeout(15_000));
+    await this.hand.transact(operations, AbortSignal.timeout(patient(15_000)));
   }
 
   /** Backs the database up and restores it with OVSDB's own tools: nothing is lost, and every row gets another UUID. */
@@ -63,7 +64,7 @@ export class NorthboundBed {
 
   /** Resolves when `look` says true; asked again after each change of the database. */
   async until(look: () => Promise<boolean>): Promise<void> {
-    const deadline = AbortSignal.timeout(30_000);
+    const deadline = AbortSignal.timeout(patient(30_000));
     let wake = (): void => {};
     this.hand.replica.on('changes', () => wake());
     for (;;) {
@@ -94,7 +95,7 @@ export class NorthboundBed {
 
   /** Resolves when the hand's replica holds everything that was committed before the call: its own reply comes after the updates. */
   async caughtUp(): Promise<void> {
-    await this.hand.transact([{ op: 'comment', comment: 'are we there yet' }], AbortSignal.timeout(15_000));
+    await this.hand.transact([{ op: 'comment', comment: 'are we there yet' }], AbortSignal.timeout(patient(15_000)));
   }
 
   /** Every row of every table, without what is not compared: for "nothing changed". */

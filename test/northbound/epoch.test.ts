@@ -3,9 +3,10 @@ import assert from 'node:assert/strict';
 import { silentLog } from '../../src/log.ts';
 import { currentEpoch, DeposedError, epochKey, fence, takeEpoch } from '../../src/northbound/epoch.ts';
 import { type Operation, OvsdbClient, OvsdbTransactionError } from '../../src/ovsdb/index.ts';
+import { patient } from '../../tools/patience.ts';
 import { OvsdbBed } from '../bed/ovsdb-server.ts';
 
-const soon = () => AbortSignal.timeout(20_000);
+const soon = () => AbortSignal.timeout(patient(20_000));
 const mine = 'cluster-1';
 const write: Operation = { op: 'insert', table: 'Logical_Router', row: { name: 'written' } };
 

@@ -1,7 +1,8 @@
 // Clients of one test file: started, waited for, and stopped also when a test fails, so that the test run can end.
 import { OvsdbClient, type OvsdbClientOptions, type TableTypes } from '../../src/ovsdb/index.ts';
+import { patient } from '../../tools/patience.ts';
 
-const patienceMs = 15_000;
+const patienceMs = patient(15_000);
 
 /** A deadline for whatever a test waits for. */
 export const soon = (): AbortSignal => AbortSignal.timeout(patienceMs);

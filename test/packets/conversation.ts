@@ -6,6 +6,7 @@ import { once } from 'node:events';
 import type { Readable, Writable } from 'node:stream';
 import { setTimeout as delay } from 'node:timers/promises';
 import { inNetns, searchPath } from '../../tools/command.ts';
+import { patient } from '../../tools/patience.ts';
 import type { BedLedger } from '../bed/bed-ledger.ts';
 import { Daemon } from '../bed/processes.ts';
 
@@ -105,9 +106,9 @@ export class Conversation {
   /** Waits until everything that was sent before came back: the connection goes on. The error says what stands in the way. */
   async goesOn(seconds = 20): Promise<void> {
     const goal = this.#sent + 1;
-    const deadline = performance.now() + seconds * 1000;
+    const deadline = performance.now() + patient(seconds * 1000);
     while (this.#received < goal && this.#broken === undefined) {
-      if (performance.now() > deadline) assert.fail(`${this.name}: no answer within ${seconds} s`);
+      if (performance.now() > deadline) assert.fail(`${this.name}: no answer within ${patient(seconds)} s`);
       await delay(interval);
     }
     assert.equal(this.#broken, undefined, `${this.name}: the connection broke`);

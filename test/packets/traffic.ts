@@ -7,6 +7,7 @@ import type { Readable } from 'node:stream';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { CommandError, run } from '../../tools/command.ts';
+import { patient } from '../../tools/patience.ts';
 import type { BedLedger } from '../bed/bed-ledger.ts';
 import { Daemon } from '../bed/processes.ts';
 
@@ -71,9 +72,9 @@ export async function toldMtu(from: Runner, address: string): Promise<string | u
  * @param seconds how long it may take until then; 10 when absent
  */
 export async function assertReaches(from: Runner, address: string, what = address, seconds = 10): Promise<void> {
-  const deadline = performance.now() + seconds * 1000;
+  const deadline = performance.now() + patient(seconds * 1000);
   while ((await ping(from, address, { wait: 0.3 })) === 0) {
-    if (performance.now() > deadline) assert.fail(`${what} is not reached: no echo reply within ${seconds} s`);
+    if (performance.now() > deadline) assert.fail(`${what} is not reached: no echo reply within ${patient(seconds)} s`);
   }
   if ((await ping(from, address, { count: 3, wait: 5 })) === 3) return;
   // A busy machine loses single packets, and a Gateway moves once more until its nodes hear each other. A longer series tells that from a
@@ -344,11 +345,11 @@ export async function eventually<T>(
   seconds: number,
   attempt: () => Promise<T | undefined | false>,
 ): Promise<T> {
-  const deadline = performance.now() + seconds * 1000;
+  const deadline = performance.now() + patient(seconds * 1000);
   for (let pause = 5; ; pause = Math.min(pause * 1.5, 250)) {
     const result = await attempt();
     if (result !== undefined && result !== false) return result;
-    if (performance.now() > deadline) assert.fail(`not within ${seconds} s: ${what}`);
+    if (performance.now() > deadline) assert.fail(`not within ${patient(seconds)} s: ${what}`);
     await delay(pause);
   }
 }

@@ -5,6 +5,7 @@ import { northboundTables } from '../../src/northbound/ownership.ts';
 import { OvsdbClient } from '../../src/ovsdb/index.ts';
 import type { Change } from '../../src/reconcile/diff.ts';
 import { NorthdProgress } from '../../src/reconcile/northd-progress.ts';
+import { patient } from '../../tools/patience.ts';
 import { NorthboundBed } from '../laws/server.ts';
 
 describe('confirmations', function () {
@@ -17,7 +18,7 @@ describe('confirmations', function () {
     const options = { database: 'OVN_Northbound', endpoints: [bed.endpoint], tables: northboundTables, log: silentLog };
     client = new OvsdbClient(options);
     client.start();
-    await client.synced(AbortSignal.timeout(15_000));
+    await client.synced(AbortSignal.timeout(patient(15_000)));
   });
   after(async () => {
     await client?.stop();

@@ -4,9 +4,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chosenOvnVersion } from '../../tools/ovn-root.ts';
+import { patient } from '../../tools/patience.ts';
 import { type Deadlines, type JobResult, runJob } from './job.ts';
 
-const patient: Deadlines = { silence: 60_000, total: 60_000 };
+const ample: Deadlines = { silence: patient(60_000), total: patient(60_000) };
 
 describe('a test process', function () {
   this.timeout(90_000);
@@ -18,7 +19,7 @@ describe('a test process', function () {
 
   afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
-  async function run(sample: string, deadlines = patient): Promise<{ result: JobResult; output: string }> {
+  async function run(sample: string, deadlines = ample): Promise<{ result: JobResult; output: string }> {
     const lines: string[] = [];
     const job = { files: [`test/run/samples/${sample}.ts`], ovn: chosenOvnVersion(), seconds: 1, realNodes: false };
     const result = await runJob(job, join(directory, 'events.jsonl'), deadlines, (line) => lines.push(line));
@@ -38,14 +39,14 @@ describe('a test process', function () {
   });
 
   for (const [what, deadlines] of [
-    ['prints nothing', { silence: 15_000, total: 60_000 }],
-    ['takes too long', { silence: 60_000, total: 15_000 }],
+    ['prints nothing', { ...ample, silence: patient(15) * 1000 }],
+    ['takes too long', { ...ample, total: patient(15) * 1000 }],
   ] as const)
     it(`that blocks is killed when it ${what}, and the test is named`, async () => {
       const { result } = await run('blocks', deadlines);
       assert.equal(result.passed, 1);
       assert.equal(result.failures.length, 1);
-      assert.match(result.failures[0]?.error ?? '', /15 s; last seen: sample blocks$/);
+      assert.match(result.failures[0]?.error ?? '', new RegExp(`${patient(15)} s; last seen: sample blocks$`));
     });
 
   it('that ends before its tests counts as failed, also with exit code 0', async () => {

@@ -26,6 +26,8 @@ export interface Deadlines {
   /** Without a line of output. */
   readonly silence: number;
   readonly total: number;
+  /** By how much the tests lengthen their own deadlines. */
+  readonly patience?: number;
 }
 
 const repository = fileURLToPath(new URL('../..', import.meta.url));
@@ -55,7 +57,12 @@ export async function runJob(
     cwd: repository,
     stdio: ['ignore', 'pipe', 'pipe'],
     ...(signal ? { signal } : {}),
-    env: { ...process.env, OVN: job.ovn, SUBNETES_EVENTS: eventFile },
+    env: {
+      ...(deadlines.patience && { PATIENCE: String(deadlines.patience) }),
+      ...process.env,
+      OVN: job.ovn,
+      SUBNETES_EVENTS: eventFile,
+    },
   });
   let killed: string | undefined;
   const kill = (reason: string): void => {

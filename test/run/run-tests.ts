@@ -11,10 +11,13 @@ import { runPool } from './pool.ts';
 import { prepare } from './prepare.ts';
 import { recordedTimes, recordTimes } from './recorded-times.ts';
 import { isEndToEnd, type Job, schedule, timeKey } from './schedule.ts';
+import { Slowness } from './slowness.ts';
 import { type FinishedJob, nameOf, summary, totals } from './summary.ts';
 
 /** Longer than the longest time-out of a single test, and than a process takes on a machine that is three times as busy. */
-const deadlines: Deadlines = { silence: 12 * 60_000, total: 35 * 60_000 };
+const deadlines = (patience: number): Deadlines => ({
+  ...{ patience, silence: patience * 12 * 60_000, total: patience * 35 * 60_000 },
+});
 
 /** Milliseconds between two lines that say what is running. */
 const progressEvery = 60_000;
@@ -29,17 +32,19 @@ if (options.full) {
   // Each leaves about 6 MB in the heap, and the default limit is 4 GB.
   process.env.NODE_OPTIONS = `--max-old-space-size=8192 ${process.env.NODE_OPTIONS ?? ''}`;
 }
-/** Mocha processes side by side. Most of a test's time is waiting: for OVN, for packets, for silence. */
-const lanes = Number(process.env.LANES || 4);
-if (!Number.isInteger(lanes) || lanes < 1) throw new Error(`LANES=${process.env.LANES} is not a number from 1 on`);
+const slowness = new Slowness();
+/** Mocha processes side by side. Most of a test's time is waiting: for OVN, for packets, for silence. On a slow machine less of it is. */
+const lanes = (): number => Number(process.env.LANES || (slowness.factor < 2 ? 4 : 3));
+if (!Number.isInteger(lanes()) || lanes() < 1) throw new Error(`LANES=${process.env.LANES} is not a number from 1 on`);
 
 const files = chooseFiles();
 const chosen = chosenOvnVersion();
 const others = await availableVersions((['23.03', '26.03'] as const).filter((version) => version !== chosen));
 await prepare(files, (line) => console.log(line));
+await slowness.measure();
 // Kubernetes' programs collect garbage less often, and have no more threads than their lane has cores: spare ones spin while they look for work.
 process.env.GOGC ??= '400';
-process.env.GOMAXPROCS ??= String(Math.ceil(cpus().length / lanes));
+process.env.GOMAXPROCS ??= String(Math.ceil(cpus().length / lanes()));
 const { pool, alone } = schedule(files, { chosen, others, seconds: recordedTimes(), full: options.full });
 const count = pool.length + alone.length;
 const directory = mkdtempSync(join(tmpdir(), 'subnetes-tests-'));
@@ -57,7 +62,9 @@ const progress = setInterval(() => {
   const names = [...running].map(
     ([job, since]) => `${nameOf(job)} (${((performance.now() - since) / 1000).toFixed(0)} s)`,
   );
-  console.log(`… ${finished.length} of ${count} done; running: ${names.join(', ')}`);
+  const slow = slowness.factor > 1 ? `; this machine is slow, deadlines × ${slowness.factor}` : '';
+  console.log(`… ${finished.length} of ${count} done${slow}; running: ${names.join(', ')}`);
+  void slowness.measure();
 }, progressEvery);
 try {
   await runPool(pool, lanes, run);
@@ -101,8 +108,8 @@ async function availableVersions(versions: readonly OvnVersion[]): Promise<reado
 
 function announce(): void {
   const sum = (jobs: readonly Job[]): number => jobs.reduce((total, { seconds }) => total + seconds, 0);
-  const minutes = Math.ceil((Math.max(sum(pool) / lanes, pool[0]?.seconds ?? 0) + sum(alone)) / 60);
-  console.log(`test files: ${files.length}, processes: ${count} (${lanes} at a time), expected time: ${minutes} min`);
+  const minutes = Math.ceil((Math.max(sum(pool) / lanes(), pool[0]?.seconds ?? 0) + sum(alone)) / 60);
+  console.log(`test files: ${files.length}, processes: ${count} (${lanes()} at a time), expected time: ${minutes} min`);
 }
 
 async function run(job: Job): Promise<void> {
@@ -114,7 +121,7 @@ async function run(job: Job): Promise<void> {
     if (count === 1) console.log(line);
     else lines.push(line);
   };
-  const result = await runJob(job, events, deadlines, print, interrupted.signal);
+  const result = await runJob(job, events, deadlines(slowness.factor), print, interrupted.signal);
   running.delete(job);
   finished.push({ job, result });
   const { passed, failures, seconds, cpuSeconds } = result;
@@ -125,6 +132,8 @@ async function run(job: Job): Promise<void> {
       ...lines,
     ].join('\n'),
   );
+  // A file that fails may end long before its time.
+  if (failures.length > 0) return;
   recordTimes(Object.fromEntries([...result.files].map(([file, time]) => [timeKey(file, job.only), Math.ceil(time)])));
 }
 

@@ -65,6 +65,9 @@ const unitSeconds = 100;
 /** The same for files that share something. A new cluster costs half a minute, but one of these processes must not be the last to end. */
 const sharedSeconds = 500;
 
+/** Those lengths are for a run whose jobs add up to this. They grow with a longer one, or a slow machine would get more clusters to start. */
+const usualSeconds = 7000;
+
 /** Whether a file belongs to the end-to-end tests. */
 export const isEndToEnd = (path: string): boolean => path.startsWith('test/e2e/');
 
@@ -89,6 +92,8 @@ export function schedule(files: readonly TestFile[], options: ScheduleOptions): 
     ...(only ? { only } : {}),
   });
   const alone = files.filter(({ text }) => runsAlone.test(text)).map((file) => job(file, chosen));
+  const all = files.reduce((sum, file) => sum + job(file, chosen).seconds, 0);
+  const stretch = Math.max(1, all / usualSeconds);
   const pool = [chosen, ...others].flatMap((ovn) => {
     const wanted = files.filter(({ path, text }) =>
       ovn === chosen ? !runsAlone.test(text) : isEndToEnd(path) && text.includes(mark),
@@ -103,10 +108,10 @@ export function schedule(files: readonly TestFile[], options: ScheduleOptions): 
       ...[...modules].flatMap((module) =>
         joined(
           jobs((file) => sharedModule(file) === module),
-          sharedSeconds,
+          sharedSeconds * stretch,
         ),
       ),
-      ...joined(alike(false), unitSeconds),
+      ...joined(alike(false), unitSeconds * stretch),
     ];
   });
   return { pool: pool.sort(longestFirst), alone: alone.sort(longestFirst) };

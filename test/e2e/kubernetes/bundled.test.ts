@@ -9,6 +9,7 @@ import { removeBundledOvn } from '../../../operator/cli/ovn-removal.ts';
 import { type Manifest, toYaml } from '../../../operator/install/install.ts';
 import { loadConnection } from '../../../src/kube/index.ts';
 import { CommandError, run } from '../../../tools/command.ts';
+import { patient } from '../../../tools/patience.ts';
 import { Bed } from '../../bed/bed.ts';
 import { systemNamespace } from '../../bed/bed-kubernetes.ts';
 import {
@@ -166,7 +167,7 @@ describe('the bundled OVN on real nodes', function () {
     await bed.kubectl('delete', '-n', systemNamespace, 'deployment/controller', 'daemonset/agent');
     const api = new Api(await loadConnection({ kubeconfig: bed.kube.kubeconfig, userAgent: 'test' }));
     try {
-      assert.deepEqual(await removeBundledOvn(api, ovnSettings(bed, 3), AbortSignal.timeout(200_000)), []);
+      assert.deepEqual(await removeBundledOvn(api, ovnSettings(bed, 3), AbortSignal.timeout(patient(200_000))), []);
     } finally {
       api.close();
     }

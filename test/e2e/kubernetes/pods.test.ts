@@ -1,6 +1,7 @@
 // Pods as real kubelets run them: probes, restarts, exec, logs and port-forward, the host's network, both families, private Vpcs.
 import assert from 'node:assert/strict';
 import { kubectlProgram } from '../../../tools/kubectl.ts';
+import { patient } from '../../../tools/patience.ts';
 import type { Cluster, RunningPod } from '../../bed/cluster.ts';
 import { testServer } from '../../bed/cluster.ts';
 import { clusterDns } from '../../bed/cluster-dns.ts';
@@ -71,7 +72,7 @@ describe('pods on real nodes', function () {
       ready: { kind: 'line', pattern: /^Forwarding from/ },
     });
     try {
-      const line = await forward.waitForLine(/^Forwarding from/, AbortSignal.timeout(5_000));
+      const line = await forward.waitForLine(/^Forwarding from/, AbortSignal.timeout(patient(5_000)));
       const port = /:(\d+) ->/.exec(line)?.[1];
       const answer = await fetch(`http://127.0.0.1:${port}/hostname`);
       assert.equal(await answer.text(), pod.name);

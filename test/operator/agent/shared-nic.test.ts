@@ -6,6 +6,7 @@ import { on } from 'node:events';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { linksOf } from '../../../operator/agent/uplinks/shared-nic.ts';
+import { patient } from '../../../tools/patience.ts';
 import { makeNetns, type TestNetns } from './netns.ts';
 
 const program = fileURLToPath(new URL('../../packets/stand-in-gateway.py', import.meta.url));
@@ -70,7 +71,8 @@ describe('a shared NIC', function () {
     const lines = createInterface(stand.stdout);
     const says = async (text: string): Promise<void> => {
       if (heard.includes(text)) return;
-      for await (const [line] of on(lines, 'line', { signal: AbortSignal.timeout(30_000) })) if (line === text) return;
+      for await (const [line] of on(lines, 'line', { signal: AbortSignal.timeout(patient(30_000)) }))
+        if (line === text) return;
     };
     lines.on('line', (line) => heard.push(line));
     try {

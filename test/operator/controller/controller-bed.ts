@@ -5,6 +5,7 @@ import assert from 'node:assert/strict';
 import { watch } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { OvsdbClient, type Row } from '../../../src/ovsdb/index.ts';
+import { patient } from '../../../tools/patience.ts';
 import type { Bed, ControllerOptions } from '../../bed/bed.ts';
 import type { AuditRecord } from '../../bed/bed-kubernetes.ts';
 import { KubeApiError, type KubeObject } from '../../bed/kube-api.ts';
@@ -123,7 +124,7 @@ export class ControllerBed {
     const controller = await this.bed.startController(options);
     this.#started.push(controller);
     this.#controller = controller;
-    return controller.ready();
+    return controller.ready(patienceSeconds);
   }
 
   /** Kills the controller. Its Lease is deleted, so that the next one need not wait for it to run out; epochs go on all the same. */
@@ -137,7 +138,7 @@ export class ControllerBed {
 
   /** Resolves when `look` says something other than undefined or false; it is asked again whenever an object or a row changed. */
   async until<T>(what: string, look: () => T | undefined | false, seconds = patienceSeconds): Promise<T> {
-    const deadline = AbortSignal.timeout(seconds * 1000);
+    const deadline = AbortSignal.timeout(patient(seconds * 1000));
     for (;;) {
       const found = look();
       if (found !== undefined && found !== false) return found;
@@ -156,7 +157,7 @@ export class ControllerBed {
 
   /** As {@link until}, for what only a tool can tell; asked with a growing pause, because it has no event. */
   async untilAsync(what: string, look: () => Promise<boolean>): Promise<void> {
-    const deadline = performance.now() + patienceSeconds * 1000;
+    const deadline = performance.now() + patient(patienceSeconds * 1000);
     for (let pause = 20; !(await look()); pause = Math.min(pause * 2, 500)) {
       assert.ok(performance.now() < deadline, `not within ${patienceSeconds} s: ${what}`);
       await delay(pause);
@@ -261,7 +262,7 @@ export class ControllerBed {
 
   /** Waits until the replica has everything that OVN_Northbound has committed: the server sends updates before it answers. */
   async replicated(): Promise<void> {
-    const signal = AbortSignal.timeout(patienceSeconds * 1000);
+    const signal = AbortSignal.timeout(patient(patienceSeconds * 1000));
     await this.northbound.synced(signal);
     await this.northbound.transact([{ op: 'comment', comment: 'barrier' }], signal);
   }
@@ -326,7 +327,7 @@ export class ControllerBed {
     from: number,
     enough: (writes: readonly AuditRecord[]) => boolean,
   ): Promise<readonly AuditRecord[]> {
-    const signal = AbortSignal.timeout(patienceSeconds * 1000);
+    const signal = AbortSignal.timeout(patient(patienceSeconds * 1000));
     let grown = (): void => {};
     const watcher = watch(this.bed.kube.server.auditLog, () => grown());
     try {
@@ -356,7 +357,7 @@ export class ControllerBed {
   async #follow(): Promise<void> {
     this.northbound.replica.on('changes', () => this.#wake());
     this.northbound.start();
-    await this.northbound.synced(AbortSignal.timeout(patienceSeconds * 1000));
+    await this.northbound.synced(AbortSignal.timeout(patient(patienceSeconds * 1000)));
     const { signal } = this.#ended;
     await Promise.all(
       Object.entries(collections).map(([plural, path]) => {

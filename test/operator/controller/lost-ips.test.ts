@@ -6,6 +6,7 @@ import type { FeedListener, Watch } from '../../../operator/controller/watch.ts'
 import type { KubeClient, KubeObject } from '../../../src/kube/index.ts';
 import { silentLog } from '../../../src/log.ts';
 import { type SourceKind, sources } from '../../../src/model/sources.ts';
+import { patient } from '../../../tools/patience.ts';
 import { ControllerLine, installation } from '../../laws/controller-line.ts';
 import { type AnyObject, config, madeIp, namespace, node, pod, subnet, vpc } from '../../laws/objects.ts';
 import { NorthboundBed } from '../../laws/server.ts';
@@ -69,7 +70,7 @@ describe('the missing IP of a running pod', () => {
     await life.stop();
     begin(2, [...base, ...pods, ...ips.slice(1)], []);
     life.database.start();
-    await life.database.synced(AbortSignal.timeout(10_000));
+    await life.database.synced(AbortSignal.timeout(patient(10_000)));
     life.line.drainOnly();
     await allocator.recover(life.database, installation);
     const { metadata, spec } = await created;

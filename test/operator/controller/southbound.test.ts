@@ -7,6 +7,7 @@ import { silentLog } from '../../../src/log.ts';
 import type { Inputs } from '../../../src/model/facts.ts';
 import { type OvsdbClient, OvsdbTransactionError } from '../../../src/ovsdb/index.ts';
 import { Store } from '../../../src/store/store.ts';
+import { patient } from '../../../tools/patience.ts';
 import { OvsdbBed } from '../../bed/ovsdb-server.ts';
 import { Daemon } from '../../bed/processes.ts';
 
@@ -54,7 +55,7 @@ describe('the southbound database of the controller', function () {
   }
 
   it('may be a relay, for reading and for the deletion of a chassis', async () => {
-    await client.synced(AbortSignal.timeout(10_000));
+    await client.synced(AbortSignal.timeout(patient(10_000)));
     const encaps = new Set(['e']);
     await client.transact([
       {

@@ -1,0 +1,11 @@
+// Loaded by .mocharc.json: PATIENCE also lengthens mocha's time-outs, whichever test or hook set them. Mocha has no option for that.
+import Mocha from 'mocha';
+import { patient } from '../../tools/patience.ts';
+
+const { prototype } = Mocha.Runnable;
+const { timeout } = prototype;
+
+// Without an argument the method tells the time-out, and mocha sets its timer by that.
+prototype.timeout = function (this: Mocha.Runnable, ...args: [] | [string | number]) {
+  return args.length === 0 ? patient(Reflect.apply(timeout, this, [])) : timeout.call(this, args[0]);
+} as typeof timeout;
