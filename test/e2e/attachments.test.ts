@@ -67,7 +67,7 @@ describe('NetworkAttachment', function () {
 
   after(returnCluster);
 
-  it('connects a pod to a second Vpc with the range of its first, and each interface answers [every OVN]', async () => {
+  it('connects a pod to a second Vpc with the range of its first, and each interface answers [every OVN, test-all]', async () => {
     assert.deepEqual(twin.addresses, db.addresses);
     assert.equal(new Set([...db.addresses, ...net1]).size, 4, 'podIPs are those of eth0');
     const web = await cluster.runPod('web', { node: 'n2' });

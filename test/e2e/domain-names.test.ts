@@ -104,7 +104,7 @@ describe('policies with domain names', function () {
     await cluster?.down();
   });
 
-  it('allow the first packet after an answer, over IPv4 and IPv6, whether the answer came by UDP or TCP [every OVN]', async () => {
+  it('allow the first packet after an answer, over IPv4 and IPv6, whether the answer came by UDP or TCP [every OVN, test-all]', async () => {
     const [few, many] = [fresh(5), fresh(20)];
     assert.deepEqual(await connect(client, many), allOk(many));
     assert.deepEqual(await connect(client, few, { over: 'tcp' }), allOk(few));

@@ -139,7 +139,7 @@ describe('a Gateway', function () {
     for (const address of host.addresses) await assertReaches(pod.from, address, `${address} after: ${what}`, recovery);
   }
 
-  it('fails over when its node is cut off, and back; connections on which the pod sends survive [every OVN]', async () => {
+  it('fails over when its node is cut off, and back; connections on which the pod sends survive [every OVN, test-all]', async () => {
     const connections = await Promise.all(
       [0.05, 8].map((pause) => Connection.open(pod.netns, host.addresses[0] ?? '', pause)),
     );

@@ -102,7 +102,7 @@ describe('egress by Gateways', function () {
 
   after(() => cluster?.down());
 
-  it('translates pods on every node to the first address of each family [every OVN]', async () => {
+  it('translates pods on every node to the first address of each family [every OVN, test-all]', async () => {
     await assertSeen(['192.0.2.100', 'fd02::100']);
     const [second, third] = await Promise.all([
       cluster.runPod('second', { node: 'n2', namespace: 'live' }),
@@ -125,7 +125,7 @@ describe('egress by Gateways', function () {
     );
   });
 
-  it('follows the Subnet: another SNAT address, exceptions, no SNAT, no egress [every OVN]', async () => {
+  it('follows the Subnet: another SNAT address, exceptions, no SNAT, no egress [every OVN, test-all]', async () => {
     await egress({ mode: 'Centralized', gateways: ['first'], snatAddresses: ['192.0.2.101'] });
     await assertSeen(['192.0.2.101', 'fd02::100']);
     await egress({ mode: 'Centralized', gateways: ['first'], snatExceptions: ['192.0.2.0/28', 'fd02::1/128'] });
@@ -196,7 +196,7 @@ describe('egress by Gateways', function () {
     await assertSeen(['192.0.2.100', 'fd02::100']);
   });
 
-  it('shares flows among physical routers, and leaves out one that does not answer to BFD [every OVN]', async () => {
+  it('shares flows among physical routers, and leaves out one that does not answer to BFD [every OVN, test-all]', async () => {
     const { external, manifest } = cluster.bed;
     const second = await external.host({ name: 'second', vlan: 100, addresses: ['192.0.2.2/24'] });
     const start = async ({ from, netns, name }: ExternalHost, address: string): Promise<Daemon> => {

@@ -133,7 +133,7 @@ describe('a MirrorSession', function () {
     return (mirroredNow - mirrored) / Math.max(packetsNow - packets, 1);
   }
 
-  it("copies only its pods' packets to an interface of their nodes, also next to another session [every OVN]", async () => {
+  it("copies only its pods' packets to an interface of their nodes, also next to another session [every OVN, test-all]", async () => {
     const { web1, far, other, foreign, sink } = pods;
     await cluster.apply(
       mirrorSession('look', 'team', 'web', { nodeInterface: {} }),
@@ -162,7 +162,7 @@ describe('a MirrorSession', function () {
     assert.equal(frames(seen.rival), 3, seen.rival!.lines.join('\n'));
   });
 
-  it('sends copies to a collector by GRE, with its key, and by ERSPAN [every OVN]', async () => {
+  it('sends copies to a collector by GRE, with its key, and by ERSPAN [every OVN, test-all]', async () => {
     const { web1, far, foreign, other } = pods;
     const collector = cluster.bed.external.underlayHost;
     const [remote = ''] = collector.addresses.map((address) => address.split('/')[0]!);
@@ -196,7 +196,7 @@ describe('a MirrorSession', function () {
     assert.equal(seen.collector!.count('length 896'), 0, "nobody else's");
   });
 
-  it('sends copies to a pod on the same node and on another, and leaves the network of that pod working [every OVN]', async () => {
+  it('sends copies to a pod on the same node and on another, and leaves the network of that pod working [every OVN, test-all]', async () => {
     const { web1, web2, sink, sink2, other, foreign } = pods;
     await cluster.apply(
       mirrorSession('near', 'team', 'web', { pod: { name: 'sink' } }),
@@ -224,7 +224,7 @@ describe('a MirrorSession', function () {
     await assertAnswered(sink, other, { count: 20 });
   });
 
-  it('follows label changes of pods and changes of its direction, also for existing flows [every OVN]', async () => {
+  it('follows label changes of pods and changes of its direction, also for existing flows [every OVN, test-all]', async () => {
     const { web1, web2, sink } = pods;
     await cluster.apply(mirrorSession('look', 'team', 'web', { nodeInterface: {} }));
     await wait('look');

@@ -68,7 +68,7 @@ describe('Services on node addresses', function () {
 
   after(returnCluster);
 
-  it('answer at their NodePort on every node, to outside hosts, pods and nodes [every OVN]', async () => {
+  it('answer at their NodePort on every node, to outside hosts, pods and nodes [every OVN, test-all]', async () => {
     await serviceOf('everywhere', [two], { type: 'NodePort' }, [http(30080)]);
     for (const node of ['n1', 'n2']) {
       const join = await joinOf(node);

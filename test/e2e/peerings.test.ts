@@ -58,7 +58,7 @@ describe('peered Vpcs', function () {
 
   after(returnCluster);
 
-  it('reach each other and the Services of both, and nobody else does [every OVN]', async () => {
+  it('reach each other and the Services of both, and nobody else does [every OVN, test-all]', async () => {
     for (const address of right.addresses) await assertReaches(left.from, address, 'right from left', 60);
     for (const address of left.addresses) await assertReaches(right.from, address, 'left from right', 60);
     await assertReaches(right.from, far.ipv4 ?? '', 'far from right', 60);
@@ -74,7 +74,7 @@ describe('peered Vpcs', function () {
       );
   });
 
-  it('are peers of policies [every OVN]', async () => {
+  it('are peers of policies [every OVN, test-all]', async () => {
     const policy = (from: string): unknown => ({
       ...{ apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy' },
       metadata: { name: 'some', namespace: 'peer-right' },

@@ -80,7 +80,7 @@ describe('pods on a physical network', function () {
 
   after(returnCluster);
 
-  it('and its hosts reach each other with their own addresses [every OVN]', async () => {
+  it('and its hosts reach each other with their own addresses [every OVN, test-all]', async () => {
     for (const [index, own] of host.addresses.entries()) {
       for (const pod of [near, far]) {
         await assertSeen(host.from, pod.addresses[index]!, own, `the host at ${pod.name}`);
@@ -89,7 +89,7 @@ describe('pods on a physical network', function () {
     }
   });
 
-  it('reach each other and the other pods of their Vpc on every node [every OVN]', async () => {
+  it('reach each other and the other pods of their Vpc on every node [every OVN, test-all]', async () => {
     for (const [one, other] of [
       [near, far],
       [near, web],
@@ -103,7 +103,7 @@ describe('pods on a physical network', function () {
     }
   });
 
-  it('are traced as their packets go [every OVN]', async () => {
+  it('are traced as their packets go [every OVN, test-all]', async () => {
     const [outside = ''] = host.addresses;
     const ways = [
       [{ pod: near.name, to: outside }, 'Left'],
@@ -170,7 +170,7 @@ describe('pods on a physical network', function () {
     await cluster.bed.nbctl('--wait=hv', 'sync');
   };
 
-  it('get their address and routes by DHCP, and the network hears nothing of it [every OVN]', async () => {
+  it('get their address and routes by DHCP, and the network hears nothing of it [every OVN, test-all]', async () => {
     await enableDhcp();
     const capture = await Capture.start(host.netns, 'udp port 67 or udp port 68');
     try {
@@ -188,7 +188,7 @@ describe('pods on a physical network', function () {
     }
   });
 
-  it('are told when a packet is too large for the Vpc, if their routes are those of DHCP [every OVN]', async () => {
+  it('are told when a packet is too large for the Vpc, if their routes are those of DHCP [every OVN, test-all]', async () => {
     await enableDhcp();
     const { server } = await askForAddress(near.from);
     // Unlike the routes that the agent sets, this one has no MTU.
@@ -243,7 +243,7 @@ describe('pods on a physical network', function () {
     assert.deepEqual([found?.subnet, found?.address], ['office', taken[0]]);
   });
 
-  it('and pods of a peered Vpc reach each other, and the hosts are reached as before [every OVN]', async () => {
+  it('and pods of a peered Vpc reach each other, and the hosts are reached as before [every OVN, test-all]', async () => {
     const peering = (spec: object = {}) => ({
       ...{ apiVersion, kind: 'VpcPeering', metadata: { name: 'lab' } },
       spec: { vpc: 'lab', peer: 'default', ...spec },

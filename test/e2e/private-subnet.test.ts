@@ -41,7 +41,7 @@ describe('a Private Subnet', function () {
 
   after(returnCluster);
 
-  it('accepts traffic from itself, the allowed Subnet and the nodes, and from no other [every OVN]', async () => {
+  it('accepts traffic from itself, the allowed Subnet and the nodes, and from no other [every OVN, test-all]', async () => {
     const { db, db2, web, batch, plain } = pods;
     for (const address of db.addresses) {
       await assertReaches(db2.from, address, 'db from its own Subnet');
@@ -61,7 +61,7 @@ describe('a Private Subnet', function () {
     assert.equal(await fetchTcp(batch.from, db.ipv6 ?? '', 8080, 1), undefined);
   });
 
-  it('receives replies from Subnets that it does not accept [every OVN]', async () => {
+  it('receives replies from Subnets that it does not accept [every OVN, test-all]', async () => {
     const { db, batch, plain } = pods;
     for (const address of batch.addresses) {
       await assertReaches(db.from, address, 'a refused Subnet, asked from inside');

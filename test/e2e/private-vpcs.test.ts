@@ -95,7 +95,7 @@ while True: s.sendto(b'server', s.recvfrom(99)[1])`,
       ]);
     });
 
-    it('use a Service of another Vpc from equal addresses on one node, with their first packet [every OVN]', async () => {
+    it('use a Service of another Vpc from equal addresses on one node, with their first packet [every OVN, test-all]', async () => {
       for (const { addresses } of [red, blue]) assert.deepEqual(addresses, server.addresses, 'the Vpcs overlap');
       for (const { from, name } of [red, blue])
         assert.equal((await askUdp(from, granted[0] ?? '', 53, 40_000, 3))?.trim(), 'server', `${name} lost a packet`);
@@ -152,7 +152,7 @@ while True: s.sendto(b'server', s.recvfrom(99)[1])`,
       }
     });
 
-    it('use the Service when the port of the node link got another number [every OVN]', async () => {
+    it('use the Service when the port of the node link got another number [every OVN, test-all]', async () => {
       const node = cluster.bed.node('n1');
       const column = (name: string) =>
         node.vsctl('--bare', `--columns=${name}`, 'find', 'Interface', 'external_ids:iface-id=link/blue/node');
@@ -248,7 +248,7 @@ while True: s.sendto(b'server', s.recvfrom(99)[1])`,
       await Promise.all(names.map((name) => cluster.serve(pods[name], port[name])));
     });
 
-    it('tell pods with one address apart by their ports, for the kubelet alone [every OVN]', async () => {
+    it('tell pods with one address apart by their ports, for the kubelet alone [every OVN, test-all]', async () => {
       const { left, right } = pods;
       assert.deepEqual(left.addresses, right.addresses);
       for (const address of left.addresses)
@@ -391,7 +391,7 @@ for _ in range(${count}): s.sendto(b'x', ('${to}', 5007)); time.sleep(0.01)`,
       for (const capture of Object.values(captures ?? {})) await capture.stop();
     });
 
-    it('send datagrams to members in all Subnets, and to nobody else [every OVN]', async () => {
+    it('send datagrams to members in all Subnets, and to nobody else [every OVN, test-all]', async () => {
       await Promise.all([join('near', group), join('far', group)]);
       await assertReceivedBy(group, 'near', 'far');
     });

@@ -170,7 +170,7 @@ describe('a ProviderNetwork', function () {
     await eventually('n1 says nothing', 20, async () => (await stateOf('n1')) === undefined);
   });
 
-  it('carries ports of OVN to external hosts, tagged and untagged [every OVN]', async () => {
+  it('carries ports of OVN to external hosts, tagged and untagged [every OVN, test-all]', async () => {
     await network({ uplinks: [{ interface: 'eth1', nodeSelector: edge }] });
     await cluster.wait('vprov/ext');
     const tagged = await cluster.bed.external.host({ name: 'ext100', vlan: 100, addresses: ['192.0.2.2/24'] });
@@ -331,7 +331,7 @@ describe('a ProviderNetwork', function () {
     await clear();
   });
 
-  it('ends well although ovs-vswitchd is killed in the middle [every OVN]', async () => {
+  it('ends well although ovs-vswitchd is killed in the middle [every OVN, test-all]', async () => {
     const clear = await address('n1', 11);
     const before = await possessions('n1', 'eth1');
     const node = cluster.bed.node('n1');
@@ -470,7 +470,7 @@ describe('a ProviderNetwork', function () {
     await clear();
   });
 
-  it('leaves a shared NIC to its node, with Gateways of two Vpcs beside it [every OVN]', async () => {
+  it('leaves a shared NIC to its node, with Gateways of two Vpcs beside it [every OVN, test-all]', async () => {
     const cleanUp = [await address('n1', 11), await address('n2', 12)];
     const before = await possessions('n1', 'eth1');
     const { bed } = cluster;

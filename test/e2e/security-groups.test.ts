@@ -53,7 +53,7 @@ describe('SecurityGroups', function () {
   });
   after(returnCluster);
 
-  it('let in the members of a group of another namespace, and nobody else [every OVN]', async () => {
+  it('let in the members of a group of another namespace, and nobody else [every OVN, test-all]', async () => {
     await eventually('an answer before there is a group', 60, async () => (await answers(guest)).every(Boolean));
     const ports = [{ protocol: 'TCP', port }];
     await open({ name: 'web', peers: [{ group: 'web', namespace: 'shop' }], ports });
@@ -67,14 +67,14 @@ describe('SecurityGroups', function () {
     assert.deepEqual(await answers(web, db, 10), both);
   });
 
-  it('allow ping without TCP [every OVN]', async () => {
+  it('allow ping without TCP [every OVN, test-all]', async () => {
     await open({ name: 'ping', ports: [{ protocol: 'ICMP' }] });
     for (const address of db.addresses)
       await eventually(`ping ${address}`, 60, async () => (await ping(web.from, address, { count: 1 })) > 0);
     assert.deepEqual(await answers(web), neither);
   });
 
-  it('limit what members open, if they say so [every OVN]', async () => {
+  it('limit what members open, if they say so [every OVN, test-all]', async () => {
     await open({ name: 'everybody' });
     await eventually('the database opens connections', 60, async () => (await answers(db, web)).every(Boolean));
     await cluster.apply(group('data', 'db', { ingress: everybody, egress: [] }));
@@ -87,7 +87,7 @@ describe('SecurityGroups', function () {
     await eventually('it may reach the other group', 60, async () => (await answers(db, web)).every(Boolean));
   });
 
-  it('add up with NetworkPolicies [every OVN]', async () => {
+  it('add up with NetworkPolicies [every OVN, test-all]', async () => {
     await open({ name: 'web', peers: [{ group: 'web', namespace: 'shop' }] });
     await assertOnly(web, guest);
     const from = [{ podSelector: { matchLabels: { app: 'guest' } }, namespaceSelector: {} }];

@@ -165,7 +165,7 @@ describe('Services', function () {
     }
   });
 
-  it('follow topology hints, and use all endpoints where no hint matches [every OVN]', async () => {
+  it('follow topology hints, and use all endpoints where no hint matches [every OVN, test-all]', async () => {
     const { a, b, c, d } = pods;
     await cluster.kubectl('label', 'node', 'n1', 'topology.kubernetes.io/zone=west');
     await cluster.kubectl('label', 'node', 'n2', 'topology.kubernetes.io/zone=east');

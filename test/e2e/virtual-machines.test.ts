@@ -73,7 +73,7 @@ describe('virtual machines', function () {
     await returnCluster();
   });
 
-  it('get the address of their IP by DHCP [every OVN]', async () => {
+  it('get the address of their IP by DHCP [every OVN, test-all]', async () => {
     const pod = await launch('virt-launcher-legacy-1', 'n1', 'first');
     assert.deepEqual([...pod.addresses].sort(), addresses);
     await VirtualMachine.prepare(pod.netns);
@@ -85,7 +85,7 @@ describe('virtual machines', function () {
     await machine.configure([`${addresses[0]}/24`, `${addresses[1]}/64`], routers);
   });
 
-  it('keep their connections when they move to another node [every OVN]', async () => {
+  it('keep their connections when they move to another node [every OVN, test-all]', async () => {
     await serveEcho(cluster.bed.manifest, machine.netns, port);
     for (const address of addresses)
       talks.push(await Conversation.start(`client to ${address}`, client.netns, address, port));
@@ -106,7 +106,7 @@ describe('virtual machines', function () {
     for (const talk of talks) await talk.goesOn();
   });
 
-  it('keep addresses and MAC when they start again on another node [every OVN]', async () => {
+  it('keep addresses and MAC when they start again on another node [every OVN, test-all]', async () => {
     await cluster.deletePod('virt-launcher-legacy-2', namespace);
     const pod = await launch('virt-launcher-legacy-3', 'n1', 'second');
     assert.deepEqual([...pod.addresses].sort(), addresses);
@@ -185,7 +185,7 @@ describe('virtual machines', function () {
       return guest;
     }
 
-    it('keep these connections when they move, except those that leave through the node [every OVN]', async () => {
+    it('keep these connections when they move, except those that leave through the node [every OVN, test-all]', async () => {
       const { bed } = cluster;
       const [desk, shop, home] = await Promise.all([
         start('desk', 'gated', 78),
