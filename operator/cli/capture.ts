@@ -2,6 +2,7 @@
 import { createWriteStream } from 'node:fs';
 import type { Writable } from 'node:stream';
 import { setTimeout as delay } from 'node:timers/promises';
+import { anySignal } from '../../src/any-signal.ts';
 import { type Condition, findCondition, kinds } from '../../src/api/index.ts';
 import type { KubeObject } from '../../src/kube/index.ts';
 import { sources } from '../../src/model/sources.ts';
@@ -79,7 +80,7 @@ export async function capture(
       api,
       { name, namespace },
       file,
-      AbortSignal.any([signal, AbortSignal.timeout(flags.timeout * 1000)]),
+      anySignal(signal, AbortSignal.timeout(flags.timeout * 1000)),
     );
     const summary = { pod: `${namespace}/${pod.name}`, file, bytes };
     if (file === '-') progress('ok', `${bytes} bytes`);

@@ -6,6 +6,8 @@
  * It takes the Lease itself, so it works whether or not a controller runs. It skips what is gone already, so it can be killed and started
  * again at any point. CRDs, roles and the namespace stay: whoever applied them deletes them.
  */
+
+import { anySignal } from '../../src/any-signal.ts';
 import {
   defaultName,
   inUseFinalizer,
@@ -100,7 +102,7 @@ async function nodesAreClean(
     return observedGeneration === set?.metadata.generation && numberReady >= desiredNumberScheduled;
   };
   try {
-    await until<DaemonSet>(client, daemonSets, selection, clean, AbortSignal.any([signal, deadline]));
+    await until<DaemonSet>(client, daemonSets, selection, clean, anySignal(signal, deadline));
     log.info('the nodes are clean');
   } catch (error) {
     if (signal.aborted || !deadline.aborted) throw error;

@@ -4,6 +4,7 @@
  */
 import { randomBytes } from 'node:crypto';
 import { hostname } from 'node:os';
+import { anySignal } from '../any-signal.ts';
 import { type Log, silentLog } from '../log.ts';
 import type { KubeClient } from './client.ts';
 import { elapsedMs, type Instant, now } from './elapsed.ts';
@@ -388,10 +389,6 @@ export class LeaderElection {
     this.#loseWith(reason);
     void this.#watch.stop();
   }
-}
-
-function anySignal(first: AbortSignal | undefined, second: AbortSignal): AbortSignal {
-  return first === undefined ? second : AbortSignal.any([first, second]);
 }
 
 function message(error: unknown): string {

@@ -10,6 +10,7 @@
  *   and lists again when it is lower than the known one.
  */
 
+import { anySignal } from '../any-signal.ts';
 import { type Log, silentLog } from '../log.ts';
 import type { KubeClient, Selection, WatchEvent } from './client.ts';
 import { elapsedMs, type Instant, now } from './elapsed.ts';
@@ -263,7 +264,7 @@ export class Reflector<T extends KubeObject> {
       if (healthy) backoff.reset();
       const waitMs = Math.max(atLeastMs, healthy && atLeastMs === 0 ? 0 : backoff.next());
       this.#hurry = new AbortController();
-      if (waitMs > 0) await pause(waitMs, AbortSignal.any([stopped, this.#hurry.signal])).catch(() => {});
+      if (waitMs > 0) await pause(waitMs, anySignal(stopped, this.#hurry.signal)).catch(() => {});
     }
     this.#waiters.rejectAll(stopped.reason);
   }

@@ -4,6 +4,7 @@
  */
 import { EventEmitter, once } from 'node:events';
 import { setTimeout as delay } from 'node:timers/promises';
+import { anySignal } from '../any-signal.ts';
 import type { Log } from '../log.ts';
 import { Backoff, type BackoffBounds } from './backoff.ts';
 import { dispatch } from './dispatch.ts';
@@ -134,7 +135,7 @@ export class OvsdbClient<Tables extends TableTypes = TableTypes> {
     this.#stopped.signal.throwIfAborted();
     if (this.#inSync) return;
     const done = new AbortController();
-    const either = AbortSignal.any([this.#stopped.signal, done.signal, ...(signal === undefined ? [] : [signal])]);
+    const either = anySignal(this.#stopped.signal, done.signal, signal);
     try {
       await once(this.#events as EventEmitter, 'synced', { signal: either });
     } catch (error) {

@@ -2,6 +2,7 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
+import { anySignal } from '../../src/any-signal.ts';
 
 /** A forked file of this folder that answers each message with one. */
 export class Worker {
@@ -28,7 +29,7 @@ export class Worker {
     const ended = new AbortController();
     const onExit = (code: number | null) => ended.abort(new Error(`${this.#name} ended with code ${code}`));
     this.#child.once('exit', onExit);
-    const signal = AbortSignal.any([patience, ended.signal]);
+    const signal = anySignal(patience, ended.signal);
     const answer = once(this.#child, 'message', { signal });
     try {
       this.#child.send({ message });

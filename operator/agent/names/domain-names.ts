@@ -9,6 +9,7 @@
  *   pod ◀─ held until ◀─ NodeNames ─▶ controller ─▶ OVN ─▶ ovn-controller of this node
  */
 import { setTimeout as delay } from 'node:timers/promises';
+import { anySignal } from '../../../src/any-signal.ts';
 import { apiVersion, kinds, type NodeNames } from '../../../src/api/index.ts';
 import { type KubeClient, KubeError, type KubeObject } from '../../../src/kube/index.ts';
 import type { Log } from '../../../src/log.ts';
@@ -252,7 +253,7 @@ export class DomainNames {
     const generation = await this.#put(uid, { names: {}, expired: {} });
     this.#written = true;
     this.changed();
-    const late = AbortSignal.any([this.#stopping.signal, AbortSignal.timeout(takeOverMs)]);
+    const late = anySignal(this.#stopping.signal, AbortSignal.timeout(takeOverMs));
     await this.#waiters
       .until(() => generation <= this.#inForce, late)
       .catch(() => {

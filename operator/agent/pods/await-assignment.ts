@@ -1,4 +1,6 @@
 /** Waits until the controller has assigned a pod its addresses, and notices when it assigns others. */
+
+import { anySignal } from '../../../src/any-signal.ts';
 import { CniError, cniCodes } from '../../cni/spec.ts';
 import type { AddRequest, PodRef } from './cni-request.ts';
 import type { Assigned, Assignment } from './pod-assignment.ts';
@@ -99,7 +101,7 @@ export async function whileAssigned(
   const unsubscribe = assignments.subscribe(pod, ipInterface, look);
   try {
     look();
-    await work(AbortSignal.any([signal, changed.signal]));
+    await work(anySignal(signal, changed.signal));
     return true;
   } catch (error) {
     if (error !== reassigned) throw error;
