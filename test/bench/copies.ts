@@ -3,66 +3,66 @@
 import { randomUUID } from 'node:crypto';
 import { ipName } from '../../src/allocation/need.ts';
 import { type IP, kinds } from '../../src/api/index.ts';
-import type { KubeObject } from '../../src/kube/index.ts';
+import { resourcePath } from '../../src/kube/index.ts';
 import { mainInterface } from '../../src/model/pod-ip.ts';
 import { parseAddress } from '../../src/net/address.ts';
 import { macOf } from '../../src/net/mac.ts';
-import { type BenchCluster, eachOf, nodeCount, pods } from './cluster.ts';
+import type { ApiServer } from '../bed/api-server.ts';
+import { eachOf, pods } from './cluster.ts';
 
 /** Pods in one transaction: etcd takes 128 operations. */
 const batch = 64;
 
-/** The keys and values of one copy in etcd. */
-type Copy = (namespace: string, index: number) => readonly (readonly [key: string, value: string])[];
+/** In what a copy differs from the pod that is copied. A Subnet has the name of its namespace. */
+export interface Copy {
+  readonly namespace: string;
+  readonly name: string;
+  readonly node: string;
+  readonly address: string;
+}
 
-/** Writes so many pods with their IPs into each namespace. No controller may run, and some IP must have its status. */
-export async function copyPods(cluster: BenchCluster, counts: ReadonlyMap<string, number>): Promise<void> {
-  const copy = await copier(cluster);
+/** The keys and values of one copy in etcd. */
+type Entries = (copy: Copy) => readonly (readonly [key: string, value: string])[];
+
+/** Writes copies of a pod of this node, whose IP has its status. No controller may run. */
+export async function copyPods(server: ApiServer, node: string, copies: readonly Copy[]): Promise<void> {
+  const entries = await copier(server, node);
   const base64 = (text: string): string => Buffer.from(text).toString('base64');
-  for (const [namespace, count] of counts) {
-    const starts = Array.from({ length: Math.ceil(count / batch) }, (_, index) => index * batch);
+  for (let first = 0; first < copies.length; first += 80 * batch) {
+    const part = copies.slice(first, first + 80 * batch);
+    const starts = Array.from({ length: Math.ceil(part.length / batch) }, (_, index) => index * batch);
     await eachOf(starts, 2, async (start) => {
-      const entries = Array.from({ length: Math.min(batch, count - start) }, (_, at) => copy(namespace, start + at));
-      const success = entries
-        .flat()
+      const success = part
+        .slice(start, start + batch)
+        .flatMap(entries)
         .map(([key, value]) => ({ requestPut: { key: base64(key), value: base64(value) } }));
-      const body = JSON.stringify({ success });
-      const answer = await fetch(`${cluster.server.etcdUrl}/v3/kv/txn`, { method: 'POST', body });
+      const answer = await fetch(`${server.etcdUrl}/v3/kv/txn`, { method: 'POST', body: JSON.stringify({ success }) });
       const text = await answer.text();
       if (!answer.ok) throw new Error(`etcd refused copies of a pod: ${text}`);
     });
     // A list is answered when the API server's cache has caught up.
-    for (const type of [pods, kinds.IP]) await cluster.admin.list(type, { namespace, labelSelector: 'none' });
+    for (const type of [pods, kinds.IP]) await server.request('GET', `${resourcePath(type)}?labelSelector=none`);
   }
 }
 
-async function copier({ admin }: BenchCluster): Promise<Copy> {
-  const [ip] = (await admin.list<IP>(kinds.IP, { fieldSelector: 'status.node=n0' })).items;
+async function copier(server: ApiServer, node: string): Promise<Entries> {
+  const { body } = await server.request('GET', `${resourcePath(kinds.IP)}?fieldSelector=status.node%3D${node}`);
+  const [ip] = body.items as readonly IP[];
   const { namespace: oldNamespace, name: oldName, uid: oldUid } = ip?.metadata ?? {};
   const podName = ip?.spec.target?.name;
   const { uid: podUid, ipv4, mac: oldMac } = ip?.status ?? {};
-  if (!ip || !oldNamespace || !podName) throw new Error('no pod on node n0 has an IP to copy');
-  const pod = await admin.get<KubeObject>(pods, { namespace: oldNamespace, name: podName });
+  if (!ip || !oldNamespace || !podName) throw new Error(`no pod on node ${node} has an IP to copy`);
+  const pod = await server.request('GET', resourcePath(pods, { namespace: oldNamespace, name: podName }));
   // The server takes the version from etcd, and reads JSON whatever it would write itself.
-  const [podText = '', ipText = ''] = [pod, ip].map((object) =>
+  const [podText = '', ipText = ''] = [pod.body, ip].map((object) =>
     JSON.stringify({ ...object, metadata: { ...object.metadata, resourceVersion: undefined } }),
   );
-  const old = [oldName, oldUid, podName, podUid, oldNamespace, ipv4, oldMac, 'n0'].map(String);
+  const old = [oldName, oldUid, podName, podUid, oldNamespace, ipv4, oldMac, node].map(String);
   const words = new RegExp(`\\b(?:${old.map((word) => word.replaceAll('.', '\\.')).join('|')})\\b`, 'g');
-  return (namespace, index) => {
-    const [name, uid] = [`c${index}`, randomUUID()];
+  return ({ namespace, name, node: to, address }) => {
+    const uid = randomUUID();
     const own = ipName(name, uid, mainInterface, 0);
-    const address = `10.${namespace.slice(1)}.${Math.floor(index / 250)}.${(index % 250) + 2}`;
-    const fresh = [
-      own,
-      randomUUID(),
-      name,
-      uid,
-      namespace,
-      address,
-      macOf(parseAddress(address)!),
-      `n${index % nodeCount}`,
-    ];
+    const fresh = [own, randomUUID(), name, uid, namespace, address, macOf(parseAddress(address)!), to];
     const renamed = (text: string): string => text.replace(words, (word) => fresh[old.indexOf(word)] ?? word);
     return [
       [`/registry/pods/${namespace}/${name}`, renamed(podText)],

@@ -32,7 +32,6 @@ interface Path {
 interface Sample {
   readonly mbit: number;
   readonly packets: number;
-  readonly roundTripMs: number;
   /** Seconds of processor time that Open vSwitch used for a gigabit. */
   readonly cpu: number;
   /** How often a packet passes the datapath of the sender's node: once, and once more after each connection tracking or tunnel. */
@@ -72,13 +71,13 @@ export async function dataPath(): Promise<readonly Finding[]> {
           () => false,
         ),
       );
-    const samples = new Map([...paths.keys()].map((name) => [name, [] as Sample[]]));
-    for (let round = 0; round < rounds; round++)
-      for (const [name, path] of round % 2 === 0 ? paths : [...paths].toReversed())
-        samples.get(name)!.push(await measure(cluster, path, seconds));
+    // Before the floods, after which the switch is busy for a while. They are short, and differ from one connection to the next.
+    const roundTrips = await inTurns(paths, 5 * rounds, roundTripMs);
+    const samples = await inTurns(paths, rounds, (path) => measure(cluster, path, seconds));
     const versions = await ovsdbVersions();
     const sizes = { DATA_ROUNDS: rounds, DATA_SECONDS: seconds, DATA_POLICIES: policies };
-    const middle = (name: string, field: keyof Sample) => median(samples.get(name)!.map((each) => each[field]));
+    const middle = (name: string, field: keyof Sample | 'roundTripMs') =>
+      median(field === 'roundTripMs' ? roundTrips.get(name)! : samples.get(name)!.map((each) => each[field]));
     return Object.keys(pods).flatMap((name) => {
       const ceiling = name === 'two nodes' ? 'plain, two nodes' : 'plain, one node';
       return units.map(
@@ -95,6 +94,19 @@ export async function dataPath(): Promise<readonly Finding[]> {
     await pin(process.pid, cores);
     await cluster.down();
   }
+}
+
+/** Measures every path once in each round, forwards and backwards. */
+async function inTurns<T>(
+  paths: ReadonlyMap<string, Path>,
+  rounds: number,
+  once: (path: Path) => Promise<T>,
+): Promise<ReadonlyMap<string, readonly T[]>> {
+  const results = new Map([...paths.keys()].map((name) => [name, [] as T[]]));
+  for (let round = 0; round < rounds; round++)
+    for (const [name, path] of round % 2 === 0 ? paths : [...paths].toReversed())
+      results.get(name)!.push(await once(path));
+  return results;
 }
 
 /** The cores on which a process may run, from a list such as 0-3,8. */
@@ -118,7 +130,7 @@ async function measure({ bed }: Cluster, path: Path, seconds: number): Promise<S
   const cpu = (used() - before) / ((mbit * seconds) / 1000);
   const passes = Number(/passes per packet: ([0-9.]+)/.exec(await ask('show'))?.[1]);
   const payload = await iperf({ ...path, port, seconds, udp: true, rateMbit: 0, length: small });
-  return { mbit, packets: (payload * 1e6) / (8 * small), roundTripMs: await roundTripMs(path), cpu, passes };
+  return { mbit, packets: (payload * 1e6) / (8 * small), cpu, passes };
 }
 
 /** The median of a byte that is sent back over TCP: Services answer no ping. */

@@ -6,15 +6,20 @@ import { silentLog } from '../../src/log.ts';
 import { OvsdbClient } from '../../src/ovsdb/index.ts';
 import { run } from '../../tools/command.ts';
 import { Bed } from '../bed/bed.ts';
+import type { Program } from '../bed/program.ts';
 import { processorSeconds } from '../expect/cpu-time.ts';
 import { Attacher, barePort, wireBarePort } from './attacher.ts';
 import { eachOf, statusesWritten } from './cluster.ts';
+import { copyPods } from './copies.ts';
 import { type Finding, median, quantile } from './measurement.ts';
 import { size, sizeList, step } from './runner.ts';
 import { benchEtcd, kubernetesVersions, ovsdbVersions } from './versions.ts';
 
 /** Nodes that are objects only, on which the pods in place are. */
 const otherNodes = 100;
+
+/** The controller serves so many of the pods in place itself. All others are copies. */
+const mostServed = 1000;
 
 /** Milliseconds of the parts of one way, in their order. */
 type Parts = Readonly<Record<string, number>>;
@@ -79,10 +84,12 @@ class Cluster {
   readonly #hand: OvsdbClient;
   readonly #attacher: Attacher;
   readonly #peer: string;
+  #controller: Program;
   #pods = 0;
   #bare = 0;
 
-  private constructor(bed: Bed, hand: OvsdbClient, attacher: Attacher, peer: string) {
+  private constructor(bed: Bed, hand: OvsdbClient, controller: Program, attacher: Attacher, peer: string) {
+    this.#controller = controller;
     this.#bed = bed;
     this.#hand = hand;
     this.#attacher = attacher;
@@ -111,11 +118,17 @@ class Cluster {
     ]);
     await Promise.all([controller, first!, second!].map((program) => program.ready()));
     const peer = await (await Attacher.start(bed, 'n2', second!)).attach();
-    return new Cluster(bed, hand, await Attacher.start(bed, 'n1', first!), peer.address);
+    return new Cluster(bed, hand, controller, await Attacher.start(bed, 'n1', first!), peer.address);
   }
 
   /** Adds pods on other nodes until there are so many, and waits until OVN has them. */
   async fill(count: number): Promise<void> {
+    await this.#create(Math.min(count, mostServed));
+    if (count > this.#pods) await this.#copy(count);
+    await this.#bed.nbctl('--timeout=300', '--wait=hv', 'sync');
+  }
+
+  async #create(count: number): Promise<void> {
     const containers = [{ name: 'main', image: 'none' }];
     const names = Array.from({ length: Math.max(0, count - this.#pods) }, (_, index) => `p${this.#pods + index}`);
     this.#pods += names.length;
@@ -127,7 +140,20 @@ class Cluster {
     });
     await this.#ports(count);
     await statusesWritten(this.#bed.kube.server);
-    await this.#bed.nbctl('--timeout=300', '--wait=hv', 'sync');
+  }
+
+  /** Their addresses lie between those that the controller has given and those of the bare ports. */
+  async #copy(count: number): Promise<void> {
+    const copies = Array.from({ length: count - this.#pods }, (_, offset) => {
+      const index = this.#pods + offset;
+      const address = `10.244.${16 + Math.floor(index / 250)}.${(index % 250) + 2}`;
+      return { namespace: 'default', name: `p${index}`, node: `other${index % otherNodes}`, address };
+    });
+    this.#pods = count;
+    await this.#controller.stop();
+    await copyPods(this.#bed.kube.server, 'other0', copies);
+    this.#controller = await this.#bed.startController();
+    await this.#ports(count);
   }
 
   /** Both sides in turns. */

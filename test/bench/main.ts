@@ -20,7 +20,7 @@
 //   economy       NODES=10 SUBNETS=300 ECONOMY_PORTS=10000 POLICIES=1000
 //   ways          PORTS_BESIDE=5000 FLOATING=1000;  WAYS=10 of each sort
 //   cni           ADDS=40 of each sort, in ROUNDS=4 parts
-//   first-packet  IN_PLACE=100,1000,10000 pods;  FIRST_PACKETS=50 of each sort
+//   first-packet  IN_PLACE=100,1000,10000 pods, beyond 1,000 copies;  FIRST_PACKETS=50 of each sort
 //   data-path     DATA_POLICIES=100;  DATA_SECONDS=1 for each sort of traffic, in DATA_ROUNDS=3
 import { fileURLToPath } from 'node:url';
 import { agents } from './agents.ts';

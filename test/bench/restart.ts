@@ -3,7 +3,7 @@
 import { run } from '../../tools/command.ts';
 import { processorSeconds, residentBytes } from '../expect/cpu-time.ts';
 import { bytesOf, type Part, partsOfController, timesOf } from './attribution.ts';
-import { type BenchCluster, benchCluster, removeBenchCluster, statusesWritten } from './cluster.ts';
+import { type BenchCluster, benchCluster, nodeCount, removeBenchCluster, statusesWritten } from './cluster.ts';
 import type { BenchController } from './controller.ts';
 import { copyPods } from './copies.ts';
 import { type Finding, median } from './measurement.ts';
@@ -205,7 +205,13 @@ async function growByCopies(cluster: BenchCluster, count: number): Promise<void>
     counts.set(namespace, Math.min(5000, left));
   }
   await cluster.stopController();
-  await copyPods(cluster, counts);
+  const copies = [...counts].flatMap(([namespace, length]) =>
+    Array.from({ length }, (_, index) => ({
+      ...{ namespace, name: `c${index}`, node: `n${index % nodeCount}` },
+      address: `10.${namespace.slice(1)}.${Math.floor(index / 250)}.${(index % 250) + 2}`,
+    })),
+  );
+  await copyPods(cluster.server, 'n0', copies);
   const arrived = [...counts].map(([namespace, part]) => cluster.rowsOf(namespace, () => true, part, 600));
   await Promise.all([cluster.startController(), ...arrived]);
 }
