@@ -92,7 +92,8 @@ export class Daemon {
     const log = openSync(logFile, 'a');
     const before = readFileSync(logFile).length;
     const child = spawn(program, args, {
-      env: { ...process.env, PATH: searchPath, ...options.env },
+      // With further authorities, Node.js parses all public ones at its start. That triples its cost, and no daemon of a bed needs them.
+      env: { ...process.env, PATH: searchPath, NODE_EXTRA_CA_CERTS: undefined, ...options.env },
       stdio: ['ignore', log, log],
       detached: true,
       ...(options.cwd === undefined ? {} : { cwd: options.cwd }),

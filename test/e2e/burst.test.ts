@@ -2,8 +2,9 @@
 // all are deleted, again while programs are killed, nothing is left.
 import assert from 'node:assert/strict';
 import { Semaphore } from '../../operator/process/semaphore.ts';
-import { Cluster, type RunningPod } from '../bed/cluster.ts';
+import type { Cluster, RunningPod } from '../bed/cluster.ts';
 import type { KubeObject } from '../bed/kube-api.ts';
+import { borrowCluster, returnCluster } from '../bed/shared-cluster.ts';
 import { assertNoPodTraces, podTraces } from '../expect/residue.ts';
 import { assertReaches, inNamespace } from '../packets/traffic.ts';
 
@@ -61,13 +62,13 @@ describe(`a burst of ${size} pods while the programs are killed`, function () {
   let board: PodBoard;
 
   before(async () => {
-    cluster = await Cluster.up();
+    cluster = await borrowCluster();
     board = new PodBoard(cluster);
   });
 
   after(async () => {
     board?.stop();
-    await cluster?.down();
+    await returnCluster();
   });
 
   it('gives every pod exactly one address', async () => {

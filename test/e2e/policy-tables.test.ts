@@ -4,8 +4,9 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { Condition } from '../../src/api/index.ts';
 import { chosenOvnVersion } from '../../tools/ovn-root.ts';
-import { Cluster } from '../bed/cluster.ts';
+import type { Cluster } from '../bed/cluster.ts';
 import { clusterNetworkPolicyCrd, clusterNetworkPolicyCrdName } from '../bed/cluster-network-policy-crd.ts';
+import { borrowCluster, returnCluster } from '../bed/shared-cluster.ts';
 import { endpointSlices, service } from '../expect/objects.ts';
 import { clusterNetworkPolicy, clusterPoliciesTaken, inForce, networkPolicy } from '../expect/policies.ts';
 import type { ClusterPeer, ClusterRule, ClusterSpec, Policy } from '../expect/policy-oracle.ts';
@@ -25,12 +26,12 @@ describe('truth tables of policies', function () {
   let table: TruthTable;
 
   before(async () => {
-    cluster = await Cluster.up();
+    cluster = await borrowCluster();
     table = await TruthTable.start(cluster);
   });
   after(async () => {
     await table?.stop();
-    await cluster?.down();
+    await returnCluster();
   });
 
   const enforce = async (list: readonly Policy[]): Promise<void> => {
@@ -86,6 +87,7 @@ describe('truth tables of policies', function () {
       await cluster.apply(clusterNetworkPolicyCrd);
       await cluster.wait(`crd/${clusterNetworkPolicyCrdName}`, 'condition=Established');
     });
+    after(() => cluster.kubectl('delete', 'crd', clusterNetworkPolicyCrdName, '--ignore-not-found'));
 
     const enforceBoth = async (list: readonly Policy[], specs: readonly ClusterSpec[]): Promise<void> => {
       await cluster.kubectl('delete', 'clusternetworkpolicies', '--all', '--wait=false');

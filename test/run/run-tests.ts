@@ -34,7 +34,7 @@ if (options.full) {
 }
 const slowness = new Slowness();
 /** Mocha processes side by side. Most of a test's time is waiting: for OVN, for packets, for silence. On a slow machine less of it is. */
-const lanes = (): number => Number(process.env.LANES || (slowness.factor < 2 ? 4 : 3));
+const lanes = (): number => Number(process.env.LANES || (slowness.factor < 2.5 ? 4 : 3));
 if (!Number.isInteger(lanes()) || lanes() < 1) throw new Error(`LANES=${process.env.LANES} is not a number from 1 on`);
 
 const files = chooseFiles();

@@ -1,33 +1,36 @@
-// How slow this machine is at the moment. A virtual machine on a busy host can be four times as slow as an hour before.
+// How slow this machine is at the moment. A virtual machine on a busy host can be three times as slow as an hour before, above all at
+// starting processes, of which a test run starts tens of thousands.
 import { run } from '../../tools/command.ts';
 
-/** Milliseconds of processor time in which Node.js starts on the machines for which the tests' deadlines were chosen. */
-const usualStart = 50;
+/** Milliseconds of processor time for starting a process, on the machines for which the tests' deadlines were chosen. */
+const usualStart = 1.3;
 
-/** Beyond this, something else is wrong, and waiting longer only hides it. */
+/** Processes that one measurement starts. */
+const starts = 40;
+
+/** Beyond this factor something else is wrong, and waiting longer only hides it. */
 const most = 5;
 
 /** The latest measurements, of which the median counts. */
-const kept = 5;
+const kept = 3;
 
-/** Measures again and again. */
+/** The latest measurements of it. */
 export class Slowness {
   #samples: readonly number[] = [];
 
-  /** 1 on an ordinary machine, 3 on one that takes three times as long. */
+  /** 1 on an ordinary machine, 3 on one that takes three times as long; in halves. */
   get factor(): number {
     const median = this.#samples.toSorted((a, b) => a - b)[this.#samples.length >> 1] ?? 0;
     return Math.min(most, Math.max(1, Math.round((2 * median) / usualStart) / 2));
   }
 
-  /** Starts Node.js, and asks what that cost. Processor time does not grow with the number of other processes, as time on the clock does. */
+  /** Measures processor time: unlike time on the clock, it does not grow with the number of other processes. */
   async measure(): Promise<void> {
+    const script = `TIMEFORMAT='%U %S'; time for _ in {1..${starts}}; do /bin/true; done`;
     do {
-      const { stdout } = await run(process.execPath, [
-        '-p',
-        'const { user, system } = process.cpuUsage(); user + system',
-      ]);
-      this.#samples = [...this.#samples, Number(stdout) / 1000].slice(-kept);
+      const { stderr } = await run('bash', ['-c', script], { env: { LC_ALL: 'C' } });
+      const [user = 0, system = 0] = stderr.split(' ').map(Number);
+      this.#samples = [...this.#samples, ((user + system) * 1000) / starts].slice(-kept);
     } while (this.#samples.length < kept);
   }
 }
