@@ -9,6 +9,8 @@ import { setTimeout as delay } from 'node:timers/promises';
 const [, mode, input = '[]'] = process.argv;
 const megabyte = Buffer.alloc(1 << 20, 'x');
 const within = 2000;
+// Without a DNS server each lookup would take 20 s, and the pod ends only after the last (resolv.conf(5)).
+process.env.RES_OPTIONS = `timeout:${within / 1000} attempts:1`;
 
 /** One attempt of each kind: resolves with a word about the answer, or rejects. */
 const attempts = {
