@@ -120,6 +120,19 @@ export class BenchController {
     return sorts;
   }
 
+  /** Begins to time its requests to the API server. The answer tells the mean milliseconds of those since then, by verb. */
+  async timeRequests(): Promise<(verb: string) => Promise<number>> {
+    const read = () =>
+      Promise.all(['sum', 'count'].map((part) => this.#metric(`subnetes_api_request_seconds_${part}`)));
+    const before = await read();
+    return async (verb) => {
+      const figure = (lines: (typeof before)[number] = []): number =>
+        lines.find(({ labels }) => labels.includes(`verb="${verb}"`))?.value ?? 0;
+      const [seconds = 0, count = 0] = (await read()).map((lines, part) => figure(lines) - figure(before[part]));
+      return (seconds * 1000) / count;
+    };
+  }
+
   /** Transactions that changed rows. */
   async transactions(): Promise<number> {
     return (await this.#metric('subnetes_line_transactions_total')).reduce((sum, { value }) => sum + value, 0);

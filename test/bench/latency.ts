@@ -57,14 +57,20 @@ export async function latency(): Promise<readonly Finding[]> {
   const theirs = (await Promise.all(plain)).slice(warmUp);
   const fallback = (await Promise.all(inDefault)).slice(warmUp);
   const perPod = ((await controller.transactions()) - transactions) / (2 * (samples + warmUp));
+  const requestMs = await controller.timeRequests();
+  const creations: number[] = [];
   const alone: number[] = [];
   const plainAlone: number[] = [];
   for (let index = samples + warmUp; alone.length < samples / 5; index++) {
     await delay(loneMs / 2);
     plainAlone.push(await timed(() => onePlain(index)));
     await delay(loneMs / 2);
-    alone.push(await timed(() => onePod(unserved, index)));
+    alone.push(await timed(async () => creations.push(await onePod(unserved, index))));
   }
+  const [whole, creation] = [mean(alone), mean(creations)];
+  const [read, write] = [await requestMs('list'), await requestMs('create')];
+  const ms = (time: number): string => `${time.toFixed(1)} ms`;
+  const loneParts = `Three requests follow each other, where the ceiling has one. Means: creating the pod ${ms(creation)}, the controller's fresh read ${ms(read)} (docs/decisions/defaults.md), creating the IP ${ms(write)}, all else with the transaction ${ms(whole - creation - read - write)}.`;
   await removeDefault();
   await watch.stop();
   const versions = { ...(await kubernetesVersions()), ...(await ovsdbVersions()) };
@@ -93,6 +99,7 @@ export async function latency(): Promise<readonly Finding[]> {
     {
       ...{ ...common, what: `${what('p50')}, a lone pod in the default Subnet`, value: quantile(alone, 0.5) },
       ...{ ceiling: { what: ceiling, value: quantile(plainAlone, 0.5) }, goal: { of: 'value', atMost: 15 } },
+      note: loneParts,
     },
     {
       ...{ ...common, what: `${what('p99')}, a lone pod in the default Subnet`, value: quantile(alone, 0.99) },
@@ -100,10 +107,12 @@ export async function latency(): Promise<readonly Finding[]> {
     },
   ];
 
-  async function onePod(inNamespace: string, index: number): Promise<void> {
+  /** Resolves when the pod has its row, with the milliseconds that creating it took. */
+  async function onePod(inNamespace: string, index: number): Promise<number> {
     const name = `late-${index}`;
     const row = cluster.rowsOf(inNamespace, (pod) => pod === name, 1, 60);
-    await Promise.all([cluster.createPod(inNamespace, name), row]);
+    const [creation] = await Promise.all([timed(() => cluster.createPod(inNamespace, name)), row]);
+    return creation;
   }
 
   async function onePlain(index: number): Promise<void> {
@@ -119,7 +128,9 @@ export async function latency(): Promise<readonly Finding[]> {
   }
 }
 
-async function timed(work: () => Promise<void>): Promise<number> {
+const mean = (values: readonly number[]): number => values.reduce((sum, each) => sum + each, 0) / values.length;
+
+async function timed(work: () => Promise<unknown>): Promise<number> {
   const started = performance.now();
   await work();
   return performance.now() - started;
