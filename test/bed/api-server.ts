@@ -16,7 +16,7 @@ import { BedLedger } from './bed-ledger.ts';
 import { CertificateAuthority, type CertificateFiles } from './certificates.ts';
 import { copyData, startEtcd, suspended } from './etcd.ts';
 import { freePorts } from './free-ports.ts';
-import { Daemon, DaemonError, preferred } from './processes.ts';
+import { Daemon, DaemonError } from './processes.ts';
 
 /** How {@link ApiServer.start} starts the servers. */
 export interface ApiServerOptions {
@@ -233,7 +233,7 @@ export class ApiServer {
   async startServer(): Promise<void> {
     const server = await Daemon.start({
       name: 'kube-apiserver',
-      command: [...preferred, ...this.#command],
+      command: this.#command,
       ...(this.#netns === undefined ? {} : { netns: this.#netns }),
       manifest: this.#manifest,
       logDirectory: this.directory,

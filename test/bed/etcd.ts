@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { run } from '../../tools/command.ts';
 import { eventually } from '../packets/traffic.ts';
 import type { BedLedger } from './bed-ledger.ts';
-import { Daemon, preferred } from './processes.ts';
+import { Daemon } from './processes.ts';
 
 /** How {@link startEtcd} starts it. */
 export interface EtcdOptions {
@@ -40,7 +40,6 @@ export function startEtcd({ manifest, directory, cluster, etcd, clientUrl, peerU
   return Daemon.start({
     name: 'etcd',
     command: [
-      ...preferred,
       ...[cluster?.etcd ?? etcd ?? 'etcd', '--name=test', `--data-dir=${join(directory, 'etcd')}`],
       // Of another namespace's server only its log can say that it is ready. Data that a crash of the machine would lose is not needed.
       ...(alone ? ['--log-level=warn', '--logger=zap'] : ['--log-level=info']),

@@ -34,12 +34,6 @@ export interface DaemonOptions {
   readonly patience?: number;
 }
 
-/**
- * Before the command of a server for which all others wait: on a busy machine it gets three times their share, so that Leases are renewed
- * in time. Without the right to that, `nice` warns and runs the command.
- */
-export const preferred: readonly string[] = ['nice', '-n', '-5'];
-
 /** How a program ended. */
 export interface Exit {
   readonly code: number | null;

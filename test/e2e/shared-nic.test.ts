@@ -1,6 +1,7 @@
 // A node's only NIC, with the node's addresses and its tunnels, is shared with Gateways. On the userspace datapath these addresses are on
 // the device of the NIC's bridge.
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { run } from '../../tools/command.ts';
 import type { Cluster, RunningPod } from '../bed/cluster.ts';
 import { underlayHostAddress } from '../bed/external.ts';
@@ -72,7 +73,10 @@ describe('the only NIC of a node', function () {
       },
     });
     // A busy machine loses single packets. Moving the addresses of the NIC would cost twenty.
-    assert.ok(tunnel.lost < 5, `${tunnel.lost} of ${tunnel.sent} packets between pods of two nodes were lost`);
+    const said = cluster.bed.nodes.map((node) =>
+      readFileSync(node.daemon('ovs-vswitchd').logFile, 'utf8').slice(-1500),
+    );
+    assert.ok(tunnel.lost < 5, [`between pods of two nodes: ${JSON.stringify(tunnel)}`, ...said].join('\n'));
     for (const [outside, gateway, floating] of [
       [ipv4, '172.30.0.101', '172.30.0.150'],
       [ipv6, 'fd30::101', 'fd30::150'],
