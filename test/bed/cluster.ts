@@ -392,8 +392,11 @@ const lastLines = ({ daemon }: Program, count: number, pattern = /./): readonly 
     .filter((line) => pattern.test(line))
     .slice(-count);
 
-const lostLease = (controller: Program): boolean =>
-  lastLines(controller, 1, /(Deposed|Fenced|\blease\b).*must be restarted/i).length > 0;
+/** Whether a controller has ended because it lost its Lease. Its log also has the lines of those before it. */
+function lostLease(controller: Program): boolean {
+  const [last = ''] = lastLines(controller, 1, /must be restarted|replica in sync|"leading"/);
+  return !controller.daemon.running && /(Deposed|Fenced|\blease\b).*must be restarted/i.test(last);
+}
 
 function networkConfigObject(spec: Readonly<Record<string, unknown>>): unknown {
   return { apiVersion: 'subnetes.io/v1alpha1', kind: 'NetworkConfig', metadata: { name: 'default' }, spec };

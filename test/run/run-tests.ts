@@ -16,7 +16,9 @@ import { type FinishedJob, nameOf, summary, totals } from './summary.ts';
 
 /** Longer than the longest time-out of a single test, and than a process takes on a machine that is three times as busy. */
 const deadlines = (patience: number): Deadlines => ({
-  ...{ patience, silence: patience * 12 * 60_000, total: patience * 35 * 60_000 },
+  patience,
+  silence: patience * 12 * 60_000,
+  total: patience * 35 * 60_000,
 });
 
 /** Milliseconds between two lines that say what is running. */
@@ -45,7 +47,7 @@ await slowness.measure();
 // Kubernetes' programs collect garbage less often, and have no more threads than their lane has cores: spare ones spin while they look for work.
 process.env.GOGC ??= '400';
 process.env.GOMAXPROCS ??= String(Math.ceil(cpus().length / lanes()));
-const { pool, alone } = schedule(files, { chosen, others, seconds: recordedTimes(), full: options.full });
+const { pool, alone } = schedule(files, { chosen, others, seconds: recordedTimes(options.full), full: options.full });
 const count = pool.length + alone.length;
 const directory = mkdtempSync(join(tmpdir(), 'subnetes-tests-'));
 const finished: FinishedJob[] = [];
@@ -134,7 +136,8 @@ async function run(job: Job): Promise<void> {
   );
   // A file that fails may end long before its time.
   if (failures.length > 0) return;
-  recordTimes(Object.fromEntries([...result.files].map(([file, time]) => [timeKey(file, job.only), Math.ceil(time)])));
+  const measured = [...result.files].map(([file, time]) => [timeKey(file, job.only), Math.ceil(time)]);
+  recordTimes(options.full, Object.fromEntries(measured));
 }
 
 function report(): void {

@@ -11,10 +11,10 @@ const starts = 40;
 /** Beyond this factor something else is wrong, and waiting longer only hides it. */
 const most = 5;
 
-/** The latest measurements, of which the median counts. */
+/** How many measurements are kept. Their median counts. */
 const kept = 3;
 
-/** The latest measurements of it. */
+/** The slowness of this machine, by the latest measurements. */
 export class Slowness {
   #samples: readonly number[] = [];
 
