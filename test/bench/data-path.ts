@@ -11,7 +11,7 @@ import { inForce, networkPolicy } from '../expect/policies.ts';
 import { serveEcho } from '../packets/conversation.ts';
 import { eventually, iperf } from '../packets/traffic.ts';
 import { type Finding, median } from './measurement.ts';
-import { size } from './runner.ts';
+import { rounded, size } from './runner.ts';
 import { ovsdbVersions } from './versions.ts';
 
 const port = 5201;
@@ -37,6 +37,8 @@ interface Sample {
   /** How often a packet passes the datapath of the sender's node: once, and once more after each connection tracking or tunnel. */
   readonly passes: number;
 }
+
+type Field = keyof Sample | 'roundTripMs';
 
 const units = [
   { field: 'mbit', what: 'TCP', unit: 'Mbit/s', goal: { of: 'ratio', atLeast: 0.9 } },
@@ -76,17 +78,19 @@ export async function dataPath(): Promise<readonly Finding[]> {
     const samples = await inTurns(paths, rounds, (path) => measure(cluster, path, seconds));
     const versions = await ovsdbVersions();
     const sizes = { DATA_ROUNDS: rounds, DATA_SECONDS: seconds, DATA_POLICIES: policies };
-    const middle = (name: string, field: keyof Sample | 'roundTripMs') =>
-      median(field === 'roundTripMs' ? roundTrips.get(name)! : samples.get(name)!.map((each) => each[field]));
+    const values = (name: string, field: Field) =>
+      field === 'roundTripMs' ? roundTrips.get(name)! : samples.get(name)!.map((each) => each[field]);
+    const middle = (name: string, field: Field) => median(values(name, field));
+    const range = (name: string, field: Field) =>
+      [Math.min, Math.max].map((end) => rounded(end(...values(name, field)))).join(' to ');
     return Object.keys(pods).flatMap((name) => {
       const ceiling = name === 'two nodes' ? 'plain, two nodes' : 'plain, one node';
+      const passes = `A packet passes the datapath ${middle(name, 'passes').toFixed(1)} times, a plain one ${middle(ceiling, 'passes').toFixed(1)} times.`;
       return units.map(
         ({ field, what, unit, goal }): Finding => ({
           ...{ item: 'data-path', versions, sizes, unit, goal, what: `${name}: ${what}`, value: middle(name, field) },
           ceiling: { what: 'two plain namespaces at the same Open vSwitch', value: middle(ceiling, field) },
-          ...(field === 'mbit' && {
-            note: `A packet passes the datapath ${middle(name, 'passes').toFixed(1)} times, a plain one ${middle(ceiling, 'passes').toFixed(1)} times.`,
-          }),
+          note: `Rounds: ${range(name, field)}, plain ${range(ceiling, field)}.${field === 'mbit' ? ` ${passes}` : ''}`,
         }),
       );
     });
