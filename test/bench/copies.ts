@@ -13,6 +13,9 @@ import { eachOf, pods } from './cluster.ts';
 /** Pods in one transaction: etcd takes 128 operations. */
 const batch = 64;
 
+/** Pods after which the API server gets time to catch up. */
+const atOnce = 80 * batch;
+
 /** In what a copy differs from the pod that is copied. A Subnet has the name of its namespace. */
 export interface Copy {
   readonly namespace: string;
@@ -28,8 +31,8 @@ type Entries = (copy: Copy) => readonly (readonly [key: string, value: string])[
 export async function copyPods(server: ApiServer, node: string, copies: readonly Copy[]): Promise<void> {
   const entries = await copier(server, node);
   const base64 = (text: string): string => Buffer.from(text).toString('base64');
-  for (let first = 0; first < copies.length; first += 80 * batch) {
-    const part = copies.slice(first, first + 80 * batch);
+  for (let first = 0; first < copies.length; first += atOnce) {
+    const part = copies.slice(first, first + atOnce);
     const starts = Array.from({ length: Math.ceil(part.length / batch) }, (_, index) => index * batch);
     await eachOf(starts, 2, async (start) => {
       const success = part
