@@ -9,7 +9,7 @@ export interface RunOptions {
   readonly env?: Readonly<Record<string, string>>;
   /** Text for the program's standard input; without it standard input is empty. */
   readonly input?: string;
-  /** Milliseconds after which the program is killed and {@link CommandError} is thrown; 60 000 when absent. */
+  /** Milliseconds after which the program is killed and {@link CommandError} is thrown; 60 000 when absent. PATIENCE multiplies them. */
   readonly timeout?: number;
   /** Working directory. */
   readonly cwd?: string;

@@ -66,7 +66,8 @@ const progress = setInterval(() => {
   );
   const slow = slowness.factor > 1 ? `; this machine is slow, deadlines × ${slowness.factor}` : '';
   console.log(`… ${finished.length} of ${count} done${slow}; running: ${names.join(', ')}`);
-  void slowness.measure();
+  // After a failed measurement the earlier ones count.
+  slowness.measure().catch(() => {});
 }, progressEvery);
 try {
   await runPool(pool, lanes, run);

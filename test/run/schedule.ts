@@ -65,7 +65,7 @@ const unitSeconds = 100;
 /** The same for files that share something. A new cluster costs half a minute, but one of these processes must not be the last to end. */
 const sharedSeconds = 500;
 
-/** Those lengths are for a run whose jobs add up to this. They grow with a longer one, or a slow machine would get more clusters to start. */
+/** If the recorded times add up to more than this, both lengths above grow in proportion. Otherwise a slow machine would start more clusters. */
 const usualSeconds = 7000;
 
 /** Whether a file belongs to the end-to-end tests. */
