@@ -159,7 +159,7 @@ export class Host {
   #execute(file: string, args: readonly string[], input: string): string {
     if (file === 'nsenter') {
       const [path = '', program = '', ...rest] = args;
-      const namespace = path.slice('--net='.length);
+      const namespace = path.startsWith('--net=') ? path.slice('--net='.length) : '';
       if (!this.namespaces.has(namespace))
         throw new Failure(`nsenter: cannot open ${namespace}: No such file or directory`);
       return program === 'ip' ? this.#ip(rest, input, namespace) : this.#other(program, rest, input);

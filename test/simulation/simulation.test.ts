@@ -39,9 +39,11 @@ const seed = Number(process.env.SEED ?? 1);
 describe('controllers and agents in a simulated cluster', function () {
   this.timeout(600_000);
 
-  it('runs the same story for the same seed', async () => {
+  it('runs the same story for the same seed, whatever else this process does', async () => {
     const [script] = fc.sample(scripts, { seed: 7, numRuns: 1 });
-    const [first, second] = [await play(7, script!), await play(7, script!)];
+    const first = await play(7, script!);
+    const other = setInterval(() => Math.random(), 1);
+    const second = await play(7, script!).finally(() => clearInterval(other));
     assert.deepEqual(first.story, second.story);
   });
 

@@ -1,12 +1,12 @@
 // Simulated time. Several programs run in this Node.js process, each as a `Process` with its own clocks. A seeded scheduler decides what happens
-// next: it runs one event, waits until all promises that follow from it are settled, and goes on with the next. While `run` lasts, the global timers,
+// next: it runs one event, waits until all promises that follow from it are settled, and goes on with the next. While events run, the global timers,
 // clocks and random numbers are the simulation's, as fake timers of test libraries do it, so the programs need no change.
 import crypto from 'node:crypto';
 import { syncBuiltinESMExports } from 'node:module';
 import timers from 'node:timers/promises';
 
-/** Node's own functions, before any simulation replaces them. */
-const real = { setImmediate };
+/** Events between two turns of the real event loop. */
+const eventsInBatch = 1000;
 
 /** One program. Its events end with it. */
 export class Process {
@@ -53,8 +53,6 @@ export class Time {
   /** The program whose event runs. */
   current: Process;
   readonly world = new Process('world');
-  /** Events that ran. */
-  steps = 0;
   /** More members of global objects that are replaced while it runs. */
   readonly replaced: (readonly [owner: object, name: string, value: unknown])[] = [];
   #state: number;
@@ -115,40 +113,52 @@ export class Time {
 
   /** Runs a script of the world, and everything that happens meanwhile. */
   async run<T>(script: () => Promise<T>): Promise<T> {
-    const restore = this.#replaceGlobals();
-    let outcome: { readonly value: T } | { readonly error: unknown } | undefined;
-    try {
-      this.after(
-        0,
-        () =>
-          script().then(
-            (value) => {
-              outcome = { value };
-            },
-            (error: unknown) => {
-              outcome = { error };
-            },
-          ),
-        this.world,
-      );
-      while (outcome === undefined) {
-        const entry = this.#pop();
-        if (!entry) throw new Error('the simulation stands still: nothing is due, and its script waits');
-        const { owner, run } = entry;
-        if (!run || !owner.alive) continue;
-        entry.run = undefined;
-        this.now = Math.max(this.now, entry.at);
-        this.current = owner;
-        this.steps++;
-        run();
-        // All promises that follow from this event are settled when Node.js gets to its next phase.
-        await new Promise<void>((resolve) => real.setImmediate(resolve));
-      }
-    } finally {
-      restore();
-    }
-    if ('error' in outcome) throw outcome.error;
-    return outcome.value;
+    let isOver = false;
+    const result = new Promise<T>((resolve) => this.after(0, () => resolve(script()), this.world));
+    const end = (): void => {
+      isOver = true;
+    };
+    result.then(end, end);
+    while (!isOver) await this.#runBatch(() => isOver);
+    return result;
+  }
+
+  /**
+   * Runs events, each in an immediate of its own: Node.js settles all promises between two of them, and runs no real timer and no I/O there. Only
+   * such a batch sees the simulation's globals. Other code in this process would take its random numbers and change the story.
+   */
+  #runBatch(isOver: () => boolean): Promise<void> {
+    return new Promise((resolve, reject) => {
+      let restore: () => void;
+      let failure: { readonly error: unknown } | undefined;
+      const step = (): void => {
+        try {
+          if (!failure && !isOver()) this.#runNext();
+        } catch (error) {
+          failure = { error };
+        }
+      };
+      setImmediate(() => {
+        restore = this.#replaceGlobals();
+      });
+      for (let count = 0; count < eventsInBatch; count++) setImmediate(step);
+      setImmediate(() => {
+        restore();
+        if (failure) reject(failure.error);
+        else resolve();
+      });
+    });
+  }
+
+  #runNext(): void {
+    let entry = this.#pop();
+    while (entry && !(entry.run && entry.owner.alive)) entry = this.#pop();
+    if (!entry?.run) throw new Error('the simulation stands still: nothing is due, and its script waits');
+    const { owner, run, at } = entry;
+    entry.run = undefined;
+    this.now = Math.max(this.now, at);
+    this.current = owner;
+    run();
   }
 
   #push(entry: Entry): void {
