@@ -6,6 +6,9 @@ import type { Owner } from './output.ts';
 /** The consumer is timed again after this many times its last answer, also if no owner waits for it: this costs a hundredth of its time. */
 const MEASURE_AFTER = 100;
 
+/** An answer that takes this many times as long as the one before, and at least this long, may be due to one large transaction. */
+const SLOWDOWN = { factor: 2, leastMs: 25 } as const;
+
 /** A counter that we raise and that the consumer repeats. */
 export interface Confirmation {
   readonly table: string;
@@ -24,6 +27,8 @@ export class NorthdProgress {
   #raisedAt = Number.NEGATIVE_INFINITY;
   #unanswered: number | undefined;
   #lagMs: number | undefined;
+  /** When the counter was raised for the first of the slow answers. */
+  #slowSince = Number.NEGATIVE_INFINITY;
 
   constructor(database: OvsdbClient, confirmation: Confirmation | undefined) {
     this.#database = database;
@@ -55,7 +60,9 @@ export class NorthdProgress {
     if (!this.#confirmation || (this.#waiting.size === 0 && this.#unanswered === undefined)) return [];
     const repeated = this.#counter(this.#confirmation.repeated);
     if (this.#unanswered !== undefined && this.#unanswered <= repeated) {
-      this.#lagMs = performance.now() - this.#raisedAt;
+      const lagMs = performance.now() - this.#raisedAt;
+      if (lagMs > Math.max(SLOWDOWN.leastMs, SLOWDOWN.factor * (this.#lagMs ?? 0))) this.#slowSince = this.#raisedAt;
+      this.#lagMs = lagMs;
       this.#unanswered = undefined;
     }
     const confirmed = [...this.#waiting].flatMap(([owner, raised]) => (raised <= repeated ? [owner] : []));
@@ -79,8 +86,10 @@ export class NorthdProgress {
     this.#waiting.delete(owner);
   }
 
+  /** A slow answer is trusted for as long as the consumer has been that slow. So the pauses between measurements double until they reach the limit. */
   #isDue(now: number): boolean {
-    return this.#unanswered === undefined && now - this.#raisedAt >= MEASURE_AFTER * (this.#lagMs ?? 0);
+    const pause = Math.min(MEASURE_AFTER * (this.#lagMs ?? 0), this.#raisedAt - this.#slowSince);
+    return this.#unanswered === undefined && (this.#lagMs === undefined || now - this.#raisedAt >= pause);
   }
 
   #counter(column: string): number {

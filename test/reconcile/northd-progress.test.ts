@@ -7,6 +7,7 @@ import type { Change } from '../../src/reconcile/diff.ts';
 import { NorthdProgress } from '../../src/reconcile/northd-progress.ts';
 import { patient } from '../../tools/patience.ts';
 import { NorthboundBed } from '../laws/server.ts';
+import { Time } from '../simulation/time.ts';
 
 describe('confirmations', function () {
   this.timeout(30_000);
@@ -62,5 +63,45 @@ describe('confirmations', function () {
     assert.deepEqual(await answer(), ['Subnet/a']);
     assert.ok(confirmations.isConfirmed('Subnet/a'));
     assert.notEqual(confirmations.lagMs, measured);
+  });
+
+  /** A small transaction every 500 ms for ten simulated minutes. Returns when the consumer was measured, and the result. */
+  async function measurements(answerMs: (now: number) => number) {
+    const time = new Time(1);
+    const global = { nb_cfg: 0, sb_cfg: 0 };
+    const database = { replica: { table: () => ({ rows: () => [global] }) } } as unknown as OvsdbClient;
+    const counter = { table: 'NB_Global', raised: 'nb_cfg', repeated: 'sb_cfg', needed: () => false };
+    const progress = new NorthdProgress(database, counter);
+    const found: { at: number; lagMs: number | undefined }[] = [];
+    await time.run(async () => {
+      for (; time.now < 600_000; await time.sleep(500)) {
+        const at = time.now;
+        if (progress.operations([of('IP/a')]).length === 0) continue;
+        global.nb_cfg++;
+        progress.await([]);
+        await time.sleep(answerMs(at));
+        global.sb_cfg = global.nb_cfg;
+        progress.takeConfirmed();
+        found.push({ at, lagMs: progress.lagMs });
+      }
+    });
+    return found;
+  }
+
+  it('forget one slow answer with the next transaction', async () => {
+    const [first, second] = await measurements((now) => (now === 0 ? 4000 : 40));
+    assert.deepEqual(first, { at: 0, lagMs: 4000 });
+    assert.deepEqual(second, { at: 4500, lagMs: 40 });
+  });
+
+  it('forget a slow period within its own length', async () => {
+    const found = await measurements((now) => (now < 20_000 ? 2000 : 40));
+    assert.ok(found.some(({ at, lagMs }) => lagMs === 40 && at <= 40_000));
+  });
+
+  it('measure a consumer that stays slow less and less often', async () => {
+    const times = (await measurements(() => 1000)).map(({ at }) => at);
+    assert.ok(times.length < 15, `measured at ${times}`);
+    assert.equal(times.at(-1)! - times.at(-2)!, 100_000);
   });
 });
