@@ -127,6 +127,8 @@ export class BedNode {
     await this.vsctl('--no-wait', 'init', '--', 'set', 'Open_vSwitch', '.', ...settings);
     await this.#forgetLastLife();
     await this.start('ovs-vswitchd');
+    // Otherwise the kernel answers ARP for the address of br-phy on eth0 too, and tunnel packets for that MAC address are lost.
+    await this.exec('sysctl', ['-qw', 'net.ipv4.conf.eth0.arp_ignore=1']);
     // Tunnels of the userspace datapath need the encapsulation address on a netdev bridge that has the underlay's port.
     await this.vsctl(
       ...['--may-exist', 'add-br', 'br-phy'],

@@ -13,6 +13,7 @@ import {
   assertDropped,
   assertReaches,
   assertSilent,
+  Capture,
   fetchTcp,
   inNamespace,
   iperf,
@@ -54,6 +55,24 @@ async function wirePair(bed: Bed): Promise<{ readonly a: string; readonly b: str
   return { a, b };
 }
 
+/** A switch sends tunnel packets to whichever MAC address it heard last, and only that of br-phy takes them. */
+async function assertOnlyTheBridgeAnswers(bed: Bed): Promise<void> {
+  const [asking, asked] = [bed.node('n1'), bed.node('n2')];
+  const mac = (await asked.exec('cat', ['/sys/class/net/br-phy/address'])).stdout.trim();
+  const replies = await Capture.start(asking.netns, `arp[6:2] = 2 and src host ${asked.address.ipv4}`);
+  try {
+    await asking.exec('ip', ['neigh', 'flush', 'dev', 'br-phy']);
+    await assertReaches(inNamespace(asking.netns), asked.address.ipv4);
+    assert.ok(await replies.arrived(1, 10, `is-at ${mac}`), 'the bridge answers');
+    assert.deepEqual(
+      replies.lines.filter((line) => line.includes('is-at') && !line.includes(`is-at ${mac}`)),
+      [],
+    );
+  } finally {
+    await replies.stop();
+  }
+}
+
 describe('test bed', function () {
   this.timeout(120_000);
 
@@ -69,6 +88,7 @@ describe('test bed', function () {
         const { a, b } = await wirePair(bed);
         await assertReaches(inNamespace(a), '10.0.0.2');
         await assertReaches(inNamespace(a), 'fd01::2');
+        await assertOnlyTheBridgeAnswers(bed);
         assert.equal(
           await ping(inNamespace(a), '10.0.0.2', { size: 1372, dontFragment: true, wait: 20 }),
           1,

@@ -106,13 +106,13 @@ describe('NetworkPolicies under traffic', function () {
         [{}],
       ),
     ];
-    const service = await Prober.start(server.netns, 'server', [{ protocol: 'TCP', port: 8080 }]);
-    const client = await Prober.start(friend.netns, 'friend', []);
     await assertReaches(foe.from, server.ipv4 ?? '');
     await assertReaches(foe.from, server.ipv6 ?? '');
     for (const address of server.addresses) await assertReaches(friend.from, address);
     await cluster.apply(versions[0]);
     await inForce(cluster, 'others');
+    const service = await Prober.start(server.netns, 'server', [{ protocol: 'TCP', port: 8080 }]);
+    const client = await Prober.start(friend.netns, 'friend', []);
     const refused = await Capture.start(server.netns, `(ip or ip6) and (src host ${foe.ipv4} or src host ${foe.ipv6})`);
     const floods = [foe, friend].flatMap(({ netns }) => server.addresses.map((address) => Flood.start(netns, address)));
     const probes = server.addresses.flatMap((address) =>
