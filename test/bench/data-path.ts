@@ -5,20 +5,15 @@ import { fileURLToPath } from 'node:url';
 import { run } from '../../tools/command.ts';
 import type { BedNode } from '../bed/bed-node.ts';
 import { Cluster, type RunningPod } from '../bed/cluster.ts';
-import { processorSeconds } from '../expect/cpu-time.ts';
 import { endpointSlices, service } from '../expect/objects.ts';
 import { inForce, networkPolicy } from '../expect/policies.ts';
-import { serveEcho } from '../packets/conversation.ts';
-import { eventually, iperf } from '../packets/traffic.ts';
-import { type Finding, median } from './measurement.ts';
-import { rounded, size } from './runner.ts';
+import { eventually } from '../packets/traffic.ts';
+import type { Finding } from './measurement.ts';
+import { size } from './runner.ts';
 import { ovsdbVersions } from './versions.ts';
 
 const port = 5201;
-const echoPort = 7000;
-const roundTripProgram = fileURLToPath(new URL('round-trip.py', import.meta.url));
-/** Bytes of a small packet's payload. */
-const small = 64;
+const program = fileURLToPath(new URL('paths.py', import.meta.url));
 /** Never reached: what limits cost, and not what they allow. */
 const limit = '50G';
 
@@ -34,15 +29,12 @@ interface Sample {
   readonly packets: number;
   /** Seconds of processor time that Open vSwitch used for a gigabit. */
   readonly cpu: number;
-  /** How often a packet passes the datapath of the sender's node: once, and once more after each connection tracking or tunnel. */
-  readonly passes: number;
+  readonly roundTripMs: number;
 }
-
-type Field = keyof Sample | 'roundTripMs';
 
 const units = [
   { field: 'mbit', what: 'TCP', unit: 'Mbit/s', goal: { of: 'ratio', atLeast: 0.9 } },
-  { field: 'packets', what: `UDP packets of ${small} bytes`, unit: 'per second', goal: { of: 'ratio', atLeast: 0.9 } },
+  { field: 'packets', what: 'UDP packets of 64 bytes', unit: 'per second', goal: { of: 'ratio', atLeast: 0.9 } },
   { field: 'roundTripMs', what: 'round trip', unit: 'ms', goal: { of: 'ratio', atMost: 1.1 } },
   { field: 'cpu', what: "Open vSwitch's CPU time for a gigabit of TCP", unit: 's', goal: { of: 'ratio', atMost: 1.1 } },
 ] as const;
@@ -57,42 +49,36 @@ export async function dataPath(): Promise<readonly Finding[]> {
   try {
     const plain = await plainPaths(cluster);
     const pods = await podPaths(cluster, policies);
-    // The switches get one core, and senders and servers, which start from this process, another: both sides are measured in the same places.
-    for (const node of cluster.bed.nodes) {
-      const monitor = node.daemon('ovs-vswitchd').program;
-      await pin(Number(await readFile(`/proc/${monitor}/task/${monitor}/children`, 'utf8')), cores.slice(0, 1));
-    }
+    const switches = await Promise.all(cluster.bed.nodes.map(switchProcess));
+    // The switches get one core, and the traffic, which starts from this process, another: both sides are measured in the same places.
+    for (const pid of switches) await pin(pid, cores.slice(0, 1));
     await pin(process.pid, cores.slice(-1));
-    const paths = new Map<string, Path>(Object.entries({ ...plain, ...pods }));
-    for (const netns of new Set([...paths.values()].map(({ to }) => to.netns)))
-      await serveEcho(cluster.bed.manifest, netns, echoPort);
-    for (const [name, path] of paths)
-      await eventually(`an answer over ${name}`, 30, () =>
-        roundTripMs(path).then(
-          () => true,
-          () => false,
-        ),
-      );
-    // Before the floods, after which the switch is busy for a while. They are short, and differ from one connection to the next.
-    const roundTrips = await inTurns(paths, 5 * rounds, roundTripMs);
-    const samples = await inTurns(paths, rounds, (path) => measure(cluster, path, seconds));
+    const paths = { ...plain, ...pods };
+    const passes = new Map<string, string>();
+    for (const [name, path] of Object.entries(paths)) {
+      const briefly = () => measure({ path }, 0.1, switches);
+      await eventually(`packets over ${name}`, 30, () => briefly().catch(() => undefined));
+      passes.set(name, (await passesOf(cluster.bed.node('n1'), briefly)).toFixed(1));
+    }
+    const samples: ReadonlyMap<string, Sample>[] = [];
+    while (samples.length < rounds) samples.push(await measure(paths, seconds, switches));
     const versions = await ovsdbVersions();
     const sizes = { DATA_ROUNDS: rounds, DATA_SECONDS: seconds, DATA_POLICIES: policies };
-    const values = (name: string, field: Field) =>
-      field === 'roundTripMs' ? roundTrips.get(name)! : samples.get(name)!.map((each) => each[field]);
-    const middle = (name: string, field: Field) => median(values(name, field));
-    const range = (name: string, field: Field) =>
-      [Math.min, Math.max].map((end) => rounded(end(...values(name, field)))).join(' to ');
     return Object.keys(pods).flatMap((name) => {
       const ceiling = name === 'two nodes' ? 'plain, two nodes' : 'plain, one node';
-      const passes = `A packet passes the datapath ${middle(name, 'passes').toFixed(1)} times, a plain one ${middle(ceiling, 'passes').toFixed(1)} times.`;
-      return units.map(
-        ({ field, what, unit, goal }): Finding => ({
-          ...{ item: 'data-path', versions, sizes, unit, goal, what: `${name}: ${what}`, value: middle(name, field) },
-          ceiling: { what: 'two plain namespaces at the same Open vSwitch', value: middle(ceiling, field) },
-          note: `Rounds: ${range(name, field)}, plain ${range(ceiling, field)}.${field === 'mbit' ? ` ${passes}` : ''}`,
-        }),
-      );
+      const way = ` A packet passes the datapath ${passes.get(name)} times, a plain one ${passes.get(ceiling)} times.`;
+      return units.map(({ field, what, unit, goal }): Finding => {
+        const pairs = samples
+          .map((sample) => ({ ours: sample.get(name)![field], plain: sample.get(ceiling)![field] }))
+          .sort((a, b) => a.ours / a.plain - b.ours / b.plain);
+        const middle = pairs[pairs.length >> 1]!;
+        const ratios = pairs.map(({ ours, plain }) => (ours / plain).toFixed(2));
+        return {
+          ...{ item: 'data-path', versions, sizes, unit, goal, what: `${name}: ${what}`, value: middle.ours },
+          ceiling: { what: 'two plain namespaces at the same Open vSwitch', value: middle.plain },
+          note: `Ratios of the rounds: ${ratios.join(', ')}.${field === 'mbit' ? way : ''}`,
+        };
+      });
     });
   } finally {
     await pin(process.pid, cores);
@@ -100,17 +86,31 @@ export async function dataPath(): Promise<readonly Finding[]> {
   }
 }
 
-/** Measures every path once in each round, forwards and backwards. */
-async function inTurns<T>(
-  paths: ReadonlyMap<string, Path>,
-  rounds: number,
-  once: (path: Path) => Promise<T>,
-): Promise<ReadonlyMap<string, readonly T[]>> {
-  const results = new Map([...paths.keys()].map((name) => [name, [] as T[]]));
-  for (let round = 0; round < rounds; round++)
-    for (const [name, path] of round % 2 === 0 ? paths : [...paths].toReversed())
-      results.get(name)!.push(await once(path));
-  return results;
+/** One round, with about so many seconds of TCP for each path. */
+async function measure(
+  named: Readonly<Record<string, Path>>,
+  seconds: number,
+  switches: readonly number[],
+): Promise<ReadonlyMap<string, Sample>> {
+  const paths = Object.values(named);
+  const input = JSON.stringify({ paths, port, seconds, switches });
+  const { stdout } = await run('python3', [program], { input, timeout: 60_000 + 2000 * seconds * paths.length });
+  const samples = JSON.parse(stdout) as readonly Sample[];
+  return new Map(Object.keys(named).map((name, index) => [name, samples[index]!]));
+}
+
+/** How often a packet of some traffic passes the node's datapath: once, and once more after each connection tracking or tunnel. */
+async function passesOf(node: BedNode, traffic: () => Promise<unknown>): Promise<number> {
+  const ask = (command: string) => node.appctl('ovs-vswitchd', `dpif-netdev/pmd-stats-${command}`);
+  await ask('clear');
+  await traffic();
+  return Number(/passes per packet: ([0-9.]+)/.exec(await ask('show'))?.[1]);
+}
+
+/** ovs-vswitchd is the child of its monitor. */
+async function switchProcess(node: BedNode): Promise<number> {
+  const monitor = node.daemon('ovs-vswitchd').program;
+  return Number(await readFile(`/proc/${monitor}/task/${monitor}/children`, 'utf8'));
 }
 
 /** The cores on which a process may run, from a list such as 0-3,8. */
@@ -124,24 +124,6 @@ async function coresOf(pid: number): Promise<readonly number[]> {
 
 const pin = (pid: number, cores: readonly number[]) =>
   run('taskset', ['--all-tasks', '--cpu-list', '--pid', cores.join(), String(pid)]);
-
-async function measure({ bed }: Cluster, path: Path, seconds: number): Promise<Sample> {
-  const used = () => bed.nodes.reduce((sum, node) => sum + processorSeconds(node.daemon('ovs-vswitchd').program), 0);
-  const ask = (command: string) => bed.node('n1').appctl('ovs-vswitchd', `dpif-netdev/pmd-stats-${command}`);
-  await ask('clear');
-  const before = used();
-  const mbit = await iperf({ ...path, port, seconds });
-  const cpu = (used() - before) / ((mbit * seconds) / 1000);
-  const passes = Number(/passes per packet: ([0-9.]+)/.exec(await ask('show'))?.[1]);
-  const payload = await iperf({ ...path, port, seconds, udp: true, rateMbit: 0, length: small });
-  return { mbit, packets: (payload * 1e6) / (8 * small), cpu, passes };
-}
-
-/** The median of a byte that is sent back over TCP: Services answer no ping. */
-async function roundTripMs({ from, to }: Path): Promise<number> {
-  const args = [roundTripProgram, to.address, String(echoPort)];
-  return Number((await run('python3', args, { netns: from, timeout: 20_000 })).stdout);
-}
 
 /** The pods, and what is between them. */
 async function podPaths(cluster: Cluster, policies: number): Promise<Readonly<Record<string, Path>>> {
@@ -166,7 +148,6 @@ async function podPaths(cluster: Cluster, policies: number): Promise<Readonly<Re
   const served = [
     { name: 'tcp', protocol: 'TCP', port },
     { name: 'udp', protocol: 'UDP', port },
-    { name: 'echo', protocol: 'TCP', port: echoPort },
   ];
   await cluster.apply(service('talk', 'default', served), ...endpointSlices('talk', 'default', served, [near[1]]));
   await inForce(cluster, 'default');
