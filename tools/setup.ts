@@ -1,5 +1,7 @@
 // "make setup": everything that the tests and the demo need from outside the repository. Says what it does and how long it took;
-// a second run finds everything there and takes about a second.
+// a second run finds everything there and takes about a second. With --no-real-nodes it leaves out what only clusters with kubelets and the
+// tests of other OVN versions need.
+import { parseArgs } from 'node:util';
 import { ContainerRuntimeUnavailableError, containerRuntime } from './container-runtime.ts';
 import { corednsBinary } from './coredns/build.ts';
 import { containerImages } from './images.ts';
@@ -12,7 +14,11 @@ import { downloadImageParts } from './product-image.ts';
 const log = (line: string): void => console.log(line);
 const started = performance.now();
 
-const missing = await missingClusterPrograms();
+const { values: options } = parseArgs({ options: { 'no-real-nodes': { type: 'boolean' } } });
+const everything = options['no-real-nodes'] !== true;
+const programs = everything ? clusterPrograms : (['kube-apiserver'] as const);
+
+const missing = (await missingClusterPrograms()).filter((name) => programs.some((wanted) => wanted === name));
 if (missing.length > 0)
   log(`setup: about ${minutes(missing)} minutes on two cores, once: it compiles parts of Kubernetes`);
 
@@ -20,7 +26,7 @@ if (missing.length > 0)
 const parts = await Promise.allSettled([unpackPackages(), compile()]);
 for (const part of parts) if (part.status === 'rejected') throw part.reason;
 try {
-  await containerImages(log);
+  if (everything) await containerImages(log);
 } catch (error) {
   if (!(error instanceof ContainerRuntimeUnavailableError)) throw error;
   log(`${error.message} (tests on real nodes will be skipped)`);
@@ -29,18 +35,19 @@ log(`kubectl: ${await kubectlProgram(log)}`);
 log(`setup: done after ${((performance.now() - started) / 1000).toFixed(1)} s`);
 
 /** kube-apiserver has most of the packages that the others need as well. */
-function minutes(programs: readonly string[]): number {
-  return programs.includes('kube-apiserver') ? 8 : 2;
+function minutes(names: readonly string[]): number {
+  if (!names.includes('kube-apiserver')) return 2;
+  return names.length === 1 ? 4 : 8;
 }
 
 async function compile(): Promise<void> {
-  await kubernetesBinaries(clusterPrograms, log);
-  await corednsBinary(log);
+  await kubernetesBinaries(programs, log);
+  if (everything) await corednsBinary(log);
 }
 
 async function unpackPackages(): Promise<void> {
   await installPackages(log);
-  for (const version of new Set<OvnVersion>([chosenOvnVersion(), '23.03', '26.03'])) {
+  for (const version of new Set<OvnVersion>(everything ? [chosenOvnVersion(), '23.03', '26.03'] : [chosenOvnVersion()])) {
     try {
       await ovnRoot(version, log);
     } catch (error) {
@@ -50,7 +57,7 @@ async function unpackPackages(): Promise<void> {
     }
   }
   // Only the image and its tests need these, and they try again.
-  await downloadImageParts(log).catch((error: unknown) => log(`parts of the image are missing: ${error}`));
+  if (everything) await downloadImageParts(log).catch((error: unknown) => log(`parts of the image are missing: ${error}`));
   try {
     await containerRuntime(log);
   } catch (error) {

@@ -15,7 +15,7 @@ type Changes = (count: number) => Promise<void>;
 /** This item. */
 export async function agents(): Promise<readonly Finding[]> {
   const counts = sizeList('AGENTS', [200, 2000]);
-  const changes = size('AGENT_CHANGES', 100);
+  const changes = size('AGENT_CHANGES', 50);
   const common = {
     item: 'agents',
     versions: await kubernetesVersions(),

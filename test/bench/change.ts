@@ -25,12 +25,11 @@ export async function change(): Promise<readonly Finding[]> {
   const results = new Map<number, ChangeCosts[]>();
   try {
     for (const count of counts) {
-      const worker = Worker.start('change-worker.ts', [String(count)]);
-      workers.set(count, worker);
+      workers.set(count, Worker.start('change-worker.ts', [String(count)]));
       results.set(count, []);
-      // The world is loaded before the first answer, 100,000 ports in minutes; then code gets warm.
-      await worker.ask({ each: 30 }, 900);
     }
+    // The world is loaded before the first answer, 100,000 ports in minutes; then code gets warm.
+    await Promise.all([...workers.values()].map((worker) => worker.ask({ each: 30 }, 900)));
     for (let round = 0; round < rounds; round++)
       for (const [count, worker] of workers) results.get(count)?.push(await worker.ask<ChangeCosts>({ each }));
   } finally {

@@ -118,6 +118,8 @@ class Cluster {
     ]);
     await Promise.all([controller, first!, second!].map((program) => program.ready()));
     const peer = await (await Attacher.start(bed, 'n2', second!)).attach();
+    // Its node can get the flows for a new port a moment after the port's own node. Linux would then ask for the MAC address again only after a second.
+    await run('sysctl', ['-qw', 'net.ipv4.neigh.eth0.retrans_time_ms=10'], { netns: peer.netns });
     return new Cluster(bed, hand, controller, await Attacher.start(bed, 'n1', first!), peer.address);
   }
 
@@ -138,7 +140,7 @@ class Cluster {
         ...{ apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec },
       });
     });
-    await this.#ports(count);
+    await this.#atLeast(count);
     await statusesWritten(this.#bed.kube.server);
   }
 
@@ -153,7 +155,7 @@ class Cluster {
     await this.#controller.stop();
     await copyPods(this.#bed.kube.server, 'other0', copies);
     this.#controller = await this.#bed.startController();
-    await this.#ports(count);
+    await this.#atLeast(count);
   }
 
   /** Both sides in turns. */
@@ -175,12 +177,15 @@ class Cluster {
   }
 
   async #pod(): Promise<Parts> {
+    const ports = this.#hand.replica.table('Logical_Switch_Port').size;
     const pod = await this.#attacher.attach();
     const packet = await this.#firstAnswer(pod.netns);
     const { address, link, port, flows } = (await this.#attacher.told()).at(-1)!;
     const inAgent = { address: address * 1000, link: link * 1000, port: port * 1000, flows: flows * 1000 };
     const plugin = pod.answered - pod.created - whole(inAgent);
     await this.#attacher.detach(pod);
+    // Otherwise the next bare port would wait for ovn-northd to remove this one.
+    await this.#ports(`${ports} again`, (size) => size <= ports);
     return { 'creating the pod': pod.created - pod.asked, plugin, ...inAgent, 'first packet': packet };
   }
 
@@ -215,13 +220,17 @@ class Cluster {
     return performance.now() - started;
   }
 
-  /** Resolves when the database has at least so many ports. */
-  async #ports(count: number): Promise<void> {
+  #atLeast(count: number): Promise<void> {
+    return this.#ports(`${count}`, (size) => size >= count);
+  }
+
+  /** Resolves when the number of ports in the database is right. */
+  async #ports(wanted: string, isRight: (size: number) => boolean): Promise<void> {
     const ports = this.#hand.replica.table('Logical_Switch_Port');
     await new Promise<void>((resolve, reject) => {
-      const late = setTimeout(() => reject(new Error(`${ports.size} of ${count} ports after 300 s`)), 300_000);
+      const late = setTimeout(() => reject(new Error(`${ports.size} ports after 300 s, not ${wanted}`)), 300_000);
       const look = () => {
-        if (ports.size < count) return;
+        if (!isRight(ports.size)) return;
         clearTimeout(late);
         this.#hand.replica.off('changes', look);
         resolve();

@@ -22,7 +22,7 @@ const freshRead =
 
 /** Item 2. */
 export async function latency(): Promise<readonly Finding[]> {
-  const samples = size('SAMPLES', 500);
+  const samples = size('SAMPLES', 300);
   const cluster = await benchCluster();
   const controller = await cluster.controller();
   const namespace = await cluster.namespace();
@@ -61,7 +61,7 @@ export async function latency(): Promise<readonly Finding[]> {
   const creations: number[] = [];
   const alone: number[] = [];
   const plainAlone: number[] = [];
-  for (let index = samples + warmUp; alone.length < samples / 5; index++) {
+  for (let index = samples + warmUp; alone.length < samples / 3; index++) {
     await delay(loneMs / 2);
     plainAlone.push(await timed(() => onePlain(index)));
     await delay(loneMs / 2);

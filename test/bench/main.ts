@@ -12,16 +12,16 @@
 //   ovsdb-client  DUMP_ROWS=20000,100000;  WRITE_ROWS=10000;  ROUNDS=3, and 2 of more than 50,000 rows
 //   pods          PODS=5000 on 100 nodes, in ROUNDS=3 parts
 //   profile       the pods of one round of item pods
-//   latency       SAMPLES=500 pods of each sort
-//   restart       REST=10000,50000 pods in place; beyond the first size or 10,000 they are copies, written into etcd
+//   latency       SAMPLES=300 pods of each sort
+//   restart       REST=10000,50000 pods in place, ROUNDS=2; beyond the first size or 10,000 they are copies, written into etcd
 //   memory        the pods of restart;  GROWTH=3200 pods in a new cluster;  CYCLES=100000 pods that come and go
 //   event-loop    the pods of item pods
-//   agents        AGENTS=200,2000 that watch;  AGENT_CHANGES=100 of each sort
+//   agents        AGENTS=200,2000 that watch;  AGENT_CHANGES=50 of each sort
 //   economy       NODES=10 SUBNETS=300 ECONOMY_PORTS=10000 POLICIES=1000
 //   ways          PORTS_BESIDE=5000 FLOATING=1000;  WAYS=10 of each sort
 //   cni           ADDS=40 of each sort, in ROUNDS=4 parts
 //   first-packet  IN_PLACE=100,1000,10000 pods, beyond 1,000 copies;  FIRST_PACKETS=50 of each sort
-//   data-path     DATA_POLICIES=100;  DATA_SECONDS=1 for each sort of traffic, in DATA_ROUNDS=3
+//   data-path     DATA_POLICIES=100;  DATA_SECONDS=1 of TCP for each path, in DATA_ROUNDS=3
 import { fileURLToPath } from 'node:url';
 import { agents } from './agents.ts';
 import { change } from './change.ts';

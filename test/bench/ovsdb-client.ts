@@ -86,8 +86,9 @@ function sides(
   return {
     ours: () => node('ours'),
     bare: () => node('bare'),
-    python: async () =>
-      python
+    // It is so slow that a warm server makes no difference.
+    python: async (round) =>
+      python && round >= 0
         ? fresh(debianPython, [file('idl.py'), what, server.endpoint, bed.root.schema('ovn-nb'), String(rows)])
         : { wall: Number.NaN, cpu: Number.NaN },
   };

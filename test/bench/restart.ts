@@ -56,7 +56,7 @@ async function whileGrowing(): Promise<Finding> {
 
 async function measure(): Promise<Found> {
   const counts = sizeList('REST', [10_000, 50_000]);
-  const rounds = size('ROUNDS', 5);
+  const rounds = size('ROUNDS', 2);
   const cluster = await benchCluster();
   const versions = { ...(await kubernetesVersions()), ...(await ovsdbVersions()) };
   const sizes = { REST: counts.join(','), ROUNDS: rounds };
@@ -73,9 +73,9 @@ async function measure(): Promise<Found> {
     const seen: Vitals[] = [];
     const namespace = await cluster.namespace();
     await cluster.serve(namespace);
-    // This life also warms the servers up for those that count.
-    const times = await timeParts(cluster, namespace);
-    const lives = Math.min(rounds, count > 20_000 ? 2 : 3);
+    // This life also warms the servers up for those that count. At the other sizes, the life that wrote the copies' rows did that.
+    const times = count === counts[0] ? await timeParts(cluster, namespace) : [];
+    const profiled = `Seconds of the main thread in a life with a profiler: ${times.map((part) => partText(part, 1)).join('; ')}.`;
     const costs = await interleave(
       {
         ours: async (round): Promise<Cost> => {
@@ -91,13 +91,13 @@ async function measure(): Promise<Found> {
           const milestones = [...(await controller.milestones())].toReversed();
           phases.push(milestones.map(([message, seconds]) => `${seconds.toFixed(1)} s ${message}`).join('; '));
           // The last life writes the statuses that all of them have put off.
-          if (round === lives - 1) await statusesWritten(cluster.server).then(() => controller.quiet(6));
+          if (round === rounds - 1) await statusesWritten(cluster.server).then(() => controller.quiet(6));
           await cluster.stopController();
           return { wall, cpu };
         },
         bare: () => bare(cluster),
       },
-      { rounds: lives, warmUp: 0 },
+      { rounds, warmUp: 0 },
     );
     const before = await cluster.subnetStatuses();
     const silent = await (await cluster.startController({ BENCH_HEAP: '1' })).leading();
@@ -119,7 +119,7 @@ async function measure(): Promise<Found> {
         },
         ceiling: { what: 'a program that lists the same objects and loads the same rows', value: costs.bare.wall },
         goal: { of: 'ratio', atMost: 1.5 },
-        note: `CPU time: ours ${costs.ours.cpu.toFixed(1)} s, the bare program ${costs.bare.cpu.toFixed(1)} s; both are started from nothing. The Lease was handed back. Last round: ${phases.at(-1)}. Seconds of the main thread in a life with a profiler: ${times.map((part) => partText(part, 1)).join('; ')}.`,
+        note: `CPU time: ours ${costs.ours.cpu.toFixed(1)} s, the bare program ${costs.bare.cpu.toFixed(1)} s; both are started from nothing. The Lease was handed back. Last round: ${phases.at(-1)}.${times.length > 0 ? ` ${profiled}` : ''}`,
       },
       {
         ...{ ...common, item: 'restart', what: `${place}: API writes of a restart, without the Lease` },
@@ -212,6 +212,7 @@ async function growByCopies(cluster: BenchCluster, count: number): Promise<void>
     })),
   );
   await copyPods(cluster.server, 'n0', copies);
+  step('their rows');
   const arrived = [...counts].map(([namespace, part]) => cluster.rowsOf(namespace, () => true, part, 600));
   await Promise.all([cluster.startController(), ...arrived]);
 }
