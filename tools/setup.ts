@@ -47,7 +47,9 @@ async function compile(): Promise<void> {
 
 async function unpackPackages(): Promise<void> {
   await installPackages(log);
-  for (const version of new Set<OvnVersion>(everything ? [chosenOvnVersion(), '23.03', '26.03'] : [chosenOvnVersion()])) {
+  for (const version of new Set<OvnVersion>(
+    everything ? [chosenOvnVersion(), '23.03', '26.03'] : [chosenOvnVersion()],
+  )) {
     try {
       await ovnRoot(version, log);
     } catch (error) {
@@ -57,7 +59,8 @@ async function unpackPackages(): Promise<void> {
     }
   }
   // Only the image and its tests need these, and they try again.
-  if (everything) await downloadImageParts(log).catch((error: unknown) => log(`parts of the image are missing: ${error}`));
+  if (everything)
+    await downloadImageParts(log).catch((error: unknown) => log(`parts of the image are missing: ${error}`));
   try {
     await containerRuntime(log);
   } catch (error) {

@@ -51,6 +51,7 @@ export const northbound: Ownership = {
         'tag_request',
         'addresses',
         'port_security',
+        'enabled',
         'options',
         'dhcpv4_options',
         'dhcpv6_options',

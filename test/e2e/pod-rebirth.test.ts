@@ -5,7 +5,7 @@ import { Cluster, type RunningPod } from '../bed/cluster.ts';
 import type { Sandbox } from '../bed/sandbox-runner.ts';
 import { forPod, ip } from '../expect/objects.ts';
 import { assertNoPodTraces, podTraces } from '../expect/residue.ts';
-import { assertReaches, eventually, ping } from '../packets/traffic.ts';
+import { assertReaches, Capture, eventually, ping } from '../packets/traffic.ts';
 
 describe('a pod that is recreated on another node under the same name', function () {
   this.timeout(240_000);
@@ -88,7 +88,7 @@ describe('a pod that is recreated on another node under the same name', function
     await cluster.deletePod('web-0');
   });
 
-  it('waits for its fixed address until the old port is down, and never shares it', async () => {
+  it('waits for its fixed address until the old port is down, and never shares it [every OVN, test-all]', async () => {
     const held: (() => void)[] = [];
     await cluster.apply(
       ip('fixed', 'default', 'default', { addresses: ['10.244.7.7', 'fd00:10:244::7:7'], ...forPod('fixed') }),
@@ -97,6 +97,7 @@ describe('a pod that is recreated on another node under the same name', function
     await cluster.wait('ips.subnetes.io/fixed', 'jsonpath={.status.conditions[0].type}');
     const first = await cluster.runPod('fixed', { node: 'n1' });
     assert.equal(first.ipv4, '10.244.7.7');
+    await assertWorks(first);
     holdBack = (sandbox) =>
       sandbox.pod === 'fixed' ? new Promise((release) => held.push(() => release())) : Promise.resolve();
     try {
@@ -106,6 +107,18 @@ describe('a pod that is recreated on another node under the same name', function
       // The old sandbox has the address until it ends. Nobody knows any more which policies select it, so it is cut off.
       await eventually('the old sandbox is cut off', 20, async () => (await ping(peers[0].from, '10.244.7.7')) === 0);
       await assertReaches(peers[0].from, peers[1].ipv4 ?? '', 'a pod that lives');
+      // No packet leaves or reaches it, on its own node or another. Lost answers alone would not show that.
+      for (const peer of peers) {
+        for (const [from, to] of [
+          [first, peer],
+          [peer, first],
+        ] as const) {
+          const seen = await Capture.start(to.netns, 'icmp or icmp6');
+          await Promise.all(to.addresses.map((address) => ping(from.from, address, { count: 3, wait: 0.3 })));
+          await seen.stop();
+          assert.equal(seen.count('echo request'), 0, `from ${from.name} to ${to.name}`);
+        }
+      }
       assert.match((await first.from('ip', ['-o', '-4', 'address'])).stdout, /10\.244\.7\.7/);
       const bound = await cluster.kubectl('get', 'ips.subnetes.io/fixed', '-o', 'jsonpath={.status.uid}');
       assert.equal(bound, first.uid, 'the address is still bound to the old pod');

@@ -2,7 +2,7 @@
 // product's own translation, and ovn-northd's own count of such computations.
 import assert from 'node:assert/strict';
 import { labels } from '../../src/api/index.ts';
-import { gatewayExternalPortName } from '../../src/model/port-names.ts';
+import { gatewayExternalPortName, portName } from '../../src/model/port-names.ts';
 import { chosenOvnVersion } from '../../tools/ovn-root.ts';
 import { Northd } from '../bed/northd.ts';
 import { OvsdbBed } from '../bed/ovsdb-server.ts';
@@ -88,6 +88,7 @@ describe('ovn-northd', function () {
     ['a pod gets the first floating address of its Subnet', () => life.put(floating)],
     ['a pod is the first of its Subnet behind a public Service', () => life.put(...publicWeb('b', '10.2.0.10', 'q'))],
     ['the address and the Service go', () => remove(floating, ...publicWeb('b', '10.2.0.10', 'q'))],
+    ['a pod is deleted while its port is up', outlive],
     ['pods go', () => remove(...onePod('p', 'a', 11, 'none'), ...onePod('q', 'b', 10, 'none', 'free'))],
   ];
   for (const [what, change] of changes)
@@ -118,6 +119,12 @@ describe('ovn-northd', function () {
 
   /** How often it computed all switches and routers, and all flows. */
   const recomputed = () => Promise.all(['northd', 'lflow'].map((each) => northd.recomputations(each)));
+
+  function outlive(): void {
+    const [deleted, ip] = onePod('p', 'a', 11, 'none');
+    life.line.put('Port', portName('t', ip!.metadata.name), { up: true, addresses: ['10.1.0.11'] });
+    remove(deleted!);
+  }
 
   function remove(...objects: readonly AnyObject[]): void {
     for (const each of objects.toReversed()) life.remove(each);

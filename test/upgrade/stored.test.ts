@@ -35,7 +35,7 @@ const changes = {
   'Logical_Router_Port.options': 'a Gateway tells senders of packets that are too large for its Vpc',
   'Logical_Switch.external_ids': 'a switch is in the group of those of its Vpc',
   'Logical_Switch_Port.external_ids': 'a pod is in no group of its node',
-  'Port_Group deleted': 'the groups of the pods of each node',
+  'Port_Group deleted': 'the groups of the pods of each node, and that of ports whose pod is gone',
 };
 
 describe('objects and rows of the first format', function () {

@@ -38,7 +38,6 @@ function byAcl(story: Story, { owner, priority, labels }: AclRow, { pipeline }: 
     const text = `Dropped by ${names.of(kind, key)}: its ${direction} rule ${Number(index) + 1} denies ${traffic} from ${sender} to ${names.end(packet.to)}.`;
     return plain(text, [[kind, key]]);
   }
-  if (priority === aclPlaces.releasing.priority) return plain('Dropped: a pod at one end has been deleted.');
   if (priority === aclPlaces.isolation.priority)
     return plain(
       `Dropped by ${names.of('Subnet', key)}: it is Private, and its spec.isolation.allowFrom does not list the Subnet of ${sender}.`,

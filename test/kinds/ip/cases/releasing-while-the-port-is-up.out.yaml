@@ -13,6 +13,7 @@ rows:
     dhcpv6_options: <Subnet/web DHCP_Options 2>
     external_ids:
       pod: t/p
+    enabled: false
 reports:
   IP/t/p-x:
     Accepted: True Accepted

@@ -7,14 +7,14 @@ rows:
     options:
       requested-chassis: 5f3a-n1
   NodeNetwork/n1 ACL 1:
-    in: <Vpc/a Port_Group 1>
+    in: <Vpc/a Port_Group>
     tier: 0
     priority: 30500
     direction: to-lport
     match: is_chassis_resident("join/a/node/n1") && ip4.src == {100.64.0.2, 192.0.2.11}
     action: allow-related
   NodeNetwork/n1 ACL 2:
-    in: <Vpc/a Port_Group 1>
+    in: <Vpc/a Port_Group>
     tier: 0
     priority: 30500
     direction: to-lport
@@ -62,14 +62,14 @@ rows:
     options:
       requested-chassis: 5f3a-n1
   NodeNetwork/n1 ACL 3:
-    in: <Vpc/b Port_Group 1>
+    in: <Vpc/b Port_Group>
     tier: 0
     priority: 30500
     direction: to-lport
     match: is_chassis_resident("join/b/node/n1") && ip4.src == {100.65.0.2, 192.0.2.11}
     action: allow-related
   NodeNetwork/n1 ACL 4:
-    in: <Vpc/b Port_Group 1>
+    in: <Vpc/b Port_Group>
     tier: 0
     priority: 30500
     direction: to-lport
@@ -102,14 +102,14 @@ rows:
     options:
       requested-chassis: n2
   NodeNetwork/n2 ACL 1:
-    in: <Vpc/a Port_Group 1>
+    in: <Vpc/a Port_Group>
     tier: 0
     priority: 30500
     direction: to-lport
     match: is_chassis_resident("join/a/node/n2") && ip4.src == {100.64.0.3, 192.0.2.12}
     action: allow-related
   NodeNetwork/n2 ACL 2:
-    in: <Vpc/a Port_Group 1>
+    in: <Vpc/a Port_Group>
     tier: 0
     priority: 30500
     direction: to-lport

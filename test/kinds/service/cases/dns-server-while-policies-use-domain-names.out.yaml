@@ -12,7 +12,7 @@ rows:
       reject: "true"
       template: "true"
   Service/kube-system/kube-dns ACL:
-    in: <Vpc/default Port_Group 1>
+    in: <Vpc/default Port_Group>
     tier: 0
     priority: 30500
     direction: to-lport

@@ -26,26 +26,6 @@ rows:
     networks:
       - 169.254.128.1/30
       - fdc7:9b1e:5ad2:1::1/126
-  Vpc/one Port_Group:
-    name: <Vpc/one Port_Group>
-    external_ids:
-      vpc: one
-    ports:
-      - <IP/shop/gone Logical_Switch_Port>
-  Vpc/one ACL 1:
-    in: <Vpc/one Port_Group>
-    tier: 0
-    priority: 31500
-    direction: to-lport
-    match: outport == @<Vpc/one Port_Group> && ip
-    action: drop
-  Vpc/one ACL 2:
-    in: <Vpc/one Port_Group>
-    tier: 0
-    priority: 31500
-    direction: from-lport
-    match: inport == @<Vpc/one Port_Group> && ip
-    action: drop
 reports:
   Vpc/one:
     Accepted: True Accepted

@@ -100,24 +100,6 @@ rows:
     priority: 17000
     match: ip6.dst == {fdc7:9b1e:5ad2:1::/126}
     action: allow
-  Vpc/a Port_Group:
-    name: <Vpc/a Port_Group>
-    external_ids:
-      vpc: a
-  Vpc/a ACL 1:
-    in: <Vpc/a Port_Group>
-    tier: 0
-    priority: 31500
-    direction: to-lport
-    match: outport == @<Vpc/a Port_Group> && ip
-    action: drop
-  Vpc/a ACL 2:
-    in: <Vpc/a Port_Group>
-    tier: 0
-    priority: 31500
-    direction: from-lport
-    match: inport == @<Vpc/a Port_Group> && ip
-    action: drop
 reports:
   Vpc/a:
     Accepted: True Accepted

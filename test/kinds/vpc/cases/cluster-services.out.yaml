@@ -25,8 +25,8 @@ rows:
     priority: 1
     match: ip4
     action: drop
-  Vpc/home Port_Group 1:
-    name: <Vpc/home Port_Group 1>
+  Vpc/home Port_Group:
+    name: <Vpc/home Port_Group>
     external_ids:
       vpc: home
     ports:
@@ -54,7 +54,7 @@ rows:
       - router
     options:
       router-port: join/home/router
-  Vpc/home ACL 1:
+  Vpc/home ACL:
     in: <Vpc/home Logical_Switch>
     tier: 0
     priority: 31250
@@ -63,24 +63,6 @@ rows:
     options:
       apply-after-lb: "true"
     match: ip4.dst == 10.96.0.0/16
-  Vpc/home Port_Group 2:
-    name: <Vpc/home Port_Group 2>
-    external_ids:
-      vpc: home
-  Vpc/home ACL 2:
-    in: <Vpc/home Port_Group 2>
-    tier: 0
-    priority: 31500
-    direction: to-lport
-    match: outport == @<Vpc/home Port_Group 2> && ip
-    action: drop
-  Vpc/home ACL 3:
-    in: <Vpc/home Port_Group 2>
-    tier: 0
-    priority: 31500
-    direction: from-lport
-    match: inport == @<Vpc/home Port_Group 2> && ip
-    action: drop
   Vpc/attached Logical_Router:
     name: vpc/attached
   Vpc/attached Load_Balancer_Group:
@@ -105,8 +87,8 @@ rows:
     priority: 1
     match: ip4
     action: drop
-  Vpc/attached Port_Group 1:
-    name: <Vpc/attached Port_Group 1>
+  Vpc/attached Port_Group:
+    name: <Vpc/attached Port_Group>
     external_ids:
       vpc: attached
     ports:
@@ -134,7 +116,7 @@ rows:
       - router
     options:
       router-port: join/attached/router
-  Vpc/attached ACL 1:
+  Vpc/attached ACL:
     in: <Vpc/attached Logical_Switch 1>
     tier: 0
     priority: 31250
@@ -181,24 +163,6 @@ rows:
     priority: 17000
     match: ip6.dst == {fdc7:9b1e:5ad2:1::/126}
     action: allow
-  Vpc/attached Port_Group 2:
-    name: <Vpc/attached Port_Group 2>
-    external_ids:
-      vpc: attached
-  Vpc/attached ACL 2:
-    in: <Vpc/attached Port_Group 2>
-    tier: 0
-    priority: 31500
-    direction: to-lport
-    match: outport == @<Vpc/attached Port_Group 2> && ip
-    action: drop
-  Vpc/attached ACL 3:
-    in: <Vpc/attached Port_Group 2>
-    tier: 0
-    priority: 31500
-    direction: from-lport
-    match: inport == @<Vpc/attached Port_Group 2> && ip
-    action: drop
   Vpc/private Logical_Router:
     name: vpc/private
   Vpc/private Load_Balancer_Group:
@@ -231,24 +195,6 @@ rows:
     ip_prefix: 10.96.0.10/32
     nexthop: 169.254.128.2
     policy: dst-ip
-  Vpc/private Port_Group:
-    name: <Vpc/private Port_Group>
-    external_ids:
-      vpc: private
-  Vpc/private ACL 1:
-    in: <Vpc/private Port_Group>
-    tier: 0
-    priority: 31500
-    direction: to-lport
-    match: outport == @<Vpc/private Port_Group> && ip
-    action: drop
-  Vpc/private ACL 2:
-    in: <Vpc/private Port_Group>
-    tier: 0
-    priority: 31500
-    direction: from-lport
-    match: inport == @<Vpc/private Port_Group> && ip
-    action: drop
   Vpc/without Logical_Router:
     name: vpc/without
   Vpc/without Load_Balancer_Group:
@@ -276,24 +222,6 @@ rows:
     networks:
       - 169.254.128.1/30
       - fdc7:9b1e:5ad2:1::1/126
-  Vpc/without Port_Group:
-    name: <Vpc/without Port_Group>
-    external_ids:
-      vpc: without
-  Vpc/without ACL 1:
-    in: <Vpc/without Port_Group>
-    tier: 0
-    priority: 31500
-    direction: to-lport
-    match: outport == @<Vpc/without Port_Group> && ip
-    action: drop
-  Vpc/without ACL 2:
-    in: <Vpc/without Port_Group>
-    tier: 0
-    priority: 31500
-    direction: from-lport
-    match: inport == @<Vpc/without Port_Group> && ip
-    action: drop
   Vpc/mistaken Logical_Router:
     name: vpc/mistaken
   Vpc/mistaken Load_Balancer_Group:
@@ -326,24 +254,6 @@ rows:
     ip_prefix: 10.96.0.10/32
     nexthop: 169.254.128.2
     policy: dst-ip
-  Vpc/mistaken Port_Group:
-    name: <Vpc/mistaken Port_Group>
-    external_ids:
-      vpc: mistaken
-  Vpc/mistaken ACL 1:
-    in: <Vpc/mistaken Port_Group>
-    tier: 0
-    priority: 31500
-    direction: to-lport
-    match: outport == @<Vpc/mistaken Port_Group> && ip
-    action: drop
-  Vpc/mistaken ACL 2:
-    in: <Vpc/mistaken Port_Group>
-    tier: 0
-    priority: 31500
-    direction: from-lport
-    match: inport == @<Vpc/mistaken Port_Group> && ip
-    action: drop
   Vpc/missing Logical_Router:
     name: vpc/missing
   Vpc/missing Load_Balancer_Group:
@@ -371,24 +281,6 @@ rows:
     networks:
       - 169.254.128.1/30
       - fdc7:9b1e:5ad2:1::1/126
-  Vpc/missing Port_Group:
-    name: <Vpc/missing Port_Group>
-    external_ids:
-      vpc: missing
-  Vpc/missing ACL 1:
-    in: <Vpc/missing Port_Group>
-    tier: 0
-    priority: 31500
-    direction: to-lport
-    match: outport == @<Vpc/missing Port_Group> && ip
-    action: drop
-  Vpc/missing ACL 2:
-    in: <Vpc/missing Port_Group>
-    tier: 0
-    priority: 31500
-    direction: from-lport
-    match: inport == @<Vpc/missing Port_Group> && ip
-    action: drop
   Vpc/covered Logical_Router:
     name: vpc/covered
   Vpc/covered Load_Balancer_Group:
@@ -416,24 +308,6 @@ rows:
     networks:
       - 169.254.128.1/30
       - fdc7:9b1e:5ad2:1::1/126
-  Vpc/covered Port_Group:
-    name: <Vpc/covered Port_Group>
-    external_ids:
-      vpc: covered
-  Vpc/covered ACL 1:
-    in: <Vpc/covered Port_Group>
-    tier: 0
-    priority: 31500
-    direction: to-lport
-    match: outport == @<Vpc/covered Port_Group> && ip
-    action: drop
-  Vpc/covered ACL 2:
-    in: <Vpc/covered Port_Group>
-    tier: 0
-    priority: 31500
-    direction: from-lport
-    match: inport == @<Vpc/covered Port_Group> && ip
-    action: drop
 reports:
   Vpc/home:
     Accepted: True Accepted

@@ -26,24 +26,6 @@ rows:
     networks:
       - 169.254.128.1/30
       - fdc7:9b1e:5ad2:1::1/126
-  Vpc/a Port_Group:
-    name: <Vpc/a Port_Group>
-    external_ids:
-      vpc: a
-  Vpc/a ACL 1:
-    in: <Vpc/a Port_Group>
-    tier: 0
-    priority: 31500
-    direction: to-lport
-    match: outport == @<Vpc/a Port_Group> && ip
-    action: drop
-  Vpc/a ACL 2:
-    in: <Vpc/a Port_Group>
-    tier: 0
-    priority: 31500
-    direction: from-lport
-    match: inport == @<Vpc/a Port_Group> && ip
-    action: drop
 reports:
   Vpc/a:
     Accepted: True Accepted

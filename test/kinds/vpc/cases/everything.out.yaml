@@ -94,8 +94,8 @@ rows:
     priority: 1
     match: ip6
     action: drop
-  Vpc/a Port_Group 1:
-    name: <Vpc/a Port_Group 1>
+  Vpc/a Port_Group:
+    name: <Vpc/a Port_Group>
     external_ids:
       vpc: a
     ports:
@@ -129,7 +129,7 @@ rows:
       - router
     options:
       router-port: join/a/router
-  Vpc/a ACL 1:
+  Vpc/a ACL:
     in: <Vpc/a Logical_Switch>
     tier: 0
     priority: 31250
@@ -138,24 +138,6 @@ rows:
     options:
       apply-after-lb: "true"
     match: ip4.dst == 10.96.0.0/16
-  Vpc/a Port_Group 2:
-    name: <Vpc/a Port_Group 2>
-    external_ids:
-      vpc: a
-  Vpc/a ACL 2:
-    in: <Vpc/a Port_Group 2>
-    tier: 0
-    priority: 31500
-    direction: to-lport
-    match: outport == @<Vpc/a Port_Group 2> && ip
-    action: drop
-  Vpc/a ACL 3:
-    in: <Vpc/a Port_Group 2>
-    tier: 0
-    priority: 31500
-    direction: from-lport
-    match: inport == @<Vpc/a Port_Group 2> && ip
-    action: drop
 reports:
   Vpc/a:
     Accepted: True Accepted

@@ -38,8 +38,8 @@ rows:
     priority: 1
     match: ip6
     action: drop
-  Vpc/a Port_Group 1:
-    name: <Vpc/a Port_Group 1>
+  Vpc/a Port_Group:
+    name: <Vpc/a Port_Group>
     external_ids:
       vpc: a
   Vpc/a Logical_Router_Policy 6:
@@ -71,7 +71,7 @@ rows:
       - router
     options:
       router-port: join/a/router
-  Vpc/a ACL 1:
+  Vpc/a ACL:
     in: <Vpc/a Logical_Switch>
     tier: 0
     priority: 31250
@@ -80,24 +80,6 @@ rows:
     options:
       apply-after-lb: "true"
     match: ip4.dst == 10.96.0.0/16
-  Vpc/a Port_Group 2:
-    name: <Vpc/a Port_Group 2>
-    external_ids:
-      vpc: a
-  Vpc/a ACL 2:
-    in: <Vpc/a Port_Group 2>
-    tier: 0
-    priority: 31500
-    direction: to-lport
-    match: outport == @<Vpc/a Port_Group 2> && ip
-    action: drop
-  Vpc/a ACL 3:
-    in: <Vpc/a Port_Group 2>
-    tier: 0
-    priority: 31500
-    direction: from-lport
-    match: inport == @<Vpc/a Port_Group 2> && ip
-    action: drop
   Vpc/d Logical_Router:
     name: vpc/d
   Vpc/d Load_Balancer_Group:
@@ -122,8 +104,8 @@ rows:
     priority: 1
     match: ip4
     action: drop
-  Vpc/d Port_Group 1:
-    name: <Vpc/d Port_Group 1>
+  Vpc/d Port_Group:
+    name: <Vpc/d Port_Group>
     external_ids:
       vpc: d
   Vpc/d Logical_Router_Policy 4:
@@ -149,7 +131,7 @@ rows:
       - router
     options:
       router-port: join/d/router
-  Vpc/d ACL 1:
+  Vpc/d ACL:
     in: <Vpc/d Logical_Switch>
     tier: 0
     priority: 31250
@@ -158,24 +140,6 @@ rows:
     options:
       apply-after-lb: "true"
     match: ip4.dst == 10.96.0.0/16
-  Vpc/d Port_Group 2:
-    name: <Vpc/d Port_Group 2>
-    external_ids:
-      vpc: d
-  Vpc/d ACL 2:
-    in: <Vpc/d Port_Group 2>
-    tier: 0
-    priority: 31500
-    direction: to-lport
-    match: outport == @<Vpc/d Port_Group 2> && ip
-    action: drop
-  Vpc/d ACL 3:
-    in: <Vpc/d Port_Group 2>
-    tier: 0
-    priority: 31500
-    direction: from-lport
-    match: inport == @<Vpc/d Port_Group 2> && ip
-    action: drop
 reports:
   Vpc/a:
     Accepted: True Accepted

@@ -25,8 +25,8 @@ rows:
     priority: 1
     match: ip4
     action: drop
-  Vpc/media Port_Group 1:
-    name: <Vpc/media Port_Group 1>
+  Vpc/media Port_Group:
+    name: <Vpc/media Port_Group>
     external_ids:
       vpc: media
   Vpc/media Logical_Router_Policy 4:
@@ -52,24 +52,6 @@ rows:
       - router
     options:
       router-port: join/media/router
-  Vpc/media Port_Group 2:
-    name: <Vpc/media Port_Group 2>
-    external_ids:
-      vpc: media
-  Vpc/media ACL 1:
-    in: <Vpc/media Port_Group 2>
-    tier: 0
-    priority: 31500
-    direction: to-lport
-    match: outport == @<Vpc/media Port_Group 2> && ip
-    action: drop
-  Vpc/media ACL 2:
-    in: <Vpc/media Port_Group 2>
-    tier: 0
-    priority: 31500
-    direction: from-lport
-    match: inport == @<Vpc/media Port_Group 2> && ip
-    action: drop
 reports:
   Vpc/media:
     Accepted: True Accepted

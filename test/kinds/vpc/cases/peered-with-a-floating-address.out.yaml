@@ -48,24 +48,6 @@ rows:
     priority: 17000
     match: ip6.dst == {fdc7:9b1e:5ad2:1::/126}
     action: allow
-  Vpc/red Port_Group:
-    name: <Vpc/red Port_Group>
-    external_ids:
-      vpc: red
-  Vpc/red ACL 1:
-    in: <Vpc/red Port_Group>
-    tier: 0
-    priority: 31500
-    direction: to-lport
-    match: outport == @<Vpc/red Port_Group> && ip
-    action: drop
-  Vpc/red ACL 2:
-    in: <Vpc/red Port_Group>
-    tier: 0
-    priority: 31500
-    direction: from-lport
-    match: inport == @<Vpc/red Port_Group> && ip
-    action: drop
   Vpc/green Logical_Router:
     name: vpc/green
   Vpc/green Load_Balancer_Group:
@@ -95,24 +77,6 @@ rows:
     networks:
       - 169.254.128.1/30
       - fdc7:9b1e:5ad2:1::1/126
-  Vpc/green Port_Group:
-    name: <Vpc/green Port_Group>
-    external_ids:
-      vpc: green
-  Vpc/green ACL 1:
-    in: <Vpc/green Port_Group>
-    tier: 0
-    priority: 31500
-    direction: to-lport
-    match: outport == @<Vpc/green Port_Group> && ip
-    action: drop
-  Vpc/green ACL 2:
-    in: <Vpc/green Port_Group>
-    tier: 0
-    priority: 31500
-    direction: from-lport
-    match: inport == @<Vpc/green Port_Group> && ip
-    action: drop
   Vpc/blue Logical_Router:
     name: vpc/blue
   Vpc/blue Load_Balancer_Group:
@@ -140,24 +104,6 @@ rows:
     networks:
       - 169.254.128.1/30
       - fdc7:9b1e:5ad2:1::1/126
-  Vpc/blue Port_Group:
-    name: <Vpc/blue Port_Group>
-    external_ids:
-      vpc: blue
-  Vpc/blue ACL 1:
-    in: <Vpc/blue Port_Group>
-    tier: 0
-    priority: 31500
-    direction: to-lport
-    match: outport == @<Vpc/blue Port_Group> && ip
-    action: drop
-  Vpc/blue ACL 2:
-    in: <Vpc/blue Port_Group>
-    tier: 0
-    priority: 31500
-    direction: from-lport
-    match: inport == @<Vpc/blue Port_Group> && ip
-    action: drop
 reports:
   Vpc/red:
     Accepted: True Accepted

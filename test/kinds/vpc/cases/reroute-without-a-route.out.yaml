@@ -46,8 +46,8 @@ rows:
     priority: 1
     match: ip6
     action: drop
-  Vpc/a Port_Group 1:
-    name: <Vpc/a Port_Group 1>
+  Vpc/a Port_Group:
+    name: <Vpc/a Port_Group>
     external_ids:
       vpc: a
     ports:
@@ -81,7 +81,7 @@ rows:
       - router
     options:
       router-port: join/a/router
-  Vpc/a ACL 1:
+  Vpc/a ACL:
     in: <Vpc/a Logical_Switch>
     tier: 0
     priority: 31250
@@ -90,24 +90,6 @@ rows:
     options:
       apply-after-lb: "true"
     match: ip4.dst == 10.96.0.0/16
-  Vpc/a Port_Group 2:
-    name: <Vpc/a Port_Group 2>
-    external_ids:
-      vpc: a
-  Vpc/a ACL 2:
-    in: <Vpc/a Port_Group 2>
-    tier: 0
-    priority: 31500
-    direction: to-lport
-    match: outport == @<Vpc/a Port_Group 2> && ip
-    action: drop
-  Vpc/a ACL 3:
-    in: <Vpc/a Port_Group 2>
-    tier: 0
-    priority: 31500
-    direction: from-lport
-    match: inport == @<Vpc/a Port_Group 2> && ip
-    action: drop
   Vpc/by-source-too Logical_Router:
     name: vpc/by-source-too
   Vpc/by-source-too Load_Balancer_Group:
@@ -157,24 +139,6 @@ rows:
     networks:
       - 169.254.128.1/30
       - fdc7:9b1e:5ad2:1::1/126
-  Vpc/by-source-too Port_Group:
-    name: <Vpc/by-source-too Port_Group>
-    external_ids:
-      vpc: by-source-too
-  Vpc/by-source-too ACL 1:
-    in: <Vpc/by-source-too Port_Group>
-    tier: 0
-    priority: 31500
-    direction: to-lport
-    match: outport == @<Vpc/by-source-too Port_Group> && ip
-    action: drop
-  Vpc/by-source-too ACL 2:
-    in: <Vpc/by-source-too Port_Group>
-    tier: 0
-    priority: 31500
-    direction: from-lport
-    match: inport == @<Vpc/by-source-too Port_Group> && ip
-    action: drop
 reports:
   Vpc/a:
     Accepted: True Accepted

@@ -38,8 +38,8 @@ rows:
     priority: 1
     match: ip6
     action: drop
-  Vpc/young Port_Group 1:
-    name: <Vpc/young Port_Group 1>
+  Vpc/young Port_Group:
+    name: <Vpc/young Port_Group>
     external_ids:
       vpc: young
   Vpc/young Logical_Router_Policy 6:
@@ -71,7 +71,7 @@ rows:
       - router
     options:
       router-port: join/young/router
-  Vpc/young ACL 1:
+  Vpc/young ACL:
     in: <Vpc/young Logical_Switch>
     tier: 0
     priority: 31250
@@ -80,24 +80,6 @@ rows:
     options:
       apply-after-lb: "true"
     match: ip4.dst == 10.96.0.0/16
-  Vpc/young Port_Group 2:
-    name: <Vpc/young Port_Group 2>
-    external_ids:
-      vpc: young
-  Vpc/young ACL 2:
-    in: <Vpc/young Port_Group 2>
-    tier: 0
-    priority: 31500
-    direction: to-lport
-    match: outport == @<Vpc/young Port_Group 2> && ip
-    action: drop
-  Vpc/young ACL 3:
-    in: <Vpc/young Port_Group 2>
-    tier: 0
-    priority: 31500
-    direction: from-lport
-    match: inport == @<Vpc/young Port_Group 2> && ip
-    action: drop
 reports:
   Vpc/old:
     Accepted: "False InterfaceTaken: Interface ovn0 on the nodes is in use by vpcs.subnetes.io young. Set spec.nodeAttachment.interface to another name, for example ovn1."

@@ -38,8 +38,8 @@ rows:
     priority: 1
     match: ip6
     action: drop
-  Vpc/own-default Port_Group 1:
-    name: <Vpc/own-default Port_Group 1>
+  Vpc/own-default Port_Group:
+    name: <Vpc/own-default Port_Group>
     external_ids:
       vpc: own-default
   Vpc/own-default Logical_Router_Policy 4:
@@ -71,24 +71,6 @@ rows:
       - router
     options:
       router-port: join/own-default/router
-  Vpc/own-default Port_Group 2:
-    name: <Vpc/own-default Port_Group 2>
-    external_ids:
-      vpc: own-default
-  Vpc/own-default ACL 1:
-    in: <Vpc/own-default Port_Group 2>
-    tier: 0
-    priority: 31500
-    direction: to-lport
-    match: outport == @<Vpc/own-default Port_Group 2> && ip
-    action: drop
-  Vpc/own-default ACL 2:
-    in: <Vpc/own-default Port_Group 2>
-    tier: 0
-    priority: 31500
-    direction: from-lport
-    match: inport == @<Vpc/own-default Port_Group 2> && ip
-    action: drop
   Vpc/by-source Logical_Router:
     name: vpc/by-source
   Vpc/by-source Load_Balancer_Group:
@@ -103,8 +85,8 @@ rows:
     priority: 17000
     match: ip4.dst == {100.66.0.0/24} || ip4
     action: allow
-  Vpc/by-source Port_Group 1:
-    name: <Vpc/by-source Port_Group 1>
+  Vpc/by-source Port_Group:
+    name: <Vpc/by-source Port_Group>
     external_ids:
       vpc: by-source
   Vpc/by-source Logical_Router_Policy 2:
@@ -130,24 +112,6 @@ rows:
       - router
     options:
       router-port: join/by-source/router
-  Vpc/by-source Port_Group 2:
-    name: <Vpc/by-source Port_Group 2>
-    external_ids:
-      vpc: by-source
-  Vpc/by-source ACL 1:
-    in: <Vpc/by-source Port_Group 2>
-    tier: 0
-    priority: 31500
-    direction: to-lport
-    match: outport == @<Vpc/by-source Port_Group 2> && ip
-    action: drop
-  Vpc/by-source ACL 2:
-    in: <Vpc/by-source Port_Group 2>
-    tier: 0
-    priority: 31500
-    direction: from-lport
-    match: inport == @<Vpc/by-source Port_Group 2> && ip
-    action: drop
   Vpc/rerouted Logical_Router:
     name: vpc/rerouted
   Vpc/rerouted Load_Balancer_Group:
@@ -174,8 +138,8 @@ rows:
     priority: 1
     match: ip4
     action: drop
-  Vpc/rerouted Port_Group 1:
-    name: <Vpc/rerouted Port_Group 1>
+  Vpc/rerouted Port_Group:
+    name: <Vpc/rerouted Port_Group>
     external_ids:
       vpc: rerouted
   Vpc/rerouted Logical_Router_Policy 4:
@@ -201,24 +165,6 @@ rows:
       - router
     options:
       router-port: join/rerouted/router
-  Vpc/rerouted Port_Group 2:
-    name: <Vpc/rerouted Port_Group 2>
-    external_ids:
-      vpc: rerouted
-  Vpc/rerouted ACL 1:
-    in: <Vpc/rerouted Port_Group 2>
-    tier: 0
-    priority: 31500
-    direction: to-lport
-    match: outport == @<Vpc/rerouted Port_Group 2> && ip
-    action: drop
-  Vpc/rerouted ACL 2:
-    in: <Vpc/rerouted Port_Group 2>
-    tier: 0
-    priority: 31500
-    direction: from-lport
-    match: inport == @<Vpc/rerouted Port_Group 2> && ip
-    action: drop
   Vpc/by-gateway Logical_Router:
     name: vpc/by-gateway
   Vpc/by-gateway Load_Balancer_Group:
@@ -266,24 +212,6 @@ rows:
     priority: 17000
     match: ip6.dst == {fdc7:9b1e:5ad2:1::/126}
     action: allow
-  Vpc/by-gateway Port_Group:
-    name: <Vpc/by-gateway Port_Group>
-    external_ids:
-      vpc: by-gateway
-  Vpc/by-gateway ACL 1:
-    in: <Vpc/by-gateway Port_Group>
-    tier: 0
-    priority: 31500
-    direction: to-lport
-    match: outport == @<Vpc/by-gateway Port_Group> && ip
-    action: drop
-  Vpc/by-gateway ACL 2:
-    in: <Vpc/by-gateway Port_Group>
-    tier: 0
-    priority: 31500
-    direction: from-lport
-    match: inport == @<Vpc/by-gateway Port_Group> && ip
-    action: drop
   Vpc/alone Logical_Router:
     name: vpc/alone
   Vpc/alone Load_Balancer_Group:
@@ -311,24 +239,6 @@ rows:
     networks:
       - 169.254.128.1/30
       - fdc7:9b1e:5ad2:1::1/126
-  Vpc/alone Port_Group:
-    name: <Vpc/alone Port_Group>
-    external_ids:
-      vpc: alone
-  Vpc/alone ACL 1:
-    in: <Vpc/alone Port_Group>
-    tier: 0
-    priority: 31500
-    direction: to-lport
-    match: outport == @<Vpc/alone Port_Group> && ip
-    action: drop
-  Vpc/alone ACL 2:
-    in: <Vpc/alone Port_Group>
-    tier: 0
-    priority: 31500
-    direction: from-lport
-    match: inport == @<Vpc/alone Port_Group> && ip
-    action: drop
 reports:
   Vpc/own-default:
     Accepted: True Accepted
