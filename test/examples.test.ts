@@ -73,7 +73,9 @@ describe('the examples', function () {
           first.filter((line) => !/ (created|unchanged)$/.test(line)),
           [],
         );
-        const again = (await server.kubectl(['apply', '-f', example.yaml])).trimEnd().split('\n');
+        // Otherwise kubectl parses the OpenAPI document twice for each object. The first time has validated them.
+        const quickly = ['--validate=false', '--openapi-patch=false'];
+        const again = (await server.kubectl(['apply', ...quickly, '-f', example.yaml])).trimEnd().split('\n');
         assert.deepEqual(
           again.filter((line) => !line.endsWith(' unchanged')),
           [],

@@ -1,6 +1,7 @@
 // Stands in for the kubelet and the container runtime of one node: runs the pods that are bound to it, each as a network namespace.
 // It knows nothing of OVN and talks to the network only through CNI, so real kubelets can take its place.
 import { randomBytes } from 'node:crypto';
+import { setMaxListeners } from 'node:events';
 import { mkdir } from 'node:fs/promises';
 import { setTimeout as delay } from 'node:timers/promises';
 import { Semaphore } from '../../operator/process/semaphore.ts';
@@ -75,6 +76,8 @@ export class SandboxRunner {
 
   private constructor(options: SandboxRunnerOptions) {
     this.#options = options;
+    // Every pod that waits for another attempt listens.
+    setMaxListeners(0, this.#stopping.signal);
     this.#network = awaitNetwork(options.confDirectory, this.#stopping.signal);
     this.#network.catch(() => {});
   }

@@ -15,10 +15,10 @@ import { Slowness } from './slowness.ts';
 import { type FinishedJob, nameOf, summary, totals } from './summary.ts';
 
 /** Longer than the longest time-out of a single test, and than a process takes on a machine that is three times as busy. */
-const deadlines = (patience: number): Deadlines => ({
-  patience,
-  silence: patience * 12 * 60_000,
-  total: patience * 35 * 60_000,
+const deadlines = (factor: number): Deadlines => ({
+  patience: factor,
+  silence: factor * 12 * 60_000,
+  total: factor * 35 * 60_000,
 });
 
 /** Milliseconds between two lines that say what is running. */
@@ -36,7 +36,9 @@ if (options.full) {
 }
 const slowness = new Slowness();
 /** Mocha processes side by side. Most of a test's time is waiting: for OVN, for packets, for silence. On a slow machine less of it is. */
-const lanes = (): number => Number(process.env.LANES || (slowness.factor < 2.5 ? 4 : 3));
+const lanes = (): number => Number(process.env.LANES || (slowness.factor === 1 ? 5 : slowness.factor < 2.5 ? 4 : 3));
+/** The tests' deadlines were chosen for four processes. */
+const patience = (): number => slowness.factor * Math.max(1, lanes() / 4);
 if (!Number.isInteger(lanes()) || lanes() < 1) throw new Error(`LANES=${process.env.LANES} is not a number from 1 on`);
 
 const files = chooseFiles();
@@ -64,7 +66,7 @@ const progress = setInterval(() => {
   const names = [...running].map(
     ([job, since]) => `${nameOf(job)} (${((performance.now() - since) / 1000).toFixed(0)} s)`,
   );
-  const slow = slowness.factor > 1 ? `; this machine is slow, deadlines × ${slowness.factor}` : '';
+  const slow = slowness.factor > 1 ? `; this machine is slow, deadlines × ${patience()}` : '';
   console.log(`… ${finished.length} of ${count} done${slow}; running: ${names.join(', ')}`);
   // After a failed measurement the earlier ones count.
   slowness.measure().catch(() => {});
@@ -124,7 +126,7 @@ async function run(job: Job): Promise<void> {
     if (count === 1) console.log(line);
     else lines.push(line);
   };
-  const result = await runJob(job, events, deadlines(slowness.factor), print, interrupted.signal);
+  const result = await runJob(job, events, deadlines(patience()), print, interrupted.signal);
   running.delete(job);
   finished.push({ job, result });
   const { passed, failures, seconds, cpuSeconds } = result;
