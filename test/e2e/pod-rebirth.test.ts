@@ -5,6 +5,7 @@ import { Cluster, type RunningPod } from '../bed/cluster.ts';
 import type { Sandbox } from '../bed/sandbox-runner.ts';
 import { forPod, ip } from '../expect/objects.ts';
 import { assertNoPodTraces, podTraces } from '../expect/residue.ts';
+import { inspect } from '../expect/traces.ts';
 import { assertReaches, Capture, eventually, ping } from '../packets/traffic.ts';
 
 describe('a pod that is recreated on another node under the same name', function () {
@@ -119,6 +120,10 @@ describe('a pod that is recreated on another node under the same name', function
           assert.equal(seen.count('echo request'), 0, `from ${from.name} to ${to.name}`);
         }
       }
+      const packet = { pod: 'peer1', to: '10.244.7.7', protocol: 'ICMP' } as const;
+      const [trace] = await inspect(cluster, [{ namespace: 'default', packet }]);
+      assert.equal(trace?.verdict, 'Dropped');
+      assert.match(trace?.answer ?? '', /has been deleted/);
       assert.match((await first.from('ip', ['-o', '-4', 'address'])).stdout, /10\.244\.7\.7/);
       const bound = await cluster.kubectl('get', 'ips.subnetes.io/fixed', '-o', 'jsonpath={.status.uid}');
       assert.equal(bound, first.uid, 'the address is still bound to the old pod');

@@ -1,6 +1,7 @@
 /** Why a packet goes no further: the object that drops it, and which part of it. */
 
 import { aclPlaces } from '../../northbound/priorities.ts';
+import { ipPhase } from '../../topology/addressing/ip.ts';
 import { policyRouteAt, routerPriority } from '../../topology/egress/priorities.ts';
 import { isolatedBy } from '../../topology/policies/pod-set-members.ts';
 import { addressesOfService } from '../../topology/services/services.ts';
@@ -106,7 +107,9 @@ function byRouter({ names, packet, rows }: Story, { stage, priority, pipeline }:
   return plain(`Dropped by ${router} in ${stage}.`, [owner]);
 }
 
-function bySwitch({ names, packet }: Story, step: Step | undefined): Ending {
+function bySwitch({ world, names, packet }: Story, step: Step | undefined): Ending {
+  if ([packet.from, packet.to].some(({ ip }) => ip !== undefined && world.derive(ipPhase, ip) === 'releasing'))
+    return plain('Dropped: a pod at one end has been deleted.');
   if (step?.stage === 'ls_in_l2_unknown' || step?.stage === 'ls_in_l2_lkup')
     return plain(`Dropped: nothing has the address ${packet.to.address}.`);
   if (step?.stage.includes('port_sec'))
