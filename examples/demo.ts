@@ -109,8 +109,9 @@ async function applyExamples(): Promise<void> {
   await cluster.apply(clusterNetworkPolicyCrd);
   await cluster.wait(`crd/${clusterNetworkPolicyCrdName}`, 'condition=Established');
   screen.step('the definition of ClusterNetworkPolicy is installed: it is not in Kubernetes itself');
-  const applied = await cluster.kubectl('apply', '-R', '-f', examples);
-  screen.command('kubectl apply -R -f examples/');
+  // To validate, kubectl parses the OpenAPI document again for each object. The tests validate the examples.
+  const applied = await cluster.kubectl('apply', '-R', '-f', examples, '--validate=false');
+  screen.command('kubectl apply -R -f examples/ --validate=false   # the flag only saves time');
   screen.step(`${lines(applied).length} objects of ${(await allExamples()).length} examples applied`);
   await cluster.apply(plainPod('hello-1', 'n1'), plainPod('hello-2', 'n2'), ...clusterDns(bed.images.agnhost));
   screen.step('and pods default/hello-1 and hello-2, with nothing written for them: NetworkConfig default is enough');

@@ -38,7 +38,7 @@ const slowness = new Slowness();
 /** Mocha processes side by side. Most of a test's time is waiting: for OVN, for packets, for silence. On a slow machine less of it is. */
 const lanes = (): number => Number(process.env.LANES || (slowness.factor === 1 ? 5 : slowness.factor < 2.5 ? 4 : 3));
 /** The tests' deadlines were chosen for four processes. */
-const patience = (): number => slowness.factor * Math.max(1, lanes() / 4);
+const patience = (): number => slowness.factor * (lanes() > 4 ? 1.5 : 1);
 if (!Number.isInteger(lanes()) || lanes() < 1) throw new Error(`LANES=${process.env.LANES} is not a number from 1 on`);
 
 const files = chooseFiles();
