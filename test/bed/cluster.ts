@@ -1,7 +1,6 @@
 // A test bed with the product on it: CRDs and access rules installed, a controller, an agent and a sandbox runner per node. What
 // end-to-end tests and the demo start from; everything goes in through the API server, as a user's does.
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { run } from '../../tools/command.ts';
 import { productImage } from '../../tools/product-image.ts';
@@ -10,7 +9,7 @@ import { serviceCidrs } from './api-server.ts';
 import { type AgentOptions, Bed, type BedOptions, type ControllerOptions, type RunnerOptions } from './bed.ts';
 import { installAsPods } from './installed.ts';
 import type { KubeObject } from './kube-api.ts';
-import type { Program } from './program.ts';
+import { lastLines, lostLease, type Program } from './program.ts';
 import type { SandboxRunner } from './sandbox-runner.ts';
 
 /** Options of {@link Cluster.up}, in addition to those of the bed. */
@@ -383,19 +382,6 @@ export function testServer(agnhost: string): { readonly name: string; readonly [
     ...{ name: 'main', image: agnhost, args: ['netexec', '--http-port=8080', '--udp-port=8081'] },
     readinessProbe: { httpGet: { path: '/healthz', port: 8080 }, periodSeconds: 1 },
   };
-}
-
-/** The last lines of a program's log that match. */
-const lastLines = ({ daemon }: Program, count: number, pattern = /./): readonly string[] =>
-  readFileSync(daemon.logFile, 'utf8')
-    .split('\n')
-    .filter((line) => pattern.test(line))
-    .slice(-count);
-
-/** Whether a controller has ended because it lost its Lease. Its log also has the lines of those before it. */
-function lostLease(controller: Program): boolean {
-  const [last = ''] = lastLines(controller, 1, /must be restarted|replica in sync|"leading"/);
-  return !controller.daemon.running && /(Deposed|Fenced|\blease\b).*must be restarted/i.test(last);
 }
 
 function networkConfigObject(spec: Readonly<Record<string, unknown>>): unknown {

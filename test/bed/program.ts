@@ -1,4 +1,5 @@
 // One of the programs under test, running in a bed: the controller or an agent, bundled by "make build".
+import { readFileSync } from 'node:fs';
 import { CommandError, run } from '../../tools/command.ts';
 import type { Machine } from './machine.ts';
 import { Daemon, DaemonError, type DaemonOptions, type Exit } from './processes.ts';
@@ -114,4 +115,17 @@ export class Program {
   resume(): void {
     this.daemon.signal('SIGCONT');
   }
+}
+
+/** The last lines of a program's log that match. */
+export const lastLines = ({ daemon }: Program, count: number, pattern = /./): readonly string[] =>
+  readFileSync(daemon.logFile, 'utf8')
+    .split('\n')
+    .filter((line) => pattern.test(line))
+    .slice(-count);
+
+/** Whether a controller has ended because it lost its Lease. Its log also has the lines of those before it. */
+export function lostLease(controller: Program): boolean {
+  const [last = ''] = lastLines(controller, 1, /must be restarted|replica in sync|"leading"/);
+  return !controller.daemon.running && /(Deposed|Fenced|\blease\b).*must be restarted/i.test(last);
 }

@@ -9,7 +9,7 @@ import { patient } from '../../../tools/patience.ts';
 import type { Bed, ControllerOptions } from '../../bed/bed.ts';
 import type { AuditRecord } from '../../bed/bed-kubernetes.ts';
 import { KubeApiError, type KubeObject } from '../../bed/kube-api.ts';
-import type { Program } from '../../bed/program.ts';
+import { lastLines, type Program } from '../../bed/program.ts';
 import { giveBack, takeBed } from './empty-bed.ts';
 
 /** A condition as an object shows it. */
@@ -392,7 +392,8 @@ export class ControllerBed {
         }),
     );
     const ports = this.ipPorts().slice(0, 20);
-    return [...objects, `ports: ${ports.join(' ')}`, `controller log: ${this.#controller?.daemon.logFile}`].join('\n');
+    const log = this.#controller ? lastLines(this.#controller, 8, /./) : [];
+    return [...objects, `ports: ${ports.join(' ')}`, "the end of the controller's log:", ...log].join('\n');
   }
 }
 

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { connect, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import type { KubeObject } from '../../bed/kube-api.ts';
-import type { Program } from '../../bed/program.ts';
+import { lostLease, type Program } from '../../bed/program.ts';
 import { addressesOf, ControllerBed, keyOf, object, portOf } from './controller-bed.ts';
 
 describe('recovery of the controller', function () {
@@ -16,8 +16,16 @@ describe('recovery of the controller', function () {
     bed = await ControllerBed.up({ networkConfig: { quarantineSeconds: 0 } });
     await bed.ready('subnets', 'default');
     first = bed.controller;
-    await bed.startController({ name: 'standby' });
+    await startStandby();
   });
+
+  /** While the API server starts on a busy machine, the standby can win the Lease and lose it again. Its Deployment would restart it. */
+  async function startStandby(): Promise<void> {
+    const standby = await bed.startController({ name: 'standby' });
+    standby.daemon.exited
+      .then(({ code }) => (code === 1 && lostLease(standby) ? startStandby() : undefined))
+      .catch((error: unknown) => console.log(`      the standby could not be restarted: ${error}`));
+  }
 
   after(async function () {
     this.timeout(60_000);
