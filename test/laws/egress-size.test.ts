@@ -88,8 +88,8 @@ describe('egress by the nodes', function () {
     assert.deepEqual(tables, {
       Logical_Router_Policy: 300 * 2 + 10 * (1 + 2) + 6,
       Logical_Router_Static_Route: 10 + 2,
-      // The Vpc's for its switches, and for ports whose pods are gone.
-      Port_Group: 2,
+      // The Vpc's for its switches.
+      Port_Group: 1,
       Address_Set: 0,
       NAT: 0,
     });

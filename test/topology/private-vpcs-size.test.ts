@@ -67,8 +67,8 @@ describe(`${VPCS} private Vpcs on ${NODES} nodes`, () => {
   );
 
   it('have four rows each for the node link and one for each Service, and none for nodes or pods', () => {
-    // The router, its group of load balancers, and the group of ports whose pods are gone, with its two ACLs.
-    const others = 5;
+    // The router and its group of load balancers.
+    const others = 2;
     assert.equal(rowsOfVpcs(world([])), VPCS * (others + 4));
     assert.equal(rowsOfVpcs(full), VPCS * (others + 4 + clusterServices.length));
   });
