@@ -57,6 +57,7 @@ export const northbound: Ownership = {
         'dhcpv6_options',
         'external_ids',
       ],
+      optionalBooleans: ['enabled'],
       parent: { table: 'Logical_Switch', column: 'ports' },
     },
     ACL: {

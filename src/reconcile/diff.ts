@@ -216,7 +216,9 @@ function changedColumns(
   for (const column of rules.ours) {
     if (!replica.has(row.table, column)) continue;
     const want = row.columns[column];
-    if (!sameColumn(want, present[column])) changed[column] = want;
+    const have = present[column];
+    const isSame = rules.optionalBooleans?.includes(column) ? want === have : sameColumn(want, have);
+    if (!isSame) changed[column] = want;
   }
   return Object.keys(changed).length > 0 ? changed : undefined;
 }

@@ -8,6 +8,8 @@ import type { Row, Uuid, Value } from '../ovsdb/index.ts';
 export interface TableRules {
   /** Columns whose whole value is ours, in rows that we inserted. */
   readonly ours: readonly string[];
+  /** Those of our columns in which `false` is not the same as no value. */
+  readonly optionalBooleans?: readonly string[];
   /** Set columns of references and the table they refer to. Elements that refer to rows with our stamp are ours, also in rows of other clients. */
   readonly references?: Readonly<Record<string, string>>;
   /** Set columns of our rows that refer weakly to a table, are filled by contributions and are wholly ours: foreign elements are removed. */

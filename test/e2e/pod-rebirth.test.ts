@@ -142,6 +142,17 @@ describe('a pod that is recreated on another node under the same name', function
     await cluster.kubectl('delete', 'ips.subnetes.io/fixed', '--timeout=30s');
   });
 
+  it('is connected again when its port is found disabled', async () => {
+    const pod = await cluster.runPod('disabled', { node: 'n1' });
+    const port = (await podTraces(cluster)).logicalPorts.find((name) => name.includes('disabled')) ?? '';
+    await cluster.bed.nbctl('lsp-set-enabled', port, 'disabled');
+    await eventually('the port is enabled', 20, async () =>
+      (await cluster.bed.nbctl('lsp-get-enabled', port)).startsWith('enabled'),
+    );
+    await assertWorks(pod);
+    await cluster.deletePod('disabled');
+  });
+
   it('releases its address when it has completed, although the object remains', async () => {
     await cluster.runPod('job', { node: 'n1' });
     const held = async (): Promise<boolean> =>

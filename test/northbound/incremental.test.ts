@@ -89,6 +89,7 @@ describe('ovn-northd', function () {
     ['a pod is the first of its Subnet behind a public Service', () => life.put(...publicWeb('b', '10.2.0.10', 'q'))],
     ['the address and the Service go', () => remove(floating, ...publicWeb('b', '10.2.0.10', 'q'))],
     ['a pod is deleted while its port is up', outlive],
+    ['its port, which is disabled, gets a pod again', () => life.put(onePod('p', 'a', 11, 'none')[0]!)],
     ['pods go', () => remove(...onePod('p', 'a', 11, 'none'), ...onePod('q', 'b', 10, 'none', 'free'))],
   ];
   for (const [what, change] of changes)
