@@ -66,7 +66,7 @@ const unitSeconds = 100;
 const sharedSeconds = 500;
 
 /** If the recorded times add up to more than this, both lengths above grow in proportion. Otherwise a slow machine would start more clusters. */
-const usualSeconds = 7000;
+const usualSeconds = 5800;
 
 /** Whether a file belongs to the end-to-end tests. */
 export const isEndToEnd = (path: string): boolean => path.startsWith('test/e2e/');
