@@ -1,6 +1,6 @@
 // The container runtime of real nodes: containerd of Debian unstable, unpacked beside the system (the first release that calls a CNI
-// plugin's STATUS is 2.0, and Debian 12 has 1.6), with the system's own runc. etcd comes along: an API server can't ask
-// Debian 12's version 3.4 for its progress.
+// plugin's STATUS is 2.0, and Debian 12 has 1.6), with the system's own runc. etcd comes along: only 3.5 and later can leave out
+// fsync, which a throw-away control plane does not need.
 //
 // CONTAINERD=1.7 chooses that version instead. Its CNI plugins are in /usr/lib/cni, as on Debian.
 import { access, mkdir, mkdtemp, readFile, rename, rm, symlink, writeFile } from 'node:fs/promises';

@@ -28,7 +28,7 @@ export interface ApiServerOptions {
   readonly audit?: boolean;
   /** Further flags of kube-apiserver. */
   readonly args?: readonly string[];
-  /** Path of another etcd than the machine's, 3.5 or later. */
+  /** Path of another etcd than the machine's, 3.5 or later; it never waits for the disk. */
   readonly etcd?: string;
   /** Data folder of an etcd that it begins with a copy of, as {@link ApiServer.backUp} makes it. */
   readonly data?: string;

@@ -43,7 +43,7 @@ export function startEtcd({ manifest, directory, cluster, etcd, clientUrl, peerU
       ...[cluster?.etcd ?? etcd ?? 'etcd', '--name=test', `--data-dir=${join(directory, 'etcd')}`],
       // Of another namespace's server only its log can say that it is ready. Data that a crash of the machine would lose is not needed.
       ...(alone ? ['--log-level=warn', '--logger=zap'] : ['--log-level=info']),
-      '--unsafe-no-fsync',
+      ...(alone && etcd === undefined ? [] : ['--unsafe-no-fsync']),
       ...[`--listen-client-urls=${clientUrl}`, `--advertise-client-urls=${clientUrl}`],
       ...[
         `--listen-peer-urls=${peerUrl}`,

@@ -39,7 +39,7 @@ export async function kubernetesVersions(etcd: 'ours' | "Debian's" = 'ours'): Pr
   return {
     ...(flags ? { "the controller's Node.js flags": flags } : {}),
     'kube-apiserver': server.stdout.trim().split(' ').at(-1) ?? '',
-    etcd: `${/etcd Version: (\S+)/.exec(store.stdout)?.[1] ?? ''} --unsafe-no-fsync`,
+    etcd: `${/etcd Version: (\S+)/.exec(store.stdout)?.[1] ?? ''}${etcd === 'ours' ? ' --unsafe-no-fsync' : ''}`,
   };
 }
 
