@@ -86,7 +86,7 @@ function sides(
   return {
     ours: () => node('ours'),
     bare: () => node('bare'),
-    // It is so slow that a warm server makes no difference.
+    // Python is so slow that it needs no warm-up round.
     python: async (round) =>
       python && round >= 0
         ? fresh(debianPython, [file('idl.py'), what, server.endpoint, bed.root.schema('ovn-nb'), String(rows)])

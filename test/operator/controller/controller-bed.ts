@@ -392,7 +392,7 @@ export class ControllerBed {
         }),
     );
     const ports = this.ipPorts().slice(0, 20);
-    const log = this.#controller ? lastLines(this.#controller, 8, /./) : [];
+    const log = this.#controller ? lastLines(this.#controller, 8) : [];
     return [...objects, `ports: ${ports.join(' ')}`, "the end of the controller's log:", ...log].join('\n');
   }
 }
