@@ -42,6 +42,11 @@ describe('the pages', () => {
     });
   }
 
+  it('no page has the markers of a merge conflict', async () => {
+    for (const page of pages)
+      assert.doesNotMatch(await readFile(join(repository, page), 'utf8'), /^(<{7}|>{7}) /m, page);
+  });
+
   it('README.md fits on a screen or two', async () => {
     const lines = (await readFile(join(repository, 'README.md'), 'utf8')).trimEnd().split('\n');
     assert.ok(lines.length <= 80, `${lines.length} lines`);
