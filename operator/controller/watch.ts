@@ -1,5 +1,5 @@
 /** Puts the objects of the API server, and facts of the database, into the controller's store. */
-import { type KubeClient, type KubeObject, Reflector, type ReflectorEvent } from '../../src/kube/index.ts';
+import { type KubeClient, KubeError, type KubeObject, Reflector, type ReflectorEvent } from '../../src/kube/index.ts';
 import type { Log } from '../../src/log.ts';
 import type { Inputs } from '../../src/model/facts.ts';
 import { isOptional, type SourceKind, sources, trimOf } from '../../src/model/sources.ts';
@@ -10,6 +10,9 @@ import { bfdSessionKey } from '../../src/topology/egress/next-hops.ts';
 
 /** Kinds whose objects hold addresses. */
 const addressHolders: readonly SourceKind[] = ['IP', 'NodeNetwork', 'Service'];
+
+/** Further kinds whose objects own IPs. The controller deletes an IP whose owner is not in the store. */
+const ipOwners: readonly SourceKind[] = ['Pod', 'StatefulSet', 'VirtualMachine', 'Gateway', 'Subnet'];
 
 /** Called for every object that is added to the store, changed or removed. */
 export interface FeedListener {
@@ -22,6 +25,8 @@ export class Watch {
   readonly #line: Line<Inputs>;
   readonly #reflectors: ReadonlyMap<SourceKind, Reflector<KubeObject>>;
   readonly #listeners: FeedListener[] = [];
+  /** Kinds whose doubt a list has ended, while that list waits at the line's intake. */
+  readonly #notStored = new Set<SourceKind>();
 
   constructor(client: KubeClient, line: Line<Inputs>, log: Log, onError: (error: unknown) => void) {
     this.#line = line;
@@ -30,6 +35,9 @@ export class Watch {
         kind,
         new Reflector<KubeObject>(client, sources[kind].type, {
           onEvent: (event, key) => this.#take(kind, key, event),
+          onResync: (wasDoubtful) => {
+            if (wasDoubtful) this.#endDoubt(kind);
+          },
           onError,
           project: trimOf(kind),
           // The store has the whole object, where it is kept.
@@ -79,11 +87,12 @@ export class Watch {
   }
 
   /**
-   * Whether addresses that seem free may be in use, because the API server was away so long that it may have been restored from a backup.
-   * The next lists settle it.
+   * Whether addresses that seem free may be in use, or IPs that seem to have no owner may have one. The API server was away so long that it
+   * may have been restored from a backup. The next lists settle it.
    */
   get doubtful(): boolean {
-    return addressHolders.some((kind) => this.#reflectors.get(kind)?.doubtful);
+    const inDoubt = (kind: SourceKind) => this.#notStored.has(kind) || this.#reflectors.get(kind)?.doubtful;
+    return addressHolders.some(inDoubt) || ipOwners.some((kind) => inDoubt(kind) && !this.#isUndefined(kind));
   }
 
   /** Ends all watches. */
@@ -102,6 +111,19 @@ export class Watch {
   /** Removes an object that a call of ours deleted, in the version given. */
   remove(kind: SourceKind, object: KubeObject): void {
     this.#reflectors.get(kind)?.removeAnswered(object);
+  }
+
+  /** Whether the CustomResourceDefinition of a kind was deleted. No list will come then, and other kinds must not wait for one. */
+  #isUndefined(kind: SourceKind): boolean {
+    const error = this.#reflectors.get(kind)?.lastError;
+    return error instanceof KubeError && error.notFound;
+  }
+
+  /** The API server is back. Writes wait for the lists of other kinds too, whose back-off may have grown to 45 s. */
+  #endDoubt(kind: SourceKind): void {
+    this.#notStored.add(kind);
+    this.#line.submit(() => this.#notStored.delete(kind));
+    for (const reflector of this.#reflectors.values()) if (reflector.doubtful) reflector.retryNow();
   }
 
   #take(kind: SourceKind, key: string, event: ReflectorEvent<KubeObject>): void {

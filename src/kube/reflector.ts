@@ -26,8 +26,8 @@ import { SessionEnded, Silence, watchEnd } from './watch-end.ts';
 export interface ReflectorOptions<T extends KubeObject> extends Selection {
   /** Called for each change, in the server's order, with the object's key. If it throws, the reflector stops and reports it through `onError`. */
   readonly onEvent: (event: ReflectorEvent<T>, key: string) => void;
-  /** Called when the copy is complete: after the first list and after each later one. */
-  readonly onResync?: (() => void) | undefined;
+  /** Called when the copy is complete: after the first list and after each later one. It is told whether the copy was {@link Reflector.doubtful}. */
+  readonly onResync?: ((wasDoubtful: boolean) => void) | undefined;
   /**
    * Called when a handler throws an error. The copy and the state of the handler may then differ, so the process should end.
    * Without this callback the error is thrown where nothing catches it, which ends the process too.
@@ -166,6 +166,11 @@ export class Reflector<T extends KubeObject> {
     await this.#running;
   }
 
+  /** Ends the back-off before the next attempt, because the server answers again. A pause that the server asked for is kept. */
+  retryNow(): void {
+    this.#hurry.abort();
+  }
+
   /** Resolves when the copy is complete for the first time. @throws the signal's reason, or a handler's error */
   synced(signal?: AbortSignal): Promise<void> {
     return this.#wait(undefined, signal);
@@ -192,7 +197,7 @@ export class Reflector<T extends KubeObject> {
       if (!this.#unknown) this.#listAnew('the server does not know the kind any more');
       return this.#wait(undefined, signal);
     }
-    if (this.#unknown) this.#hurry.abort();
+    if (this.#unknown) this.retryNow();
     if (before !== undefined && compareVersions(target, before) < 0) this.#doubt();
     if (!this.#reached(target)) this.#listAnew('a barrier asks for a newer version than the watch has brought');
     await this.#wait(target, signal);
@@ -237,6 +242,7 @@ export class Reflector<T extends KubeObject> {
       const began = performance.now();
       const session = new AbortController();
       this.#session = session;
+      this.#hurry = new AbortController();
       const onStop = () => session.abort(stopped.reason);
       stopped.addEventListener('abort', onStop, { once: true });
       let atLeastMs = 0;
@@ -262,9 +268,9 @@ export class Reflector<T extends KubeObject> {
       // it has begun must not be asked without end.
       const healthy = performance.now() - began >= HEALTHY_MS;
       if (healthy) backoff.reset();
-      const waitMs = Math.max(atLeastMs, healthy && atLeastMs === 0 ? 0 : backoff.next());
-      this.#hurry = new AbortController();
-      if (waitMs > 0) await pause(waitMs, anySignal(stopped, this.#hurry.signal)).catch(() => {});
+      const restMs = healthy && atLeastMs === 0 ? 0 : backoff.next() - atLeastMs;
+      if (atLeastMs > 0) await pause(atLeastMs, stopped).catch(() => {});
+      if (restMs > 0) await pause(restMs, anySignal(stopped, this.#hurry.signal)).catch(() => {});
     }
     this.#waiters.rejectAll(stopped.reason);
   }
@@ -387,6 +393,7 @@ export class Reflector<T extends KubeObject> {
 
   /** Ends a list: objects that it did not show are gone. */
   #endOfList(version: string): void {
+    const wasDoubtful = this.doubtful;
     if (this.#copy.endList(version))
       this.#log.warn('the API server went back in time: its etcd was restored from a backup', {
         resource: this.type.plural,
@@ -399,7 +406,7 @@ export class Reflector<T extends KubeObject> {
     this.#unknown = false;
     this.#complete = true;
     this.#lastError = undefined;
-    this.#guarded(() => this.#options.onResync?.());
+    this.#guarded(() => this.#options.onResync?.(wasDoubtful));
     this.#advance(version);
     const { awaited } = this.#waiters;
     if (awaited === undefined) return;
@@ -423,7 +430,7 @@ export class Reflector<T extends KubeObject> {
     this.#copy.clear();
     this.#unknown = true;
     this.#complete = true;
-    this.#guarded(() => this.#options.onResync?.());
+    this.#guarded(() => this.#options.onResync?.(false));
     this.#waiters.settle(() => true);
   }
 

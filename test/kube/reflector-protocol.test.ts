@@ -278,6 +278,22 @@ describe('the reflector at a scripted server', () => {
     assert.equal(reflector.doubtful, false);
   });
 
+  it('ends its back-off when it is told to, but not a pause that the server asked for', async () => {
+    const asked: number[] = [];
+    const { reflector } = await reflect({
+      watch: (number, response) => {
+        asked.push(performance.now());
+        // Without retryNow, the back-off after so many failures would add up to minutes.
+        if (number < 15) refuse(response, 403, 'Forbidden');
+        else if (number === 15) refuse(response, 429, 'TooManyRequests', { 'retry-after': '1' });
+        else response.write(complete(1));
+      },
+    });
+    const urging = setInterval(() => reflector.retryNow(), 5);
+    await reflector.synced(patience()).finally(() => clearInterval(urging));
+    assert.ok(asked[15]! - asked[14]! >= 900);
+  });
+
   it('passes no barrier with a copy that is ahead of the server', async () => {
     const { reflector } = await reflect({
       list: (_number, response) => json(response, 200, list(50)),
