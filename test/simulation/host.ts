@@ -187,8 +187,9 @@ export class Host {
 
   #ip(args: readonly string[], input: string, namespace: string): string {
     if (args.includes('-batch')) {
-      for (const line of input.split('\n')) if (line !== '') this.#ip(line.split(' '), '', namespace);
-      return '';
+      const lines = input.split('\n').filter((line) => line !== '');
+      const answers = lines.map((line) => this.#ip(line.split(' '), '', namespace));
+      return answers.filter((answer) => answer !== '').join('\n');
     }
     const at = this.namespaces.get(namespace)!;
     const words = args.filter((word) => !word.startsWith('-'));
@@ -209,22 +210,18 @@ export class Host {
         : this.#ask(name ?? '', words[2] ?? '');
     if (verb === 'show') {
       if (object === 'route') {
-        const wanted = words.includes('default') ? 'default' : undefined;
         const isShown = (route: Route): boolean => after('table') === 'all' || route.table === undefined;
         const routes = at.routes.filter(
           (route) =>
             isShown(route) &&
             (name === undefined || route.device === name) &&
-            (wanted === undefined || route.destination === wanted) &&
-            familyOf(route.gateway ?? route.destination) === family,
+            (family === undefined || familyOf(route.gateway ?? route.destination) === family),
         );
         if (name !== undefined) find();
         return JSON.stringify(
-          routes.map(({ destination, gateway, device, protocol }) => ({
-            dst: destination,
-            gateway,
-            dev: device,
-            protocol,
+          routes.map(({ destination, gateway, device, protocol, table }) => ({
+            ...{ dst: destination, gateway, dev: device, protocol, table },
+            pref: familyOf(gateway ?? destination) === '-6' ? 'medium' : undefined,
           })),
         );
       }

@@ -47,7 +47,10 @@ export function runCommand(file: string, args: readonly string[], options: Comma
       reject(signal.reason);
       return;
     }
-    const child = spawn(file, args, { stdio: ['pipe', 'pipe', 'pipe'], env: { ...process.env, LC_ALL: 'C' } });
+    const env = { ...process.env, LC_ALL: 'C' };
+    // Each pipe is a socket and a stream, a noticeable part of what a short program costs.
+    const child =
+      input === undefined ? spawn(file, args, { stdio: ['ignore', 'pipe', 'pipe'], env }) : spawn(file, args, { env });
     const onAbort = () => child.kill('SIGTERM');
     const output = { stdout: [] as Buffer[], stderr: [] as Buffer[], size: 0 };
     const keep = (stream: 'stdout' | 'stderr') => (chunk: Buffer) => {
@@ -57,7 +60,7 @@ export function runCommand(file: string, args: readonly string[], options: Comma
     };
     child.stdout.on('data', keep('stdout'));
     child.stderr.on('data', keep('stderr'));
-    child.stdin.on('error', () => undefined); // it ended without reading all: its status tells why
+    child.stdin?.on('error', () => undefined); // it ended without reading all: its status tells why
     child.on('error', (error) => {
       signal?.removeEventListener('abort', onAbort);
       reject(new CommandError([file, ...args], error.message, ''));
@@ -72,6 +75,6 @@ export function runCommand(file: string, args: readonly string[], options: Comma
       }
     });
     signal?.addEventListener('abort', onAbort, { once: true });
-    child.stdin.end(input ?? '');
+    child.stdin?.end(input ?? '');
   });
 }

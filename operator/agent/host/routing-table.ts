@@ -2,6 +2,7 @@
 import { formatCidr, parseCidr } from '../../../src/net/cidr.ts';
 import type { HostRoute } from '../../../src/node/facts.ts';
 import { runCommand } from './command.ts';
+import { isInMainTable, parseList, type RouteJson, type ShownDevice } from './show-device.ts';
 
 /** `rtm_protocol` of the agent's routes (rtnetlink(7)). No program in iproute2's list has this number, so it marks them as the agent's. */
 export const agentProtocol = '83';
@@ -22,24 +23,20 @@ export async function readRoutes(): Promise<readonly KernelRoute[]> {
   return tables.flat();
 }
 
-/** The parts of `ip -j route show` that are read (iproute2 6.1, 6.15). */
-type RouteJson = NextHopJson & {
-  readonly dst?: string;
-  readonly protocol?: string | number;
-  readonly nexthops?: readonly NextHopJson[];
-};
-
-type NextHopJson = {
-  readonly gateway?: string;
-  /** A next hop of the other family. */
-  readonly via?: { readonly host?: string };
-  readonly dev?: string;
-};
-
 /** Reads the output of `ip -j route show`; `everything` is what it calls `default`. */
 export function parseRoutes(json: string, everything: '0.0.0.0/0' | '::/0'): readonly KernelRoute[] {
-  // Older versions of iproute2 print nothing when there are no routes.
-  const routes = json.trim() === '' ? [] : (JSON.parse(json) as readonly RouteJson[]);
+  return kernelRoutes(parseList<RouteJson>(json), everything);
+}
+
+/** The routes of the main table through an interface, IPv4 first, without those to link-local networks. */
+export function routesThrough({ routes }: ShownDevice): readonly KernelRoute[] {
+  return [
+    ...kernelRoutes(routes.ipv4.filter(isInMainTable), '0.0.0.0/0'),
+    ...kernelRoutes(routes.ipv6.filter(isInMainTable), '::/0'),
+  ];
+}
+
+function kernelRoutes(routes: readonly RouteJson[], everything: '0.0.0.0/0' | '::/0'): readonly KernelRoute[] {
   return routes.flatMap((route) => {
     const { dst = 'default', protocol } = route;
     const length = everything === '::/0' ? 128 : 32;
