@@ -1,8 +1,9 @@
 // Subnets over networks that the nodes use themselves: another NIC's, or that of the API server. Nodes keep their connections and routes.
 import assert from 'node:assert/strict';
 import type { BedNode } from '../bed/bed-node.ts';
-import { Cluster } from '../bed/cluster.ts';
+import type { Cluster } from '../bed/cluster.ts';
 import type { KubeObject } from '../bed/kube-api.ts';
+import { borrowCluster, returnCluster } from '../bed/shared-cluster.ts';
 import { namespaceNamed, subnet } from '../expect/objects.ts';
 import { assertReaches, eventually, inNamespace } from '../packets/traffic.ts';
 
@@ -15,7 +16,7 @@ describe("the nodes' own networks", function () {
   let node: BedNode;
 
   before(async () => {
-    cluster = await Cluster.up({ nodes: 2, external: true });
+    cluster = await borrowCluster();
     node = cluster.bed.node('n1');
     await cluster.bed.external.host({ name: 'storage', addresses: [`${storageServer}/24`, `${laterServer}/24`] });
     for (const [name, last] of [
@@ -33,7 +34,10 @@ describe("the nodes' own networks", function () {
     await eventually('the default Subnet has its route', 30, async () => (await routesTo('10.244.0.0/16')).length > 0);
   });
 
-  after(() => cluster?.down());
+  after(async () => {
+    for (const each of cluster?.bed.nodes ?? []) await each.exec('ip', ['-4', 'address', 'flush', 'dev', 'eth1']);
+    await returnCluster();
+  });
 
   const object = (path: string) => cluster.bed.kube.api.call<KubeObject>('GET', `/apis/subnetes.io/v1alpha1/${path}`);
   const condition = async (path: string, type: string) =>

@@ -1,7 +1,8 @@
 // Programs and switches stop and come back: traffic continues where it can, and later changes are applied afterwards.
 import assert from 'node:assert/strict';
 import { setTimeout as delay } from 'node:timers/promises';
-import { Cluster, type RunningPod } from '../bed/cluster.ts';
+import type { Cluster, RunningPod } from '../bed/cluster.ts';
+import { borrowCluster, returnCluster } from '../bed/shared-cluster.ts';
 import { assertNoPodTraces, podTraces } from '../expect/residue.ts';
 import { assertWentOn, Flood } from '../packets/flood.ts';
 import { assertReaches, eventually } from '../packets/traffic.ts';
@@ -14,7 +15,7 @@ describe('an outage', function () {
   let near: RunningPod;
 
   before(async () => {
-    cluster = await Cluster.up();
+    cluster = await borrowCluster();
     [a, near, b] = await Promise.all([
       cluster.runPod('a', { node: 'n1' }),
       cluster.runPod('near', { node: 'n1' }),
@@ -23,7 +24,7 @@ describe('an outage', function () {
     await assertEverythingReaches();
   });
 
-  after(() => cluster?.down());
+  after(returnCluster);
 
   async function assertEverythingReaches(): Promise<void> {
     for (const address of [...near.addresses, ...b.addresses]) await assertReaches(a.from, address, address, 30);
@@ -104,17 +105,15 @@ describe('an outage', function () {
   });
 
   it('of ovs-vswitchd is over as soon as it runs again', async () => {
-    const node = cluster.bed.node('n1');
-    await node.restart('ovs-vswitchd');
-    await node.addUnderlayAddresses();
+    await cluster.bed.node('n1').restartSwitch();
     await assertEverythingReaches();
   });
 
   it('of all the switch programs of a node is over as soon as they run again [every OVN, test-all]', async () => {
     const node = cluster.bed.node('n2');
     for (const name of ['ovn-controller', 'ovs-vswitchd', 'ovsdb-server'] as const) await node.kill(name);
-    for (const name of ['ovsdb-server', 'ovs-vswitchd'] as const) await node.start(name);
-    await node.addUnderlayAddresses();
+    await node.start('ovsdb-server');
+    await node.startSwitch();
     await node.start('ovn-controller');
     await assertEverythingReaches();
     await cluster.agents.get('n2')?.ready();
