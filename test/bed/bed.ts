@@ -18,7 +18,7 @@ import { distribution } from './distribution.ts';
 import { External, underlayHostAddress } from './external.ts';
 import { installPlugin } from './kubelet.ts';
 import { Daemon } from './processes.ts';
-import { Program } from './program.ts';
+import { nodeCommand, Program } from './program.ts';
 import type { SandboxProcessConfig } from './run-sandboxes.ts';
 import { SandboxRunner, type SandboxRunnerOptions } from './sandbox-runner.ts';
 
@@ -223,7 +223,7 @@ export class Bed {
     const tls =
       network === undefined ? [] : ['--tls-ca', network.ca, '--tls-cert', network.cert, '--tls-key', network.key];
     const command = [
-      ...[process.execPath, '--enable-source-maps', distribution('controller.js')],
+      ...nodeCommand(distribution('controller.js')),
       ...['--kubeconfig', await this.kube.controllerKubeconfig()],
       ...['--northbound', endpoint(this.northbound), '--southbound', endpoint(this.southbound), ...tls],
       ...['--health-address', `127.0.0.1:${healthPort}`, '--lease-namespace', systemNamespace, '--log-level', 'debug'],
@@ -242,7 +242,7 @@ export class Bed {
     const healthPort = 9500;
     await mkdir(node.confDirectory, { recursive: true });
     const command = [
-      ...[process.execPath, '--enable-source-maps', distribution('agent.js')],
+      ...nodeCommand(distribution('agent.js')),
       ...['--kubeconfig', await this.kube.nodeKubeconfig(name), '--node', name],
       ...['--ovs', `unix:${node.ovsSocket}`, '--southbound', this.southbound.underlay],
       ...[

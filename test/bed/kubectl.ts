@@ -184,7 +184,7 @@ export class QuickKubectl {
   async #until(path: string, flags: Command['flags'], isMet: Condition, uid?: string): Promise<boolean> {
     const deadline = performance.now() + patient(secondsOf(flags) * 1000);
     let known = uid;
-    for (let pause = 30; ; pause = Math.min(pause * 1.3, 300)) {
+    for (let pause = 50; ; pause = Math.min(pause * 1.5, 400)) {
       const object = await this.#api.callIfThere('GET', path);
       known ??= object?.metadata.uid;
       if (isMet(object, known)) return true;

@@ -13,6 +13,13 @@ export interface ProgramOptions extends Omit<DaemonOptions, 'ready' | 'patience'
   readonly healthPort: number;
 }
 
+/** The command that runs a bundle. The runner of "make test" adds flags of Node.js (test/run/lean.ts). */
+export const nodeCommand = (bundle: string): readonly string[] => [
+  ...[process.execPath, '--enable-source-maps'],
+  ...(process.env.SUBNETES_NODE_FLAGS?.split(' ').filter(Boolean) ?? []),
+  bundle,
+];
+
 /** Asks ten times a second. One process does it, because each costs more than an answer. It ends with the test. */
 const untilReady = `
 is_ready() {

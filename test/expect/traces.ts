@@ -36,9 +36,10 @@ export async function inspect(
   await eventually('the controller answers', 60, async () => {
     for (const each of asked.filter((one) => !answers.has(one))) {
       const { status } = (await api.call('GET', each)) as unknown as Inspection;
-      if (status?.observedGeneration !== undefined) answers.set(each, status);
+      if (status?.observedGeneration === undefined) return false;
+      answers.set(each, status);
     }
-    return answers.size === asked.length;
+    return true;
   });
   await Promise.all(asked.map((each) => api.call('DELETE', each)));
   return asked.map((each) => answers.get(each)!);

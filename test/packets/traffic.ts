@@ -346,7 +346,7 @@ export async function eventually<T>(
   attempt: () => Promise<T | undefined | false>,
 ): Promise<T> {
   const deadline = performance.now() + patient(seconds * 1000);
-  for (let pause = 5; ; pause = Math.min(pause * 1.5, 250)) {
+  for (let pause = 20; ; pause = Math.min(pause * 1.7, 300)) {
     const result = await attempt();
     if (result !== undefined && result !== false) return result;
     if (performance.now() > deadline) assert.fail(`not within ${patient(seconds)} s: ${what}`);

@@ -6,6 +6,7 @@ import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
+import { lean, leanNodeFlags } from './lean.ts';
 import type { Failure, TestEvent } from './reporter.ts';
 import type { Job } from './schedule.ts';
 
@@ -53,7 +54,10 @@ export async function runJob(
 ): Promise<JobResult> {
   const started = performance.now();
   const only = job.only === undefined ? [] : ['--fgrep', job.only];
-  const child = spawn(process.execPath, ['--import', 'tsx', mocha, ...job.files, ...only, '--reporter', reporter], {
+  const flags = job.alone ? [] : leanNodeFlags;
+  const args = [...flags, '--import', 'tsx', mocha, ...job.files, ...only, '--reporter', reporter];
+  const [program, ...rest] = job.alone ? [process.execPath, ...args] : lean([process.execPath, ...args]);
+  const child = spawn(program, rest, {
     cwd: repository,
     stdio: ['ignore', 'pipe', 'pipe'],
     ...(signal ? { signal } : {}),
@@ -62,6 +66,7 @@ export async function runJob(
       ...process.env,
       OVN: job.ovn,
       SUBNETES_EVENTS: eventFile,
+      SUBNETES_NODE_FLAGS: flags.join(' '),
     },
   });
   let killed: string | undefined;

@@ -59,20 +59,20 @@ describe('the schedule of test files', () => {
       file('kube/c', sharing('./server.ts')),
       file('kube/d', "import { configMap } from './server.ts';"),
     ];
-    const seconds = Object.fromEntries(files.map(({ path }) => [path, 90]));
+    const seconds = Object.fromEntries(files.map(({ path }) => [path, 180]));
     const { pool } = plan(files, seconds);
     assert.deepEqual(pool, ['api/a+other/b 25.03', 'kube/c 25.03', 'kube/d 25.03']);
   });
 
   it('puts short unit files together, and loses none', () => {
     const names = Array.from({ length: 30 }, (_, index) => `unit/${index}`);
-    const seconds = Object.fromEntries(names.map((name, index) => [`test/${name}.test.ts`, index]));
+    const seconds = Object.fromEntries(names.map((name, index) => [`test/${name}.test.ts`, 2 * index]));
     const { pool } = schedule(
       names.map((name) => file(name)),
       { chosen, others, seconds },
     );
     assert.equal(pool.length, 5);
     assert.deepEqual(pool.flatMap(({ files }) => files).sort(), names.map((name) => `test/${name}.test.ts`).sort());
-    assert.ok(pool.every(({ seconds }) => seconds > 70 && seconds < 110));
+    assert.ok(pool.every(({ seconds }) => seconds > 140 && seconds < 220));
   });
 });

@@ -19,6 +19,8 @@ export interface Job {
   readonly seconds: number;
   /** It starts a cluster of real nodes. */
   readonly realNodes: boolean;
+  /** It has the machine to itself. */
+  readonly alone?: boolean;
 }
 
 /** What {@link schedule} returns: lists of jobs in starting order. */
@@ -60,10 +62,10 @@ const startsRealNodes = /kubelets: true|\brealCluster\(|\/shared-real-cluster\.t
 const unknownSeconds = { unit: 2, endToEnd: 60 } as const;
 
 /** Unit files are put together into processes of about this length, because each process costs a second or two to start. */
-const unitSeconds = 100;
+const unitSeconds = 200;
 
 /** The same for files that share something. A new cluster costs half a minute, but one of these processes must not be the last to end. */
-const sharedSeconds = 500;
+const sharedSeconds = 800;
 
 /** If the recorded times add up to more than this, both lengths above grow in proportion. Otherwise a slow machine would start more clusters. */
 const usualSeconds = 5800;
@@ -91,7 +93,7 @@ export function schedule(files: readonly TestFile[], options: ScheduleOptions): 
     realNodes: isEndToEnd(path) && startsRealNodes.test(text),
     ...(only ? { only } : {}),
   });
-  const alone = files.filter(({ text }) => runsAlone.test(text)).map((file) => job(file, chosen));
+  const alone = files.filter(({ text }) => runsAlone.test(text)).map((file) => ({ ...job(file, chosen), alone: true }));
   const all = files.reduce((sum, file) => sum + job(file, chosen).seconds, 0);
   const stretch = Math.max(1, all / usualSeconds);
   const pool = [chosen, ...others].flatMap((ovn) => {
