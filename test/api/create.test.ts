@@ -1,4 +1,5 @@
 // What the API server accepts and refuses when an object is created, field by field. Every refusal must tell people what to write instead.
+// It is long because it is one table of cases for all kinds, which a single loop runs.
 import assert from 'node:assert/strict';
 import type { KindName } from '../../src/api/generated/kinds.ts';
 import { ruleTrees } from '../../src/api/generated/rules.ts';
@@ -1211,7 +1212,7 @@ const cases: Readonly<Record<KindName, readonly Case[]>> = {
     { title: 'IPs alone', spec: { ipSelector: {} } },
     { title: 'no members', spec: {}, says: ['selects no members', 'write podSelector'] },
     {
-      title: 'interfaces of nobody',
+      title: 'interfaces but no podSelector',
       spec: { ipSelector: {}, interfaces: ['net1'] },
       says: ['spec.interfaces', 'write podSelector too'],
     },

@@ -28,7 +28,7 @@ export class OvsdbBed {
     return new OvsdbBed(BedLedger.create(), root);
   }
 
-  /** A file name prefix in the bed's folder that nobody else uses. */
+  /** A file name prefix in the bed's folder that no other caller gets. */
   path(name: string): string {
     return join(this.manifest.directory, `${this.#count++}-${name}`);
   }

@@ -96,7 +96,7 @@ describe('the topology page in a browser', function () {
     return { page, replace };
   }
 
-  /** Asserts that a person can read the picture: no texts on top of each other, none outside, no small print; and that nobody else was asked. */
+  /** Asserts that the picture is readable (no overlapping, overflowing or tiny text) and that the page contacted no other host. */
   async function isSound(page: Page): Promise<void> {
     const faults = await page.evaluate(`(() => {
       const seen = [...document.querySelectorAll('.map .k, .map .ip > span, .say .item > span, .heads > span')]

@@ -43,7 +43,7 @@ describe('policies with domain names', function () {
     const { stdout } = await pod.from('/usr/bin/python3', args, { timeout: 100_000 });
     return stdout.trim().split('\n');
   };
-  /** Names that nobody has asked for. Each stands for an address of its own. */
+  /** Names that no pod has looked up yet. Each stands for an address of its own. */
   let used = 1;
   const fresh = (count: number): readonly string[] => Array.from({ length: count }, () => `${++used}.cdn.example.org`);
   const allOk = (names: readonly string[]): readonly string[] => names.map((name) => `${name} ok`);

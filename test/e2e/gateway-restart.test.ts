@@ -59,7 +59,7 @@ describe('a gateway node', function () {
       );
     };
     await everything();
-    // What makes it hard: with this, ovs-vswitchd forwards nothing after its start until somebody takes it away.
+    // The hard case: with this setting, ovs-vswitchd forwards nothing after it starts until flow-restore-wait is removed.
     const managed = '--if-exists get Open_vSwitch . external_ids:ovn-managed-flow-restore-wait'.split(' ');
     if (cluster.bed.ovn.version === '26.03') assert.equal(await node.vsctl(...managed), '"true"');
     for (let round = 0; round < 2; round += 1) {

@@ -230,7 +230,8 @@ describe('the northbound database', function () {
       if (name === 'first')
         for (let i = 0; i < 40; i++) await central.sbctl('set', 'SB_Global', '.', `external_ids:revision=${i}`);
     }
-    for (const node of nodes) assert.ok(node.daemon('ovn-controller').running, 'nobody started it again');
+    for (const node of nodes)
+      assert.ok(node.daemon('ovn-controller').running, 'ovn-controller still runs, without a restart');
     assertWentOn(await flood.stop(), 'traffic while the database was lost', 20_000);
   });
 });

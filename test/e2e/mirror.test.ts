@@ -193,7 +193,7 @@ describe('a MirrorSession', function () {
       assert.equal(seen.collector!.count(sender, 'key=0x7', 'echo reply', 'length 785'), 3, `replies from ${node}`);
       assert.ok(seen.collector!.count(sender, '0x88be') >= 3, `ERSPAN from ${node}`);
     }
-    assert.equal(seen.collector!.count('length 896'), 0, "nobody else's");
+    assert.equal(seen.collector!.count('length 896'), 0, "no copies of other pods' packets");
   });
 
   it('sends copies to a pod on the same node and on another, and leaves the network of that pod working [every OVN, test-all]', async () => {
@@ -376,9 +376,9 @@ describe('a MirrorSession', function () {
     await cluster.restartController();
     await copied('after the controller');
     await run('ip', ['-n', netnsOf('n1'), 'link', 'set', 'mirror0', 'down']);
-    await copied('after somebody put mirror0 down');
+    await copied('after another program set mirror0 down');
     await run('ip', ['-n', netnsOf('n1'), 'link', 'delete', 'mirror0']);
-    await copied('after somebody deleted mirror0');
+    await copied('after another program deleted mirror0');
     await Promise.all([reason('look', 'Mirroring'), reason('near', 'Mirroring')]);
   });
 

@@ -39,7 +39,7 @@ describe('Services on node addresses', function () {
     ) as readonly string[];
   };
 
-  /** Waits until somebody answers there who sees one of these addresses; undefined: until nobody answers. */
+  /** Waits until the server there answers and sees one of these source addresses. With undefined, waits until there is no answer. */
   async function assertSeen(from: Runner, address: string, port: number, ...as: readonly (string | undefined)[]) {
     let seen: string | undefined;
     await eventually(`${address} port ${port} is answered`, 15, async () => {
@@ -93,7 +93,7 @@ describe('Services on node addresses', function () {
       }
       await assertSeen(cluster.fromNode('n1'), there[index]!, 30081, here[index]);
       await assertSeen(cluster.fromNode('n2'), here[index]!, 30081, undefined);
-      // At its own addresses a node asks whoever there is.
+      // At its own addresses a node reaches any endpoint, also one on another node.
       await assertSeen(cluster.fromNode('n1'), here[index]!, 30081, here[index]);
       await assertSeen(cluster.fromNode('n2'), there[index]!, 30081, there[index]);
     }

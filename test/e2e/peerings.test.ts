@@ -58,7 +58,7 @@ describe('peered Vpcs', function () {
 
   after(returnCluster);
 
-  it('reach each other and the Services of both, and nobody else does [every OVN, test-all]', async () => {
+  it('reach each other and the Services of both, while pods of other Vpcs do not [every OVN, test-all]', async () => {
     for (const address of right.addresses) await assertReaches(left.from, address, 'right from left', 60);
     for (const address of left.addresses) await assertReaches(right.from, address, 'left from right', 60);
     await assertReaches(right.from, far.ipv4 ?? '', 'far from right', 60);

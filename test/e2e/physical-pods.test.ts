@@ -9,7 +9,7 @@ import { assertReaches, assertSilent, Capture, eventually, fetchTcp, toldMtu } f
 import { askForAddress } from '../packets/virtual-machine.ts';
 import { seenAs, serveWhoAsks } from '../packets/who-asks.ts';
 
-// A router advertisement (RFC 4861, 4.2), a datagram as of a DHCP server, and one that nobody minds.
+// Sends a router advertisement (RFC 4861, 4.2), a datagram from the DHCP server port, and a datagram from an unfiltered port.
 const intruder = `
 import socket, struct, sys
 device, host = sys.argv[1:]

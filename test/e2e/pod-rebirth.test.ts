@@ -105,7 +105,7 @@ describe('a pod that is recreated on another node under the same name', function
       await cluster.kubectl('delete', 'pod/fixed', '--force', '--grace-period=0', '--timeout=30s');
       await eventually('the runner wants to end it', 20, async () => held.length === 1);
       const { metadata } = await cluster.createPod('fixed', { node: 'n2' });
-      // The old sandbox has the address until it ends. Nobody knows any more which policies select it, so it is cut off.
+      // The old sandbox has the address until it ends. The controller no longer knows which policies select it, so it is cut off.
       await eventually('the old sandbox is cut off', 20, async () => (await ping(peers[0].from, '10.244.7.7')) === 0);
       await assertReaches(peers[0].from, peers[1].ipv4 ?? '', 'a pod that lives');
       // No packet leaves or reaches it, on its own node or another. Lost answers alone would not show that.

@@ -391,7 +391,7 @@ for _ in range(${count}): s.sendto(b'x', ('${to}', 5007)); time.sleep(0.01)`,
       for (const capture of Object.values(captures ?? {})) await capture.stop();
     });
 
-    it('send datagrams to members in all Subnets, and to nobody else [every OVN, test-all]', async () => {
+    it('send datagrams to members in all Subnets, and to no other pod [every OVN, test-all]', async () => {
       await Promise.all([join('near', group), join('far', group)]);
       await assertReceivedBy(group, 'near', 'far');
     });

@@ -1,5 +1,6 @@
-// ProviderNetworks on the wire: bridges on the selected nodes, and network cards that give their addresses to a bridge and get them
+// ProviderNetworks on the wire: bridges on the selected nodes, and NICs that give their addresses to a bridge and get them
 // back, whatever dies in the middle.
+// It is long because all its tests share one three-node cluster and the helpers that inspect the nodes' NICs.
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { run } from '../../tools/command.ts';
@@ -221,7 +222,7 @@ describe('a ProviderNetwork', function () {
     if (mac !== '') assert.match(await on('n1', 'ip', 'link', 'show', 'br-ext'), new RegExp(mac));
     for (const target of ['192.0.2.11', 'fd02::11']) {
       const { stdout } = await host.from('ping', ['-n', '-c', '5', '-i', '0.2', target]);
-      assert.doesNotMatch(stdout, /DUP|duplicates/, 'nobody answers twice');
+      assert.doesNotMatch(stdout, /DUP|duplicates/, 'no ping is answered twice');
     }
     await eventually('the MTU is that of the ProviderNetwork', 10, async () =>
       /mtu 1400/.test(await on('n1', 'ip', 'link', 'show', 'eth1')),
@@ -234,7 +235,7 @@ describe('a ProviderNetwork', function () {
     });
     await assertReaches(host.from, 'fd02::11', 'the node after a restart of ovs-vswitchd', 30);
     await on('n1', 'ip', 'address', 'flush', 'dev', 'br-ext');
-    await assertReaches(host.from, '192.0.2.11', 'the node after somebody flushed its addresses', 30);
+    await assertReaches(host.from, '192.0.2.11', 'the node after another program flushed its addresses', 30);
 
     const back = await pingSeries({
       ...{ from: host.netns, address: '192.0.2.11', seconds: 8 },
@@ -407,7 +408,7 @@ describe('a ProviderNetwork', function () {
       await eventually(`${node} says nothing`, 20, async () => (await stateOf(node, 'b')) === undefined);
   });
 
-  it('heals what somebody does to its bridge', async () => {
+  it('repairs changes that another program makes to its bridge', async () => {
     const clear = await address('n1', 11);
     await network({ uplinks: [{ interface: 'eth1', nodeSelector: edge }] });
     await says('n1', 'Ready');

@@ -60,7 +60,7 @@ describe('limits', function () {
     await marked.stop();
     assert.ok(marked.count(slow1.ipv4 ?? '') > 100, 'what slow1 sends arrives with DSCP 46');
     const unmarked = await Capture.start(peer1.netns, `src host ${free.ipv4 ?? ''} and ip[1] != 0`);
-    await atLeast(() => between(free, peer1, { seconds: 2 }), 40, 'the pod that nobody limits sends');
+    await atLeast(() => between(free, peer1, { seconds: 2 }), 40, 'the pod without a limit sends');
     await unmarked.stop();
     assert.equal(unmarked.count(free.ipv4 ?? ''), 0, 'nor marks');
   });

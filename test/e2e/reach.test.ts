@@ -61,7 +61,7 @@ describe('pods of one Vpc', function () {
     const { a1, b } = pods;
     assert.equal(await fetchTcp(a1.from, b.ipv4 ?? '', 8080), 'b\n');
     assert.equal(await fetchTcp(a1.from, b.ipv6 ?? '', 8080), 'b\n');
-    assert.equal(await fetchTcp(a1.from, b.ipv4 ?? '', 8081), undefined, 'nobody listens there');
+    assert.equal(await fetchTcp(a1.from, b.ipv4 ?? '', 8081), undefined, 'no server listens on that port');
     const { stdout } = await a1.from('ip', ['-j', 'link', 'show', 'eth0']);
     const [{ mtu }] = JSON.parse(stdout) as [{ readonly mtu: number }];
     const status = await cluster.kubectl('get', 'vsub', 'default', '-o', 'jsonpath={.status.mtu}');

@@ -102,7 +102,7 @@ describe('routes of a Vpc', function () {
 
   it('lead to a network behind a node until they are removed', async () => {
     const [one, two] = gates;
-    assert.deepEqual(await answering(), [undefined, undefined], 'without a route nobody is reached');
+    assert.deepEqual(await answering(), [undefined, undefined], 'without a route there is no answer');
     const to = (next: Gate): Promise<string> =>
       routed({
         staticRoutes: [

@@ -1,5 +1,5 @@
 // SecurityGroups with packets: who is a member, whom the members let in, and what a NetworkPolicy adds. Silence counts only beside an answer to
-// somebody else at the same moment.
+// another client at the same moment.
 import assert from 'node:assert/strict';
 import type { Cluster, RunningPod } from '../bed/cluster.ts';
 import { borrowCluster, returnCluster } from '../bed/shared-cluster.ts';
@@ -53,7 +53,7 @@ describe('SecurityGroups', function () {
   });
   after(returnCluster);
 
-  it('let in the members of a group of another namespace, and nobody else [every OVN, test-all]', async () => {
+  it('let in the members of a group of another namespace, and no other pod [every OVN, test-all]', async () => {
     await eventually('an answer before there is a group', 60, async () => (await answers(guest)).every(Boolean));
     const ports = [{ protocol: 'TCP', port }];
     await open({ name: 'web', peers: [{ group: 'web', namespace: 'shop' }], ports });

@@ -146,7 +146,7 @@ describe('Services', function () {
     }
     await serviceOf('near', [a], local);
     for (const address of addresses) {
-      await eventually(`nobody answers on n2 at ${address}`, 15, async () => !(await answer(d.from, address, 1)));
+      await eventually(`no endpoint answers on n2 at ${address}`, 15, async () => !(await answer(d.from, address, 1)));
       // One late answer looks like none.
       await cluster.bed.nbctl('--wait=hv', 'sync');
       assert.equal(await answer(d.from, address, 1), undefined);
@@ -243,7 +243,7 @@ describe('Services', function () {
       Promise.all(all.map(async ({ address, from, source }) => (await askUdp(from, address, 53, source, 0.3))?.trim()));
     const become = async (name: string | undefined) => {
       let last: readonly (string | undefined)[] = [];
-      await eventually(`${name ?? 'nobody'} answers on n1`, 45, async () => {
+      await eventually(`${name ?? 'no endpoint'} answers on n1`, 45, async () => {
         last = await answers();
         return last.every((each) => each === name);
       }).catch(() => {});

@@ -178,7 +178,7 @@ describe('the only NIC of a node', function () {
       await assertReaches(host.from, '172.30.0.101', 'the Gateway on the other NIC', patience);
       await override(undefined, /^br-phy Ready/);
       await assertSeen(one.from, underlayHostAddress.ipv4, '172.30.0.101');
-      // A busy machine is silent for a moment, too. Whoever takes the NIC away is silent until the agent gives it back: ten seconds.
+      // A busy machine is silent for a moment, too. If the NIC were taken from the node, traffic would stop for ten seconds, until the agent gives it back.
       for (const { name, count } of talks)
         assert.ok(count.longestGap < 5_000, `${name}: ${count.longestGap} ms silent`);
     } finally {

@@ -150,7 +150,7 @@ describe('an upgrade from the first version, and back', function () {
     );
   }
 
-  /** Every address that somebody has. */
+  /** Every address that is assigned to an object. */
   async function addresses(): Promise<readonly string[]> {
     const each = (path: string) =>
       `jsonpath={range .items[*]}{.kind} {.metadata.namespace}/{.metadata.name} ${path}{"\\n"}{end}`;

@@ -17,8 +17,8 @@ let markers = 0;
 
 /**
  * Resolves when the controller has taken in every change of ClusterNetworkPolicies that was made so far: {@link inForce}, asked after this, speaks for
- * them too. One more is made, last, about nobody: it gets a condition no earlier than the controller saw what was before it. A controller that
- * has just learned of the kind may take 45 seconds to ask for it.
+ * them too. It creates one last policy that selects no pod. That policy gets a condition only after the controller has seen the earlier changes.
+ * A controller that has just learned of the kind may take 45 seconds to ask for it.
  */
 export async function clusterPoliciesTaken(cluster: Cluster): Promise<void> {
   const name = `marker-${++markers}`;

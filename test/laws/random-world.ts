@@ -1,4 +1,5 @@
 // Random worlds: sequences of batches of changes to a small universe in which everything can conflict with everything.
+// It is long because the generators of all kinds draw on the same few names and ranges, so that their objects conflict.
 import fc from 'fast-check';
 import { labels } from '../../src/api/index.ts';
 import {

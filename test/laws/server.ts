@@ -10,7 +10,7 @@ import { OvsdbBed, type OvsdbServer } from '../bed/ovsdb-server.ts';
 const looked = Object.keys(northbound.tables);
 /** What children of others refer to strongly: it goes after them. */
 const referred = ['HA_Chassis_Group', 'Address_Set', 'Sample_Collector'];
-/** Tables whose rows are nobody's children, in an order in which they can be emptied. */
+/** Tables whose rows have no parent row, in an order in which they can be emptied. */
 const written = [
   looked.filter((table) => {
     const rules = northbound.tables[table];
@@ -19,7 +19,7 @@ const written = [
   referred,
 ];
 
-/** A northbound database and somebody else who looks at it and writes into it. */
+/** A northbound database and another client that reads and writes it. */
 export class NorthboundBed {
   readonly server: OvsdbServer;
   readonly hand: OvsdbClient;

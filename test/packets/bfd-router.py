@@ -1,4 +1,4 @@
-"""A router that answers to BFD (RFC 5880, asynchronous mode) with whoever asks it. Argument: its own address."""
+"""A router that answers BFD (RFC 5880, asynchronous mode) from any peer. Argument: its own address."""
 
 import random
 import select

@@ -21,7 +21,7 @@ const wrong: Readonly<Record<string, readonly [yaml: string, findings: readonly 
   ],
   'host bits': [vpc + subnet('a', '  cidrs: [10.2.0.5/24]'), ['10 InvalidField']],
   'a field that does not exist': [vpc + subnet('a', '  cidrs: [10.2.0.0/24]\n  vlan: 3'), ['11 InvalidField']],
-  'pools that have no address or select nobody': [
+  'pools that have no address or select no pod': [
     `${vpc}${subnet('a', '  cidrs: [10.2.0.0/24]\n  excludes: [10.2.0.9]\n  pools:\n    - {name: none, ranges: [10.2.0.9], podSelector: {}}\n    - {name: shop, ranges: [10.2.0.7], namespaceSelector: {matchLabels: {name: shop}}}')}---\napiVersion: v1\nkind: Namespace\nmetadata: {name: shop}\n`,
     ['13 SubnetExhausted', '14 NotServed'],
   ],

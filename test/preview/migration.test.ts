@@ -1,4 +1,5 @@
 // Objects of Kube-OVN and OVN-Kubernetes, as clusters have them, become objects that `lint` accepts; what has no counterpart is told.
+// It is long because the manifests to migrate and the expected objects are written out inline.
 import assert from 'node:assert/strict';
 import { stringify } from 'yaml';
 import { readManifest } from '../../src/preview/documents.ts';

@@ -146,7 +146,7 @@ const wrong: Readonly<Record<string, readonly [yaml: string, finding: RegExp]>> 
     ),
     /^4 Shadowed: has no effect: policy route a /,
   ],
-  'a peering that offers a range of nobody': [
+  'a peering that offers a range that no Subnet has': [
     join(
       ...[vpc, web, lab, object('Subnet', 'lab', 'vpc: lab, cidrs: [10.3.0.0/24]')],
       object('VpcPeering', 'both', 'vpc: shop, peer: lab, cidrs: [10.9.0.0/24]'),

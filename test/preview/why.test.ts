@@ -191,7 +191,7 @@ spec: {tier: Admin, priority: 10, subject: {namespaces: {}}}
       assert.equal(withCure('Overlap', message), message);
   });
 
-  it('names the ports of a Service on which nobody answers', () => {
+  it('names the ports of a Service that have no endpoints', () => {
     const service = `
 apiVersion: v1
 kind: Service

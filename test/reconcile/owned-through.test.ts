@@ -62,7 +62,7 @@ describe('rows that are ours through another row', () => {
     assert.deepEqual(changes(true, 'mine'), []);
   });
 
-  it('leave the column when nobody wants them, also after a restart, and those of other clients stay', () => {
+  it('leave the column when no owner wants them, also after a restart, and those of other clients stay', () => {
     for (const kind of ['modify', 'insert'] as const) {
       assert.deepEqual(changes(false, 'mine', kind), ['Kind/one remove mine']);
       assert.deepEqual(changes(false, 'theirs', kind), []);

@@ -63,9 +63,9 @@ describe('a simulated pod with an additional interface', function () {
     ],
     ['keeps both when Open vSwitch lost its database', ({ nodes }) => nodes[0]!.loseDatabase()],
     ['gets both again when the node restarts', (cluster) => cluster.reboot('n1', 3_000)],
-    ['keeps both when somebody deletes its IPs against their finalizers', takesIPs],
+    ['keeps both when a user deletes its IPs despite their finalizers', takesIPs],
     [
-      'keeps both when somebody deletes its IPs, and the controllers are killed',
+      'keeps both when a user deletes its IPs, and the controllers are killed',
       (cluster) => {
         for (const program of cluster.programs.slice(0, 2)) cluster.kill(program);
         takesIPs(cluster);

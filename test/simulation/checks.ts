@@ -13,7 +13,7 @@ export interface Observed {
   readonly nodes: readonly Node[];
 }
 
-/** Rows of another client of OVN_Northbound: nobody may touch them. */
+/** Rows of another client of OVN_Northbound: the controller must not change them. */
 export const foreignRows = [
   {
     ...{ op: 'insert', table: 'Logical_Switch_Port', 'uuid-name': 'port' },

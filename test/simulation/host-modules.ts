@@ -31,7 +31,7 @@ function socketPair(): readonly [Duplex, Duplex] {
   return ends as unknown as readonly [Duplex, Duplex];
 }
 
-/** Sends one line to a unix socket of a host, and resolves with the line that comes back; `undefined` when nobody listens or the other end dies. */
+/** Sends one line to a unix socket of a host, and resolves with the line that comes back; `undefined` when no process listens or the other end dies. */
 export function ask(time: Time, host: Host, path: string, request: unknown): Promise<Json> {
   const serve = host.listeners.get(path);
   if (!serve) return Promise.resolve(undefined);

@@ -123,7 +123,7 @@ describe('limits and marks', () => {
         { id: 'free', traffic: { ports: [tcp(90)] }, bucket: unlimited },
       ]),
       ['a/'],
-      'nobody limits what is unlimited anyway',
+      'traffic that is unlimited anyway gets no row',
     );
   });
 

@@ -85,7 +85,7 @@ describe('Services on a Gateway', () => {
       );
   });
 
-  it('do not take what somebody else has', () => {
+  it('do not take an address that another object holds', () => {
     const blue = gateway('blue', 'blue', '192.0.2.101');
     const floating = ip('db', 't', '192.0.2.70', { floating: true });
     const foreign = ip('other', 'u', '192.0.2.71');

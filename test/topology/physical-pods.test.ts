@@ -1,4 +1,4 @@
-/** Pods on physical networks, over random worlds: their Subnet changes nothing for Gateways, and their routes lead nobody astray. */
+/** Pods on physical networks, over random worlds: their Subnet changes nothing for Gateways, and their routes misdirect no traffic. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { Pools } from '../../src/allocation/pools.ts';

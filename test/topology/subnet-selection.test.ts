@@ -31,7 +31,7 @@ describe('the Subnets that serve a pod', () => {
     ];
     assert.deepEqual(of(objects), ['important', 'old', 'young']);
     assert.deepEqual(of(objects, 't', { app: 'db' }), ['picky', 'important', 'old', 'young']);
-    assert.deepEqual(of(objects, 'u'), [], 'nobody serves u');
+    assert.deepEqual(of(objects, 'u'), [], 'no Subnet serves namespace u');
   });
 
   it('are the default Subnet if no selector matches, and never one that is being deleted or not accepted', () => {

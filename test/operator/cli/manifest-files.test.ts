@@ -1,4 +1,4 @@
-// Manifests as commands read them: what nobody can apply is refused with its place, before anything is planned or shown.
+// Manifests as commands read them: a manifest that cannot be applied is refused with its location, before anything is planned or shown.
 import assert from 'node:assert/strict';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

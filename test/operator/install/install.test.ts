@@ -138,7 +138,7 @@ describe('the installation', () => {
       assert.throws(() => readSettings(['--api-server', wrong]), /write it as 10.0.0.1:6443/, wrong);
   });
 
-  it('lets the programs find the API server without a Service, and only if somebody says where it is', () => {
+  it('lets the programs find the API server without a Service, and only if its address is configured', () => {
     for (const program of ['Deployment', 'DaemonSet']) {
       const env = podOf(manifests.find(({ kind }) => kind === program)).containers[0]?.env ?? [];
       for (const key of ['host', 'port']) {
