@@ -141,7 +141,7 @@ spec:
                       message: "names the same interface twice: give each ProviderNetwork a NIC of its own"
                 hardwareOffload:
                   type: string
-                  description: "Enabled: Open vSwitch hands flows to NICs that can forward them, from its next start on; absent means Disabled, unless somebody has configured Open vSwitch otherwise."
+                  description: "Enabled: Open vSwitch hands flows to NICs that can forward them, from its next start on; absent means Disabled, unless an administrator has configured Open vSwitch otherwise."
                   enum:
                     - Enabled
                     - Disabled

@@ -247,7 +247,7 @@ spec:
                                   message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
                           x-kubernetes-validations:
                             - rule: has(self.group) || has(self.cidr)
-                              message: "names nobody: write group (a SecurityGroup) or cidr (a range)"
+                              message: "is empty: write group (a SecurityGroup) or cidr (a range)"
                             - rule: "!has(self.group) || !has(self.cidr)"
                               message: "has group and cidr: write two peers, one with each"
                             - rule: "!has(self.namespace) || !has(self.cidr)"
@@ -352,7 +352,7 @@ spec:
                                   message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
                           x-kubernetes-validations:
                             - rule: has(self.group) || has(self.cidr)
-                              message: "names nobody: write group (a SecurityGroup) or cidr (a range)"
+                              message: "is empty: write group (a SecurityGroup) or cidr (a range)"
                             - rule: "!has(self.group) || !has(self.cidr)"
                               message: "has group and cidr: write two peers, one with each"
                             - rule: "!has(self.namespace) || !has(self.cidr)"

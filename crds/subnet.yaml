@@ -358,7 +358,7 @@ spec:
                       - ranges
                     x-kubernetes-validations:
                       - rule: has(self.namespaceSelector) || has(self.podSelector)
-                        message: "selects no pods: add namespaceSelector, podSelector or both; to reserve addresses for nobody, use excludes"
+                        message: "selects no pods: add namespaceSelector, podSelector or both; to keep addresses unused, use excludes"
                   x-kubernetes-list-type: atomic
                   x-kubernetes-validations:
                     - rule: self.all(a, self.exists_one(b, b.name == a.name))

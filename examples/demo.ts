@@ -209,7 +209,7 @@ Go on by hand:
   export KUBECONFIG=${bed.kube.kubeconfig}${path}
   kubectl get nodes,pods -A -o wide
   kubectl get vpc,vsub,vaddr,vnode,vconf -A            # "kubectl get ip" is Kubernetes' own kind: write ips or vaddr
-  kubectl exec -n red web-1 -- curl -s 10.1.0.2:8080/hostname    # the same with -n blue: somebody else answers
+  kubectl exec -n red web-1 -- curl -s 10.1.0.2:8080/hostname    # the same with -n blue: another pod answers
   kubectl exec -it -n shop web-0 -- bash               # has ping, curl, dig, ip
   kubectl logs -n cafe deployment/web
   kubectl port-forward -n cafe service/web 8080:80     # and in another terminal: curl localhost:8080/hostname

@@ -22,11 +22,13 @@ const layers: readonly (readonly string[])[] = [
 ];
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-const files = ['src', 'operator', 'tools'].flatMap((folder) =>
-  readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
-    .filter((name) => name.endsWith('.ts') && !name.includes('node_modules'))
-    .map((name) => join(folder, name)),
-);
+const filesIn = (folders: readonly string[]): readonly string[] =>
+  folders.flatMap((folder) =>
+    readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
+      .filter((name) => name.endsWith('.ts') && !name.includes('node_modules'))
+      .map((name) => join(folder, name)),
+  );
+const files = filesIn(['src', 'operator', 'tools']);
 
 /** Generated files name each other's types, as their schemas do. */
 const isGenerated = (file: string): boolean => readFileSync(join(root, file), 'utf8').startsWith('// Generated');
@@ -113,5 +115,15 @@ describe('imports', () => {
 
   it('make no circle', () => {
     assert.equal(circle()?.join(' → '), undefined);
+  });
+});
+
+describe('a file of more than 500 lines', () => {
+  it('says in its first comment why: "It is long because …"', () => {
+    const unexplained = [...files, ...filesIn(['examples', 'test'])].filter((file) => {
+      const lines = readFileSync(join(root, file), 'utf8').trimEnd().split('\n');
+      return lines.length > 500 && !isGenerated(file) && !lines.slice(0, 12).join().includes('It is long because');
+    });
+    assert.deepEqual(unexplained, []);
   });
 });

@@ -31,7 +31,7 @@ ovn:
   image: ""
   datapath: ""
 
-# Permits tcp: endpoints beyond loopback: whoever reaches the database owns the network.
+# Permits tcp: endpoints beyond loopback: any client that reaches the database controls the network.
 insecureOvsdbTcp: false
 
 # Where the nodes' container runtime looks for CNI plugins and their configurations.

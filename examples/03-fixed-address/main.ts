@@ -1,6 +1,6 @@
 /**
  * Example 3: addresses that are decided before the pods exist: for the members of a StatefulSet, with a MAC address of choice, and
- * for nobody yet; and a range for some of the pods. Prints the YAML that is committed beside it:
+ * as a reserve; and a range for some of the pods. Prints the YAML that is committed beside it:
  * `node --import tsx examples/03-fixed-address/main.ts | kubectl apply -f -`
  */
 import { App, Chart } from 'cdk8s';
@@ -16,10 +16,10 @@ const subnet = new Subnet(chart, 'ledger-members', {
   spec: {
     vpc,
     cidrs: ['10.3.0.0/24', 'fd00:10:3::/64'],
-    // Nobody gets these, also not on request: they belong to machines that Kubernetes does not know.
+    // No pod gets these, not even on request: they belong to machines that Kubernetes does not know.
     excludes: ['10.3.0.2-10.3.0.9'],
     namespaceSelector: onlyNamespace('ledger'),
-    // A firewall outside lets in these addresses, so the readers get no others, and nobody else gets them.
+    // A firewall outside lets in these addresses, so the readers get no others, and no other pod gets them.
     pools: [{ name: 'readers', ranges: ['10.3.0.200-10.3.0.209'], podSelector: { matchLabels: { app: 'reader' } } }],
   },
 });
@@ -41,7 +41,7 @@ new IP(chart, 'ledger-1', {
   metadata,
   spec: { subnet, addresses: ['10.3.0.11'], target: { kind: 'Pod', name: 'ledger-1' } },
 });
-// For nobody: an address that no pod gets, until somebody adds a target.
+// A reserve: no pod gets this address until you add a target.
 new IP(chart, 'spare', { metadata, spec: { subnet, addresses: ['10.3.0.20'] } });
 
 pod(chart, 'ledger-0', { namespace: 'ledger', node: 'n1' });

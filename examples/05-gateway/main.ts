@@ -44,7 +44,7 @@ new Subnet(chart, 'lab-benches', {
     egress: { mode: 'Centralized', gateways: [gateway] },
   },
 });
-// The same way out, with an address of its own, which somebody outside may have in a firewall rule.
+// The same way out, with an address of its own, which a firewall outside can name in a rule.
 new Subnet(chart, 'lab-mail', {
   spec: {
     vpc,

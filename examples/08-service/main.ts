@@ -26,7 +26,7 @@ new ApiObject(chart, 'service-web', {
   },
 });
 
-// Somebody who asks.
+// A client of the Service.
 pod(chart, 'guest-0', { namespace: 'cafe', node: 'n1' });
 
 process.stdout.write(app.synthYaml());

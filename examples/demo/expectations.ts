@@ -152,7 +152,7 @@ function sameAddress(red: readonly DemoPod[], blue: readonly DemoPod[]): readonl
       seen: `${server.name} answers`,
       prove: async () => {
         const said = await fetchHttp(client.run, server.ipv4, 8080, '/hostname', 10);
-        if (said !== answer) throw new Error(`${said ?? 'nobody'} answered instead of ${answer}`);
+        if (said !== answer) throw new Error(`${said ?? 'no pod'} answered instead of ${answer}`);
       },
     };
   };

@@ -11,7 +11,7 @@ export async function joined(cluster: Cluster, pod: Pods): Promise<readonly Expe
   const address = await cluster.kubectl(...orders);
   const ask = async (from: typeof baker, seconds: number, expected: string | undefined): Promise<void> => {
     const said = await fetchHttp(from.run, address, 80, '/hostname', seconds);
-    if (said !== expected) throw new Error(`${said ?? 'nobody'} answered`);
+    if (said !== expected) throw new Error(`${said ?? 'no pod'} answered`);
   };
   const reaches = (family: 'ipv4' | 'ipv6'): Expectation => ({
     ...{ from: place(baker), to: `${miller.name} ${addressOf(miller, family)}` },

@@ -82,7 +82,7 @@ function podLine({ namespace, pods, effect, loss }: PodChange): string {
   return marked(loss ? 'warning' : 'ok', `namespace ${namespace}, ${count}: ${effect}`, process.stdout);
 }
 
-/** Names nobody gave: rows of all sets of pods that policies select are one line for each table. */
+/** Rows for the sets of pods that policies select have generated names. They are merged into one line for each table. */
 function named(rows: readonly RowChange[]): readonly RowChange[] {
   const merged = new Map<string, RowChange>();
   for (const row of rows) {

@@ -16,7 +16,7 @@ export interface OfferedPort {
   readonly port: number;
 }
 
-/** What somebody named. */
+/** What the user named. */
 export interface NamedEnd {
   /** `pod shop/web-0`, for example. */
   readonly title: string;

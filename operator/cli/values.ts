@@ -1,5 +1,5 @@
 /**
- * The values of an installation as people write them: in a file (the same as for the Helm chart) or as flags, which win. What nobody says
+ * The values of an installation as people write them: in a file (the same as for the Helm chart) or as flags, which win. A value that neither sets
  * stays as it was at the last installation.
  */
 import { readFile } from 'node:fs/promises';

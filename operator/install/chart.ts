@@ -245,7 +245,7 @@ An empty image means subnetes-ovn with the version of the chart; datapath is Ker
   databaseNodes: [{name: n1, address: 10.0.0.1}] # its InternalIP`,
       { ovn: { databaseNodes: [], image: '', datapath: '' } },
     ),
-    section('Permits tcp: endpoints beyond loopback: whoever reaches the database owns the network.', {
+    section('Permits tcp: endpoints beyond loopback: any client that reaches the database controls the network.', {
       insecureOvsdbTcp: false,
     }),
     section("Where the nodes' container runtime looks for CNI plugins and their configurations.", {

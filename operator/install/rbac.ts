@@ -109,7 +109,7 @@ export function rbac(): readonly Manifest[] {
     clusterRole('subnetes-view', [ours(tenants, read)], ['view', 'edit', 'admin']),
     clusterRole('subnetes-edit', [ours(tenants, write)], ['edit', 'admin']),
     clusterRole('subnetes-network-admin', [ours(infrastructure, [...read, ...write]), ours(tenants, read)]),
-    // Bound by nobody: it shows every tenant's topology.
+    // The installation does not bind it, because it shows every tenant's topology.
     clusterRole('subnetes-catalog', [ours([kinds.Vpc.plural, kinds.Subnet.plural], read)]),
   ];
 }

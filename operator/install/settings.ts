@@ -32,7 +32,7 @@ export interface InstallSettings {
   readonly networkConfig?: NetworkConfigSpecProps;
   /** OVN and Open vSwitch as pods; absent: they are installed already, and `networkConfig` says where the databases are. */
   readonly ovn?: BundledOvnSettings;
-  /** Permits `tcp:` endpoints beyond loopback: whoever reaches the database owns the network. */
+  /** Permits `tcp:` endpoints beyond loopback: any client that reaches the database controls the network. */
   readonly insecureOvsdbTcp?: boolean;
   /** Folders of the nodes in which the container runtime looks for CNI plugins and their configurations. */
   readonly cni?: {
@@ -90,7 +90,7 @@ export const settingsHelp = `Prints the installation of one cluster; all flags a
   --northbound ENDPOINT,…     servers of OVN_Northbound: ssl:10.0.0.1:6641
   --southbound ENDPOINT,…     servers of OVN_Southbound, as nodes reach them
   --tls-secret NAME           Secret in subnetes-system with ca.crt, tls.crt, tls.key for ssl: endpoints
-  --insecure-ovsdb-tcp        permits tcp: beyond loopback: whoever reaches the database owns the network
+  --insecure-ovsdb-tcp        permits tcp: beyond loopback: any client that reaches the database controls the network
   --uninstall                 prints the objects of the uninstallation instead`;
 
 /** `host:port`, with brackets around IPv6. @throws TypeError when it is something else */

@@ -4,7 +4,7 @@
  *   programs ─▶ nodes (by a DaemonSet beside this) ─▶ OVN's databases ─▶ objects with their finalizers, NetworkConfig last
  *
  * It takes the Lease itself, so it works whether or not a controller runs. It skips what is gone already, so it can be killed and started
- * again at any point. CRDs, roles and the namespace stay: whoever applied them deletes them.
+ * again at any point. CRDs, roles and the namespace stay: the user or tool that applied them deletes them.
  */
 
 import { anySignal } from '../../src/any-signal.ts';

@@ -1,6 +1,6 @@
 /**
  * Every reason that a condition can have, with its meaning and its cure. The field reference prints this table, and code that uses a
- * reason that is not listed here does not compile.
+ * reason that is not listed here does not compile. It is long because it is one table.
  */
 import type { KindName } from './generated/kinds.ts';
 

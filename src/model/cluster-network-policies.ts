@@ -120,7 +120,7 @@ function ruleFacts({ name = '', action, protocols = [] }: RuleObject, peers: rea
     peers: peers.flatMap((peer) => {
       const known = peerFacts(peer);
       if (!known) unsupported.push(`a peer by ${fieldsOf(peer)}`);
-      // Nobody knows all addresses of a name. The API allows it in Accept rules only.
+      // The addresses of a name are never known completely. The API allows it in Accept rules only.
       if (peer.domainNames && action !== 'Accept') unsupported.push(`domainNames with action ${action}`);
       if (peer.domainNames && protocols.some(({ destinationNamedPort }) => destinationNamedPort))
         unsupported.push('domainNames with a destinationNamedPort');

@@ -1,5 +1,5 @@
 /**
- * Ports through which the agent asks a physical network whether somebody has an address already. Each External Subnet with
+ * Ports through which the agent asks a physical network whether a host has an address already. Each External Subnet with
  * pods has one in the bridge of its ProviderNetwork, in its VLAN.
  */
 import { createHash } from 'node:crypto';

@@ -27,7 +27,7 @@ export const floatingInto: Derivation<Inputs, readonly FloatingAddress[]> = {
       return [held.ipv4, held.ipv6].flatMap((text) => {
         const address = parseAddress(text ?? '');
         const pod = translatedTo.find((own) => familyOf(own) === address?.family);
-        // Whoever claims the address of a node or of the API server must not take it away from others.
+        // An IP that claims the address of a node or of the API server must not take it away from them.
         return address && pod && !world.derive(kubeletPeers, '').has(formatAddress(address)) ? [{ address, pod }] : [];
       });
     }),

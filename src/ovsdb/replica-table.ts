@@ -195,7 +195,7 @@ export class ReplicaTable implements ReadonlyTable<Row> {
   }
 }
 
-/** The row's own set, for a change. A frozen one is somebody else's too, and is copied. */
+/** The row's own set, for a change. A frozen one is shared, and is copied. */
 function ownSet(row: MutableRow, name: string): Set<Atom> {
   const value = row[name];
   if (value instanceof Set && !Object.isFrozen(value)) return value as Set<Atom>;

@@ -30,7 +30,7 @@ export class Replica<Tables extends TableTypes = TableTypes> {
   }
 
   /**
-   * Lets a row hold the caller's values where its own are equal, so that they are in memory once. This freezes sets and maps, and nobody may
+   * Lets a row hold the caller's values where its own are equal, so that they are in memory once. This freezes sets and maps, and no code may
    * change them any more: an update replaces them in the row.
    */
   share(table: keyof Tables & string, uuid: Uuid, values: ColumnValues): void {

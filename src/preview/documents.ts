@@ -140,7 +140,7 @@ function templateIn(text: string, document: Document.Parsed): number | undefined
 
 /**
  * What text copied from a page or a chat has in it, which the parser's own message does not name. A no-break space matters where YAML needs a
- * space: in front of a line, or after a colon. Elsewhere it belongs to somebody's words.
+ * space: in front of a line, or after a colon. Elsewhere it is part of the user's text.
  */
 function copiedMistake(text: string, start: number, end: number) {
   const found = /^```.*|(?:^[ -]*|:)\u00a0/m.exec(text.slice(start, end));

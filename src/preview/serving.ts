@@ -1,4 +1,4 @@
-/** Mistakes that no condition tells: a Subnet or a pool that serves nobody, a Gateway without nodes, and workloads whose pods get no address. */
+/** Mistakes that no condition tells: a Subnet or a pool that serves no pods, a Gateway without nodes, and workloads whose pods get no address. */
 import type { LabelSelector, Subnet } from '../api/index.ts';
 import type { Inputs } from '../model/facts.ts';
 import { selects } from '../model/selector.ts';

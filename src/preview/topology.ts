@@ -25,7 +25,7 @@ type Cluster = Pick<Simulation, 'world' | 'objects'>;
 
 /** The first condition of an object that is not as it should be. */
 export interface Problem {
-  /** A person must end it; it ends by itself; nobody reports; it works, but not for long. */
+  /** In this order: a user must act; it ends by itself; no program reports a status; it works, but not for long. */
   readonly severity: 'broken' | 'settling' | 'unknown' | 'risk';
   readonly type: string;
   readonly reason: string;
@@ -52,7 +52,7 @@ export interface Topology {
   readonly others: readonly object[];
 }
 
-/** What follows from nodes alone. Manifests seldom have any, and then nobody knows it. */
+/** What follows from nodes alone. Manifests seldom have any, and then it is unknown. */
 const fromNodes: ReadonlySet<string> = new Set([
   ...['NoEligibleNode', 'NoActiveNode', 'NoGatewayReady', 'ProviderNetworkDown', 'EgressDown', 'NodesFailing'],
   ...['NodesPending', 'UplinkMissing'],

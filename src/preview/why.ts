@@ -102,7 +102,7 @@ export function withCure(reason: string, message: string): string {
   return `${message.replace(/[.\s]*$/, message === '' ? '' : '. ')}${cure}`;
 }
 
-/** A Service has no condition: it works when somebody answers on each of its ports. */
+/** A Service has no condition: it works when an endpoint serves each of its ports. */
 function serviceCause({ world }: Cluster, id: string): Cause | undefined {
   const key = id.slice('Service/'.length);
   const silent = world.derive(serviceRoutes, key).filter(({ cluster }) => cluster.length === 0);

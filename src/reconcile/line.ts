@@ -7,7 +7,7 @@
  *
  * One pass runs at a time; changes that arrive meanwhile wait at the intake. Everything up to `commit` is pure; the laws of
  * ARCHITECTURE.md are the tests of this folder. The same class runs in the controller (OVN_Northbound) and in each node's
- * agent (Open_vSwitch).
+ * agent (Open_vSwitch). It is long because the steps of a pass share their state; each step's own logic is in a file beside this one.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import {

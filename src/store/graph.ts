@@ -161,7 +161,7 @@ export class Graph {
     tellUnread(reads);
   }
 
-  /** Frees the memory of a value that nobody needs for now. Changes of what it read still mark it stale, and the next read computes it again. */
+  /** Frees the memory of a value that is not needed for now. Changes of what it read still mark it stale, and the next read computes it again. */
   forget(cell: DerivedCell<unknown>): void {
     cell.outcome = notComputed;
   }

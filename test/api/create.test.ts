@@ -1231,7 +1231,7 @@ const cases: Readonly<Record<KindName, readonly Case[]>> = {
       spec: allows({ peers: [{ namespace: 'shop', cidr: '10.0.0.0/8' }] }),
       says: ['remove namespace'],
     },
-    { title: 'an empty peer', spec: allows({ peers: [{}] }), says: ['names nobody', 'write group'] },
+    { title: 'an empty peer', spec: allows({ peers: [{}] }), says: ['is empty', 'write group'] },
     { title: 'an empty list of peers', spec: allows({ peers: [] }), says: ['spec.ingress[0].peers'] },
     {
       title: 'a port of ICMP',

@@ -91,7 +91,7 @@ export class Attacher {
   }
 }
 
-/** A logical port of the default Subnet's switch that nobody manages. */
+/** A logical port of the default Subnet's switch that no controller manages. */
 export interface BarePort {
   readonly name: string;
   /** Name of the network namespace that gets its interface. */

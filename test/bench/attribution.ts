@@ -77,7 +77,7 @@ export function* bytesOf(
   for (const child of children) yield* bytesOf(child, answerable);
 }
 
-/** Who answers for a function: a set that grows within V8's `Set.prototype.add` is its caller's, unless nobody of the source called. */
+/** The code to which a function's cost is charged. A set that grows within V8's `Set.prototype.add` counts for the caller, if that is in the source. */
 function answerableOf(callFrame: Runtime.CallFrame, caller: Runtime.CallFrame): Runtime.CallFrame {
   const isBuiltIn = callFrame.url === '' && !callFrame.functionName.startsWith('(');
   return isBuiltIn && caller.url !== '' ? caller : callFrame;

@@ -41,7 +41,7 @@ export class BenchCluster {
   readonly admin: KubeClient;
   /** A client with the controller's rights. */
   readonly asController: KubeClient;
-  /** Somebody else at the northbound database, who sees rows come. */
+  /** Another client of the northbound database, which sees rows arrive. */
   readonly hand: OvsdbClient;
   readonly place: ControllerPlace;
   /** The bundled program that only lists and monitors. */

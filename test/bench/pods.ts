@@ -1,6 +1,6 @@
 // Items 1 and 7. Pods that wait for a Subnet get one: how many rows a second are committed, what that costs in writes and transactions,
 // and how long the controller's event loop was held up meanwhile. Ceiling: the same client creating as many IP objects, with the controller's
-// rights and as many writes abreast, and nobody there who watches.
+// rights and as many writes abreast, and no client that watches.
 import { apiVersion, kinds, labels } from '../../src/api/index.ts';
 import type { KubeObject } from '../../src/kube/index.ts';
 import { processorSeconds } from '../expect/cpu-time.ts';

@@ -1,4 +1,4 @@
-// Rows of logical switches with ports as the controller writes them, for databases that somebody must fill.
+// Rows of logical switches with ports as the controller writes them, to fill databases with.
 import type { Operation } from '../../src/ovsdb/index.ts';
 import { rowId } from '../../src/reconcile/row-id.ts';
 

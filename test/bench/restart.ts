@@ -160,7 +160,7 @@ function differences(before: ReadonlyMap<string, object>, after: ReadonlyMap<str
   return changed.slice(0, 3).join('; ');
 }
 
-/** Who made what a controller holds beside these pods, by samples; nobody who made less than 50 bytes for each. */
+/** The code that allocated what a controller holds for these pods, by samples. Shares below 50 bytes a pod are left out. */
 async function heapParts(controller: BenchController, pods: number): Promise<readonly Part[]> {
   const { head } = await controller.heap();
   const parts = await partsOfController(bytesOf(head));

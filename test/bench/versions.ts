@@ -23,7 +23,7 @@ export async function ovsdbVersions(): Promise<Facts> {
 
 /**
  * Path of etcd 3.5. With 3.4, Debian's, an API server can't ask for etcd's progress, and the first watches of a quiet collection are complete only
- * after ten seconds, whoever watches.
+ * after ten seconds, whether or not a client watches.
  */
 export async function benchEtcd(): Promise<string> {
   return join((await containerRuntime()).bin, 'etcd');

@@ -167,7 +167,7 @@ export class DomainNames {
     this.#written = spec?.names !== undefined;
     // Without names in it, an earlier agent may have ended before pods asked it.
     this.#begins = Object.keys(spec?.names ?? {}).length === 0;
-    // Somebody may have deleted the object since: a new one begins with generation 1.
+    // A user may have deleted the object since: a new one begins with generation 1.
     this.#seen = undefined;
     this.#coming = [];
     this.#inForce = 0;
@@ -202,7 +202,7 @@ export class DomainNames {
     onReading(false);
   }
 
-  /** Somebody deleted the NodeNames, or what it says. */
+  /** Another client deleted the NodeNames or its content. */
   #lost(current: NodeNames | undefined): void {
     this.#written = false;
     if (!current) {

@@ -52,7 +52,7 @@ export class QuerySteering {
   #owner: ChildProcess | undefined;
   #ruleset = '';
 
-  /** @param onLost called when the table is gone although nobody stopped it */
+  /** @param onLost called when the table is gone although the agent did not remove it */
   constructor(onLost: () => void) {
     this.#onLost = onLost;
   }

@@ -1,4 +1,4 @@
-/** Asks the cluster's DNS server, over UDP or TCP. Each question has a socket of its own, and so a port that nobody can guess. */
+/** Asks the cluster's DNS server, over UDP or TCP. Each question has a socket of its own, and so a port that an attacker can't guess. */
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';

@@ -1,6 +1,6 @@
 /**
  * Finds the control group of the kubelet. Rules match its sockets by that group, because only the kubelet's connections to a pod's address mean the
- * pod; those of other processes mean whoever has the address outside.
+ * pod; those of other processes mean the host outside that has the same address.
  */
 import { readdir, readFile, readlink, stat } from 'node:fs/promises';
 

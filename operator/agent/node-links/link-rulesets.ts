@@ -46,7 +46,7 @@ export function linkRulesetOf({ ports, probes }: NodeLink): string {
 }
 
 /**
- * The node's side: nobody else connects to a link, and what comes from one leaves with the node's address.
+ * The node's side: no other host connects to a link, and what comes from one leaves with the node's address.
  * @param isUsed false deletes the table
  */
 export function linksRulesetOf(isUsed: boolean): string {

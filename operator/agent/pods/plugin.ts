@@ -11,7 +11,7 @@ import { join } from 'node:path';
 export const pluginName = 'subnetes';
 
 /**
- * Where Debian's containerd 1 looks when nobody configured a folder. On such a node it exists, because the runtime needs the plugin `loopback` there.
+ * Where Debian's containerd 1 looks when no folder is configured. On such a node it exists, because the runtime needs the plugin `loopback` there.
  * The agent's pod sees it through process 1 of the node.
  */
 const debianFolder = '/proc/1/root/usr/lib/cni';

@@ -81,7 +81,7 @@ export class PodRoutes {
     const wanted = this.#options.routesOf(sandbox);
     const applied = this.#applied.get(key);
     if (!wanted || equal(wanted, applied?.routes)) return;
-    // Whoever has such routes needs some at any time, because a Vpc always has ranges.
+    // A pod that has such routes never loses all of them, because a Vpc always has ranges.
     if (wanted.length === 0) {
       this.#applied.set(key, { routes: wanted });
       return;

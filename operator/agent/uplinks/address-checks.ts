@@ -185,7 +185,7 @@ export class AddressChecks {
     ];
     await runCommand('nsenter', [`--net=${netns}`, 'sysctl', '-q', '-w', ...settings]);
     const commands = [
-      // Without any address the kernel takes all others for broadcast, and asks nobody (net/ipv4/arp.c, arp_constructor).
+      // Without any address the kernel takes all others for broadcast, and sends no ARP request (net/ipv4/arp.c, arp_constructor).
       ['link', 'set', 'lo', 'up'],
       ['link', 'set', device, 'up'],
     ];

@@ -14,7 +14,7 @@ export type AdvertisementGuardOptions = {
   readonly log: Log;
 };
 
-/** Open vSwitch forgets flows when it starts again, and tells nobody: milliseconds until it gets them again. */
+/** Open vSwitch forgets flows when it restarts, and does not report that. Milliseconds until the agent writes them again. */
 const REPEAT_MS = 10_000;
 const ROUTER_ADVERTISEMENT = 134;
 /** Above the flow with which a bridge forwards everything. */

@@ -51,7 +51,7 @@ export class CommittedSubnets {
   #expect(key: string, pod: Inputs['Pod']): void {
     if (pod.hostNetwork || pod.terminal || pod.meta.deleting) return;
     if (ipOfPod(this.#context.store.world, pod.meta) !== undefined) return;
-    // Whoever needs the answer sees the error and begins anew.
+    // The caller that needs the answer sees the error and retries.
     this.#readFor(key, pod).catch(() => {});
   }
 

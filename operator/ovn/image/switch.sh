@@ -36,7 +36,7 @@ EOF
 configure() {
   await $control
   case $DATAPATH in userspace) type=netdev ;; *) type=system ;; esac
-  # An ovn-controller that finds no br-int makes it, and answers nobody for seconds.
+  # An ovn-controller that finds no br-int creates it, and answers no packets for seconds.
   ovs-vsctl --retry --timeout=30 --may-exist add-br br-int -- set Bridge br-int datapath_type=$type fail_mode=secure
   if [ $type = netdev ]; then
     # This connection tracker, unlike the kernel's, drops the acknowledgement with which a server answers a reused port.

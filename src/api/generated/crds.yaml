@@ -1067,7 +1067,7 @@ spec:
                       - ranges
                     x-kubernetes-validations:
                       - rule: has(self.namespaceSelector) || has(self.podSelector)
-                        message: "selects no pods: add namespaceSelector, podSelector or both; to reserve addresses for nobody, use excludes"
+                        message: "selects no pods: add namespaceSelector, podSelector or both; to keep addresses unused, use excludes"
                   x-kubernetes-list-type: atomic
                   x-kubernetes-validations:
                     - rule: self.all(a, self.exists_one(b, b.name == a.name))
@@ -4211,7 +4211,7 @@ spec:
                                   message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
                           x-kubernetes-validations:
                             - rule: has(self.group) || has(self.cidr)
-                              message: "names nobody: write group (a SecurityGroup) or cidr (a range)"
+                              message: "is empty: write group (a SecurityGroup) or cidr (a range)"
                             - rule: "!has(self.group) || !has(self.cidr)"
                               message: "has group and cidr: write two peers, one with each"
                             - rule: "!has(self.namespace) || !has(self.cidr)"
@@ -4316,7 +4316,7 @@ spec:
                                   message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
                           x-kubernetes-validations:
                             - rule: has(self.group) || has(self.cidr)
-                              message: "names nobody: write group (a SecurityGroup) or cidr (a range)"
+                              message: "is empty: write group (a SecurityGroup) or cidr (a range)"
                             - rule: "!has(self.group) || !has(self.cidr)"
                               message: "has group and cidr: write two peers, one with each"
                             - rule: "!has(self.namespace) || !has(self.cidr)"
@@ -5902,7 +5902,7 @@ spec:
                       message: "names the same interface twice: give each ProviderNetwork a NIC of its own"
                 hardwareOffload:
                   type: string
-                  description: "Enabled: Open vSwitch hands flows to NICs that can forward them, from its next start on; absent means Disabled, unless somebody has configured Open vSwitch otherwise."
+                  description: "Enabled: Open vSwitch hands flows to NICs that can forward them, from its next start on; absent means Disabled, unless an administrator has configured Open vSwitch otherwise."
                   enum:
                     - Enabled
                     - Disabled

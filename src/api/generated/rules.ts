@@ -365,8 +365,7 @@ const tree37: RuleTree = {
   rules: [
     {
       rule: 'has(self.namespaceSelector) || has(self.podSelector)',
-      message:
-        'selects no pods: add namespaceSelector, podSelector or both; to reserve addresses for nobody, use excludes',
+      message: 'selects no pods: add namespaceSelector, podSelector or both; to keep addresses unused, use excludes',
     },
   ],
   fields: { name: tree5, ranges: tree29, namespaceSelector: tree36, podSelector: tree36 },
@@ -900,10 +899,7 @@ const tree83: RuleTree = {
 const tree84: RuleTree = { items: tree83 };
 const tree85: RuleTree = {
   rules: [
-    {
-      rule: 'has(self.group) || has(self.cidr)',
-      message: 'names nobody: write group (a SecurityGroup) or cidr (a range)',
-    },
+    { rule: 'has(self.group) || has(self.cidr)', message: 'is empty: write group (a SecurityGroup) or cidr (a range)' },
     { rule: '!has(self.group) || !has(self.cidr)', message: 'has group and cidr: write two peers, one with each' },
     {
       rule: '!has(self.namespace) || !has(self.cidr)',

@@ -1752,7 +1752,7 @@ export interface NodeNetworkSpec {
    */
   readonly providerNetworks?: readonly NodeNetworkUplink[];
   /**
-   * Enabled: Open vSwitch hands flows to NICs that can forward them, from its next start on; absent means Disabled, unless somebody has configured Open vSwitch otherwise.
+   * Enabled: Open vSwitch hands flows to NICs that can forward them, from its next start on; absent means Disabled, unless an administrator has configured Open vSwitch otherwise.
    */
   readonly hardwareOffload?: 'Enabled' | 'Disabled';
 }

@@ -58,7 +58,7 @@ interface Traffic {
   readonly match: string;
 }
 
-/** Without a next hop of this family everything is dropped: no packet may leave with an address that nobody expects. */
+/** Without a next hop of this family everything is dropped: no packet may leave with an unexpected source address. */
 function policyRow(
   context: Northbound,
   way: EgressWay,

@@ -89,7 +89,7 @@ const thanksTo = (by: readonly Decider[], names: Names): string =>
     : `: ${by.map(([kind, key]) => names.of(kind, key)).join(' and ')} ${by.length === 1 ? 'allows' : 'allow'} it`;
 
 /**
- * Whether the packet ends in a physical network only because nobody has asked there for the next hop's MAC address yet. A router of OVN asks
+ * Whether the packet ends in a physical network only because OVN has not asked there for the next hop's MAC address yet. A router of OVN asks
  * when the first packet comes, and sends it on.
  */
 function asksOutside({ world, trace, rows }: Story): boolean {

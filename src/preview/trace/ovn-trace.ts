@@ -35,7 +35,7 @@ const noMatch = /^[ \d]\d\. (?:(\w+): )?no match/;
 const output = /^ {4}\/\* output to "([^"]*)", type "([^"]*)" \*\/$/;
 const refusal = /^(tcp_reset|sctp_abort|icmp4|icmp6)$/;
 
-/** The ports to which a switch sends a packet when it knows nobody with its MAC address: those of the physical network, for example. */
+/** The ports to which a switch sends a packet when it knows no port with its MAC address: those of the physical network, for example. */
 const unknownReceiver = /^multicast\(dp="[^"]*", mcgroup="_MC_unknown"\)$/;
 
 /** Reads the output. What is indented is a packet of OVN's own on the way, such as an ARP request; or, at the end, copies of this one. */

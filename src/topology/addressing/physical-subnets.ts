@@ -33,7 +33,7 @@ export const physicalRouterPort: Derivation<Inputs, PhysicalRouterPort | undefin
       const addresses = addressesOf(ip, network);
       if (addresses.length === network.families.length) return { addresses, mac: macOfIp(ip, addresses) };
     }
-    // Somebody deleted the IP: pods use the port, so it stays until the IP exists again.
+    // A user deleted the IP: pods use the port, so it stays until the IP exists again.
     const addresses = (subnet.router ?? []).flatMap((text) => parseAddress(text) ?? []);
     return addresses.length === network.families.length ? { addresses, mac: macOf(addresses[0]!) } : undefined;
   },
@@ -62,7 +62,7 @@ export function routerIp({ meta: { name, uid }, router }: Inputs['Subnet']): {
     // The same Subnet gives the same name, so it is never created twice.
     name: `subnet-${name}-${nameHash(uid)}`,
     spec: {
-      // The addresses that it had, if somebody deleted its IP: pods have routes through them.
+      // The addresses that it had, if a user deleted its IP: pods have routes through them.
       ...{ subnet: name, ...(router ? { addresses: router } : {}) },
       ...{ target: { kind: 'Subnet', name, uid }, reclaimPolicy: 'Delete' },
     },

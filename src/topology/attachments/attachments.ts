@@ -86,7 +86,7 @@ export const attachmentsFor = (world: World<Inputs>, pod: Inputs['Pod']): readon
 export const mainAttachmentFor = (world: World<Inputs>, pod: Inputs['Pod']): Inputs['NetworkAttachment'] | undefined =>
   allAttachmentsFor(world, pod).find(({ spec }) => spec.interface === mainInterface);
 
-/** Whether pods get the interface only when somebody asks for it. */
+/** Whether pods get the interface only on request. */
 export const isOnRequest = ({ spec }: Inputs['NetworkAttachment']): boolean => spec.provision === 'OnRequest';
 
 /** Whether a pod has interfaces of ours, now or soon. */

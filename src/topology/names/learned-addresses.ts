@@ -57,7 +57,7 @@ const outsideOnly = (world: World<Inputs>, texts: readonly string[] = []): reado
   texts.filter((text) => world.derive(isOutside, text));
 
 /**
- * Whether an address may be opened by a name. Whoever owns an allowed domain can answer with any address, so no name
+ * Whether an address may be opened by a name. The owner of an allowed domain can answer with any address, so no name
  * opens what is inside the cluster: pods, Services, nodes, and what only a node's own network knows.
  */
 const isOutside: Derivation<Inputs, boolean> = {

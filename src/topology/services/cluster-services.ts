@@ -44,7 +44,7 @@ export const clusterServices: Derivation<Inputs, readonly ClusterService[]> = {
   },
 };
 
-/** What is wrong with the list of a Vpc. Entries of the NetworkConfig are nobody's mistake: they apply where they can. */
+/** What is wrong with the list of a Vpc. Entries of the NetworkConfig are never refused: they apply where they can. */
 export function clusterServiceFinding(world: World<Inputs>, vpc: string): Finding | undefined {
   for (const name of world.get('Vpc', vpc)?.spec.clusterServices ?? []) {
     const finding = findingOf(world, vpc, keyOf(name));

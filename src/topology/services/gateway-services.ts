@@ -69,7 +69,7 @@ export const gatewayServing: Derivation<Inputs, GatewayServing> = {
       const subnet = subnets.find((name) =>
         world.derive(subnetNetwork, name)?.families.some(({ cidr }) => wanted && contains(cidr, wanted)),
       );
-      // Else a pool with ranges may have it, or nobody.
+      // Else a pool with ranges may have it.
       if (!subnet || !wanted) return { state: 'none' };
       return hasOneOf(service, [wanted.family])
         ? named(world, key, service, subnet, formatAddress(wanted), vpcs)
