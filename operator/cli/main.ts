@@ -116,7 +116,10 @@ command('install', 'install Subnetes, or upgrade it; what no flag says stays as 
   .option('--tls-cert <file>', 'certificate for the databases')
   .option('--tls-key <file>', 'key of the certificate')
   .option('--tls-secret <name>', 'Secret with ca.crt, tls.crt and tls.key, instead of the three files')
-  .option('--insecure-ovsdb-tcp', 'permit tcp: beyond loopback: any client that reaches the database controls the network')
+  .option(
+    '--insecure-ovsdb-tcp',
+    'permit tcp: beyond loopback: any client that reaches the database controls the network',
+  )
   .option('--cni-bin-dir <folder>', 'where the container runtime looks for CNI plugins (/opt/cni/bin)')
   .option('--cni-conf-dir <folder>', 'where it looks for their configurations (/etc/cni/net.d)')
   .option(

@@ -6,11 +6,12 @@ const timerSlack = 2_000_000;
 
 /**
  * Flags of Node.js. Most processes of a test end before the optimizing compiler has paid for itself, so it gets only functions that are fifteen
- * times as busy as usual. Later versions of Node.js refuse the flag.
+ * times as busy as usual; versions after 20 refuse that flag. A young generation that begins large is collected less often.
  */
-export const leanNodeFlags: readonly string[] = process.versions.node.startsWith('20.')
-  ? ['--interrupt-budget=1000000']
-  : [];
+export const leanNodeFlags: readonly string[] = [
+  ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=1000000'] : []),
+  '--min-semi-space-size=16',
+];
 
 /**
  * The command that runs another one with timer slack, and as a batch job: a process that wakes up does not interrupt one that runs (sched(7)).
