@@ -9,16 +9,20 @@ import committed from './times.json' with { type: 'json' };
 const fileOf = (full: boolean): string =>
   join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'subnetes', `test${full ? '-all' : ''}-times.json`);
 
+const simulation = 'test/simulation/simulation.test.ts';
+
 /** Seconds by name, see `timeKey`. */
 export type Times = Readonly<Record<string, number>>;
 
 /** The recorded times of this machine, and the committed ones for files that never ran here. */
 export function recordedTimes(full: boolean): Times {
+  // "make test-all" plays twenty times as many simulations. If they started late, they would end long after all other tests.
+  const defaults = full ? { ...committed, [simulation]: 20 * committed[simulation] } : committed;
   try {
-    return { ...committed, ...(JSON.parse(readFileSync(fileOf(full), 'utf8')) as Times) };
+    return { ...defaults, ...(JSON.parse(readFileSync(fileOf(full), 'utf8')) as Times) };
   } catch {
     // There is no record yet, or a crash damaged it. Only the order of the files depends on it.
-    return committed;
+    return defaults;
   }
 }
 

@@ -2,6 +2,7 @@
 // chassis records; `ovn-sbctl lsp-bind` does what a node's ovn-controller would. Waits are for events: a follower of each kind and a
 // replica of OVN_Northbound wake the waiting calls.
 import assert from 'node:assert/strict';
+import { setMaxListeners } from 'node:events';
 import { watch } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { OvsdbClient, type Row } from '../../../src/ovsdb/index.ts';
@@ -76,6 +77,7 @@ export class ControllerBed {
 
   private constructor(bed: Bed) {
     this.bed = bed;
+    setMaxListeners(0, this.#ended.signal); // every follower listens
     this.northbound = new OvsdbClient({
       database: 'OVN_Northbound',
       endpoints: [bed.northbound.unix],
