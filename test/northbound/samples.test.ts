@@ -85,6 +85,8 @@ describe('samples of policies', function () {
       where: [['_uuid', '==', acl!._uuid]],
       row: { sample_new: undefined },
     });
+    // The server sends the change to the line's client before it answers this.
+    await life.database.transact([{ op: 'comment', comment: 'change seen' }]);
     await life.settled();
     assert.equal((await sampled()).length, sampledAcls);
   });

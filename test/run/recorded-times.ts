@@ -16,8 +16,8 @@ export type Times = Readonly<Record<string, number>>;
 
 /** The recorded times of this machine, and the committed ones for files that never ran here. */
 export function recordedTimes(full: boolean): Times {
-  // "make test-all" plays twenty times as many simulations. If they started late, they would end long after all other tests.
-  const defaults = full ? { ...committed, [simulation]: 20 * committed[simulation] } : committed;
+  // "make test-all" plays more simulations, for ten times as long. If they started late, they would end long after all other tests.
+  const defaults = full ? { ...committed, [simulation]: 10 * committed[simulation] } : committed;
   try {
     return { ...defaults, ...(JSON.parse(readFileSync(fileOf(full), 'utf8')) as Times) };
   } catch {
