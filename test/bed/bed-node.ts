@@ -273,13 +273,7 @@ export class BedNode {
 
   /** Kills ovs-vswitchd, starts it again, and gives the node back what it lost with it. */
   async restartSwitch(): Promise<void> {
-    await this.kill('ovs-vswitchd');
-    await this.startSwitch();
-  }
-
-  /** The second half of {@link restartSwitch}. */
-  async startSwitch(): Promise<void> {
-    await this.start('ovs-vswitchd');
+    await this.restart('ovs-vswitchd');
     await this.vsctl(...somethingNew());
     await this.#prepareSwitch();
   }

@@ -1,8 +1,7 @@
 // Programs and switches stop and come back: traffic continues where it can, and later changes are applied afterwards.
 import assert from 'node:assert/strict';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Cluster, RunningPod } from '../bed/cluster.ts';
-import { borrowCluster, returnCluster } from '../bed/shared-cluster.ts';
+import { Cluster, type RunningPod } from '../bed/cluster.ts';
 import { assertNoPodTraces, podTraces } from '../expect/residue.ts';
 import { assertWentOn, Flood } from '../packets/flood.ts';
 import { assertReaches, eventually } from '../packets/traffic.ts';
@@ -15,7 +14,7 @@ describe('an outage', function () {
   let near: RunningPod;
 
   before(async () => {
-    cluster = await borrowCluster();
+    cluster = await Cluster.up();
     [a, near, b] = await Promise.all([
       cluster.runPod('a', { node: 'n1' }),
       cluster.runPod('near', { node: 'n1' }),
@@ -24,7 +23,7 @@ describe('an outage', function () {
     await assertEverythingReaches();
   });
 
-  after(returnCluster);
+  after(() => cluster?.down());
 
   async function assertEverythingReaches(): Promise<void> {
     for (const address of [...near.addresses, ...b.addresses]) await assertReaches(a.from, address, address, 30);
@@ -105,15 +104,17 @@ describe('an outage', function () {
   });
 
   it('of ovs-vswitchd is over as soon as it runs again', async () => {
-    await cluster.bed.node('n1').restartSwitch();
+    const node = cluster.bed.node('n1');
+    await node.restart('ovs-vswitchd');
+    await node.addUnderlayAddresses();
     await assertEverythingReaches();
   });
 
   it('of all the switch programs of a node is over as soon as they run again [every OVN, test-all]', async () => {
     const node = cluster.bed.node('n2');
     for (const name of ['ovn-controller', 'ovs-vswitchd', 'ovsdb-server'] as const) await node.kill(name);
-    await node.start('ovsdb-server');
-    await node.startSwitch();
+    for (const name of ['ovsdb-server', 'ovs-vswitchd'] as const) await node.start(name);
+    await node.addUnderlayAddresses();
     await node.start('ovn-controller');
     await assertEverythingReaches();
     await cluster.agents.get('n2')?.ready();
