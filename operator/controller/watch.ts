@@ -25,7 +25,7 @@ export class Watch {
   readonly #line: Line<Inputs>;
   readonly #reflectors: ReadonlyMap<SourceKind, Reflector<KubeObject>>;
   readonly #listeners: FeedListener[] = [];
-  /** Kinds whose doubt a list has ended, while that list waits at the line's intake. */
+  /** Kinds that were listed again after an outage, and whose list is not in the store yet. */
   readonly #notStored = new Set<SourceKind>();
 
   constructor(client: KubeClient, line: Line<Inputs>, log: Log, onError: (error: unknown) => void) {
