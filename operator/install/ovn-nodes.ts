@@ -1,0 +1,85 @@
+/** The workloads of the bundled OVN on every node: Open vSwitch, ovn-controller, and what removes them. */
+import {
+  folderVolume,
+  type NodeProgram,
+  ovnContainer,
+  ovnPaths,
+  ovnPrograms,
+  secretVolume,
+  unprivileged,
+  writesNodeFolders,
+} from './ovn-workloads.ts';
+import { nodePaths } from './programs.ts';
+import type { BundledOvnSettings } from './settings.ts';
+
+/** Open vSwitch of each node. */
+export function openVSwitch(settings: BundledOvnSettings): NodeProgram {
+  // For the kernel's module.
+  const modules = settings.datapath === 'Userspace' ? [] : (['modules'] as const);
+  const part = (name: string, script: string) => ({
+    ...ovnContainer(settings, name, [script], ['openvswitch', 'openvswitch-sockets', 'boot', ...modules]),
+    resources: { requests: { cpu: '50m', memory: '50Mi' } },
+    securityContext: { privileged: true },
+  });
+  return {
+    name: ovnPrograms.openVSwitch,
+    // A container that exits at its start is Ready for a moment.
+    minReadySeconds: 3,
+    pod: {
+      containers: [part('ovsdb-server', 'switch-database.sh'), part('ovs-vswitchd', 'switch.sh')],
+      volumes: [
+        folderVolume('openvswitch', ovnPaths.openVSwitch),
+        folderVolume('openvswitch-sockets', nodePaths.openVSwitch),
+        folderVolume('boot', ovnPaths.boot),
+        ...modules.map((name) => folderVolume(name, '/lib/modules')),
+      ],
+    },
+  };
+}
+
+/** ovn-controller of each node. It is no part of the switch's pod: its replacement costs no packet. */
+export function ovnController(settings: BundledOvnSettings): NodeProgram {
+  const mounts = ['certificates', 'openvswitch-sockets', 'sockets'] as const;
+  return {
+    name: ovnPrograms.controller,
+    // A rollout stops at a version that exits at its start.
+    minReadySeconds: 3,
+    pod: {
+      securityContext: writesNodeFolders,
+      containers: [
+        {
+          ...ovnContainer(settings, 'ovn-controller', ['controller.sh'], mounts),
+          resources: { requests: { cpu: '50m', memory: '50Mi' } },
+          securityContext: { ...unprivileged, capabilities: { drop: ['ALL'], add: ['NET_ADMIN'] } },
+        },
+      ],
+      volumes: [
+        secretVolume('ovn-nodes'),
+        folderVolume('openvswitch-sockets', nodePaths.openVSwitch),
+        folderVolume('sockets', ovnPaths.sockets),
+      ],
+    },
+  };
+}
+
+export function removal(settings: BundledOvnSettings): NodeProgram {
+  const mounts = ['openvswitch-sockets', 'sockets', 'boot', 'data'] as const;
+  return {
+    name: ovnPrograms.removal,
+    pod: {
+      containers: [
+        {
+          ...ovnContainer(settings, 'remove', ['remove.sh'], mounts),
+          readinessProbe: { exec: { command: ['/usr/bin/ls', '/tmp/done'] }, periodSeconds: 2 },
+          securityContext: { privileged: true },
+        },
+      ],
+      volumes: [
+        folderVolume('openvswitch-sockets', nodePaths.openVSwitch),
+        folderVolume('sockets', ovnPaths.sockets),
+        folderVolume('boot', ovnPaths.boot),
+        folderVolume('data', ovnPaths.data),
+      ],
+    },
+  };
+}
