@@ -8227,7 +8227,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: controller
-          image: subnetes:0.1.0
+          image: subnetes:0.2.0
           terminationMessagePolicy: FallbackToLogsOnError
           command:
             - node
@@ -8322,7 +8322,7 @@ spec:
         - operator: Exists
       containers:
         - name: agent
-          image: subnetes:0.1.0
+          image: subnetes:0.2.0
           terminationMessagePolicy: FallbackToLogsOnError
           command:
             - node

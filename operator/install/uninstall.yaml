@@ -180,7 +180,7 @@ spec:
         - operator: Exists
       containers:
         - name: uninstall
-          image: subnetes:0.1.0
+          image: subnetes:0.2.0
           terminationMessagePolicy: FallbackToLogsOnError
           command:
             - node
@@ -298,7 +298,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: uninstall
-          image: subnetes:0.1.0
+          image: subnetes:0.2.0
           terminationMessagePolicy: FallbackToLogsOnError
           command:
             - node

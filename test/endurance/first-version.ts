@@ -5,7 +5,7 @@ import { type CommandOutput, run } from '../../tools/command.ts';
 import type { Bed } from '../bed/bed.ts';
 import { systemNamespace } from '../bed/bed-kubernetes.ts';
 
-/** The image as the tests name it: both versions call theirs `subnetes:0.1.0`. */
+/** The image as the tests name it. */
 const image = 'subnetes:first-version';
 const archive = 'dist/subnetes-image.tar';
 

@@ -157,17 +157,13 @@ describe('Subnetes on servers', function () {
     // That release needs the plugin loopback and no firewall.
     await firewall('off');
     await onAll(`cp /host${distribution('cni')} /opt/cni/bin/loopback`);
-    const tag = (from: string, to: string) =>
-      `for name in subnetes subnetes-ovn; do ctr -n k8s.io images tag --force ${from}/$name:0.1.0 ${to}/$name:0.1.0; done`;
-    // Both releases give their images the same names.
-    await onAll(tag('docker.io/library', 'present.example'));
     await importAll(['subnetes-image.tar', 'subnetes-ovn-image.tar'].map((name) => join(previous, 'dist', name)));
     const env = { KUBECONFIG: bed.kube.kubeconfig };
     await run(process.execPath, [join(previous, 'dist/cli/subnetes.js'), 'install'], { env, timeout: 600_000 });
     await bed.kube.server.kubectl(['apply', '-f', '-'], list());
     await works();
     // Its pods give up a neighbour after three probes, so they can lose packets while its Open vSwitch is replaced.
-    await lostDuring(() => subnetes('install', '--registry', 'present.example'));
+    await lostDuring(() => subnetes('install'));
     await works(20);
     await firewall('on');
     await works(20);
