@@ -123,16 +123,19 @@ export class KernelEvents {
     for (const part of this.#parts) {
       const { monitor } = part.driver;
       if (!monitor || !part.place || !objectsOf(part).some((object) => monitor.needs?.(object) ?? true)) continue;
-      const key = `${monitor.program} ${part.netns}`;
-      unwanted.delete(key);
-      if (!this.#monitors.has(key))
-        this.#monitors.set(key, { netns: part.netns, monitor: this.#startMonitor(monitor.program, part) });
+      // Not everything on the node: nft 1.0.6 reads invalid memory when it prints elements of some sets of other programs, and may crash.
+      for (const only of monitor.program === 'nft' && part.netns === undefined ? [['rules'], ['chains']] : [[]]) {
+        const key = `${monitor.program} ${only} ${part.netns}`;
+        unwanted.delete(key);
+        if (!this.#monitors.has(key))
+          this.#monitors.set(key, { netns: part.netns, monitor: this.#startMonitor(monitor.program, only, part) });
+      }
     }
     for (const key of unwanted) await this.#stopMonitor(key);
   }
 
   /** No pod waits for its start: the objects are checked once more when it listens. */
-  #startMonitor(program: 'nft' | 'tc', { netns, place }: Part): NetlinkMonitor {
+  #startMonitor(program: 'nft' | 'tc', only: readonly string[], { netns, place }: Part): NetlinkMonitor {
     const onChange = (line: string): void =>
       this.#doubt((part) => {
         const { monitor } = part.driver;
@@ -141,11 +144,10 @@ export class KernelEvents {
     const monitor = new NetlinkMonitor({
       command:
         place?.path === undefined
-          ? // Rules only: nft 1.0.6 reads invalid memory when it prints elements of some sets of other programs, and may crash.
-            [program, 'monitor', ...(program === 'nft' ? ['rules'] : [])]
+          ? [program, 'monitor', ...only]
           : // It keeps the namespace alive, so it must end with an agent that is killed.
             ['nsenter', `--net=${place.path}`, 'setpriv', '--pdeathsig', 'KILL', program, 'monitor'],
-      subject: `${program === 'nft' ? 'nftables rules' : 'qdiscs and filters'} of ${netns ?? 'the node'}`,
+      subject: `${program === 'nft' ? `nftables ${only[0] ?? 'rules'}` : 'qdiscs and filters'} of ${netns ?? 'the node'}`,
       protocol: program === 'nft' ? 12 : 0,
       onChange,
       log: this.#options.log,

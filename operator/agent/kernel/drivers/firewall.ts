@@ -11,12 +11,8 @@ import type { Firewall, UntrackedPorts } from '../../../../src/kernel/objects.ts
 import { CommandError, runCommand } from '../../host/command.ts';
 import type { Driver, Step } from '../driver.ts';
 import type { Place } from '../place.ts';
-import { type IptablesTable, iptablesTables, isIn, nftChains, restore, save } from './iptables.ts';
+import { hasLegacyTable, type IptablesTable, iptablesTables, isIn, nftChains, restore, save } from './iptables.ts';
 
-/** Milliseconds between two checks without an event: legacy iptables has none, nor has a change of a chain's policy. */
-const POLL_MS = 10_000;
-/** A node without legacy iptables is checked only at every so many of these times. */
-const QUIET_POLLS = 6;
 /** Milliseconds for which events are gathered: a firewall loads its rules in many steps. */
 const GATHER_MS = 200;
 
@@ -29,7 +25,7 @@ export class FirewallDriver implements Driver<Firewall | UntrackedPorts> {
   readonly monitor = {
     program: 'nft',
     hears: (line: string): boolean => {
-      const [, table = ''] = / rule \S+ (\S+)/.exec(line) ?? [];
+      const [, table = ''] = /^\w+ (?:rule|chain) \S+ (\S+)/.exec(line) ?? [];
       if (line !== '' && (table === '' || table === 'nat' || !isFirewall(table))) return false;
       this.#gathering ??= setTimeout(() => {
         this.#gathering = undefined;
@@ -39,27 +35,25 @@ export class FirewallDriver implements Driver<Firewall | UntrackedPorts> {
     },
   } as const;
   #onDoubt: (() => void) | undefined;
-  #hasLegacy = false;
-  #poll: NodeJS.Timeout | undefined;
+  #polls = 0;
   #gathering: NodeJS.Timeout | undefined;
 
   start(onDoubt: () => void): void {
     this.#onDoubt = onDoubt;
-    let polls = 0;
-    this.#poll = setInterval(() => {
-      polls += 1;
-      if (this.#hasLegacy || polls % QUIET_POLLS === 0) onDoubt();
-    }, POLL_MS).unref();
+  }
+
+  /** Legacy iptables has no events. A check starts programs, so it skips every second poll. */
+  poll(): boolean {
+    this.#polls += 1;
+    return this.#polls % 2 === 0 && hasLegacyTable('filter');
   }
 
   stop(): void {
-    clearInterval(this.#poll);
     clearTimeout(this.#gathering);
   }
 
   async plan(_place: Place, wanted: readonly (Firewall | UntrackedPorts)[]): Promise<readonly Step[]> {
     const tables = await readFirewall();
-    this.#hasLegacy = tables.some(({ tool }) => tool === 'iptables-legacy');
     const firewall = wanted.find((object) => object.kind === 'Firewall');
     const steps = firewall && !firewall.interfaces ? [] : tables.flatMap((table) => editSteps(table, firewall));
     const blocked = blockedPorts(tables, firewall?.ports ?? []);
@@ -110,7 +104,7 @@ async function readFirewall(): Promise<readonly Found[]> {
   // What iptables calls a chain in nftables is named after its hook.
   const ofIptables = chains.filter(({ name, hook }) => name === hook?.toUpperCase());
   const tables: Found[] = [];
-  for (const table of await iptablesTables(['filter'], ofIptables)) {
+  for (const table of iptablesTables(['filter'], ofIptables)) {
     const saved = await save(table).catch((error: unknown) => {
       if (table.tool === 'iptables-legacy' || !(error instanceof CommandError)) throw error;
     });

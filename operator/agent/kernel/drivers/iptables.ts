@@ -1,6 +1,5 @@
 /** Reads and writes the node's iptables, of both kinds. No program is started for tables that the node does not have. */
-import { existsSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
+import { existsSync, readFileSync } from 'node:fs';
 import { type SavedTable, savedTables } from '../../../../src/kernel/firewall/iptables-listing.ts';
 import { type ListedChain, listedChains } from '../../../../src/kernel/firewall/nft-listing.ts';
 import { runCommand } from '../../host/command.ts';
@@ -22,15 +21,20 @@ export const nftChains = async (): Promise<readonly ListedChain[]> =>
 export const isIn = ({ family, name }: IptablesTable, chain: ListedChain): boolean =>
   chain.family === family && chain.table === name;
 
+/** The file is missing until a program loads the legacy modules. */
+function legacyTables(family: IptablesTable['family']): readonly string[] {
+  const path = `/proc/net/${family}_tables_names`;
+  return existsSync(path) ? readFileSync(path, 'utf8').split('\n') : [];
+}
+
+/** Whether legacy iptables has a table, in either family. */
+export const hasLegacyTable = (name: string): boolean => families.some((family) => legacyTables(family).includes(name));
+
 /** The tables with these names that the node has. Those in nftables may be another program's: {@link save} finds that out. */
-export async function iptablesTables(
-  names: readonly string[],
-  chains: readonly ListedChain[],
-): Promise<readonly IptablesTable[]> {
+export function iptablesTables(names: readonly string[], chains: readonly ListedChain[]): readonly IptablesTable[] {
   const tables: IptablesTable[] = [];
   for (const family of families) {
-    // The file is missing until a program loads the legacy modules.
-    const legacy = (await readFile(`/proc/net/${family}_tables_names`, 'utf8').catch(() => '')).split('\n');
+    const legacy = legacyTables(family);
     for (const name of names) {
       const inNftables: IptablesTable = { tool: 'iptables-nft', family, name };
       if (chains.some((chain) => isIn(inNftables, chain))) tables.push(inNftables);

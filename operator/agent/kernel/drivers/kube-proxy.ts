@@ -57,7 +57,7 @@ async function leftovers(place: Place): Promise<readonly RunStep[]> {
         text: `delete table ${family} ${proxyTable}`,
         run: () => runCommand('nft', ['delete', 'table', family, proxyTable]),
       });
-  for (const table of await iptablesTables(['nat', 'filter', 'mangle'], chains)) {
+  for (const table of iptablesTables(['nat', 'filter', 'mangle'], chains)) {
     if (table.tool === 'iptables-nft' && !chains.some((chain) => isIn(table, chain) && isProxyChain(chain.name)))
       continue;
     const saved = await save(table);

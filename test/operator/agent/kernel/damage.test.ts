@@ -14,6 +14,8 @@ const damages: Readonly<Record<Kind, readonly string[]>> = {
     'nft delete table inet subnetes',
     'nft flush table inet subnetes-links',
     'nft add rule inet subnetes forward drop',
+    "nft 'chain inet subnetes forward { policy drop; }'",
+    "nft 'add chain inet subnetes stray { type filter hook output priority 0; }'",
     'nft delete table netdev subnetes-uplinks',
     'nft flush table netdev subnetes-advertisements',
     'nft flush chain netdev subnetes-$OUTER leaves',

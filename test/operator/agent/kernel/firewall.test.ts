@@ -181,6 +181,22 @@ describe("the node's own firewall", function () {
       assert.doesNotMatch(await rules(), /subnetes/);
     });
 
+  for (const kind of ['nft', 'legacy'])
+    it(`lets pods through after iptables-${kind} changed only a chain's policy, as Docker does`, async () => {
+      await node.sh(`iptables-${kind} -A FORWARD -d 203.0.113.1 -j ACCEPT`);
+      await node.want({ firewall: firewall() });
+      await problemOf('firewall', isFine);
+      assert.doesNotMatch(await rules(), /subnetes/);
+      // Two changes, because the check that follows the start of a monitor may find the first.
+      for (const [chain, address] of [
+        ['FORWARD', addresses.outside[0]],
+        ['INPUT', addresses.node[0]],
+      ] as const) {
+        await node.sh(`iptables-${kind} -P ${chain} DROP`);
+        await eventually(`${chain} lets pods through`, 30, () => connects(node.pod, address, 80));
+      }
+    });
+
   it('stays as it is where it allows everything, or denies pods by name', async () => {
     await node.sh(`iptables -A INPUT -d 127.0.0.0/8 ! -s 127.0.0.0/8 -j DROP; iptables -A FORWARD -i ovn0 -j DROP
       nft 'table inet filter { chain input { type filter hook input priority 0; policy drop; iifname { "ovn0", "vpclink*" } drop; }; }'`);
