@@ -119,6 +119,12 @@ export function outermost(cidrs: readonly Cidr[]): readonly Cidr[] {
   return kept;
 }
 
+/** Whether an address, in text, is in one of the ranges. */
+export function isInRanges(ranges: readonly Range[], text: string): boolean {
+  const address = parseAddress(text);
+  return address !== undefined && ranges.some((range) => contains(range, address));
+}
+
 /** Whether one CIDR, in text, is another one or a part of it. */
 export function isWithin(inner: string, outer: string): boolean {
   const [small, large] = [parseCidr(inner), parseCidr(outer)];

@@ -11,9 +11,9 @@ import { type Family, familyOf, formatAddress, parseAddress } from '../../net/ad
 import { contains } from '../../net/cidr.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { externalHolderOf } from '../addressing/foreign-addresses.ts';
 import { addressesOf, isAllocated, isOfGateway } from '../addressing/ip.ts';
 import { describe, ipFinding, isSound, requestFinding } from '../addressing/ip-findings.ts';
+import { externalHolderOf } from '../addressing/pool-overlap.ts';
 import { subnetNetwork } from '../addressing/subnets.ts';
 import { hasStanding, winnerOf } from '../addressing/winner.ts';
 import { answeringGateway } from '../egress/floating-addresses.ts';

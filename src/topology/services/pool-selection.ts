@@ -2,8 +2,8 @@
 import type { Inputs } from '../../model/facts.ts';
 import type { ServiceFacts } from '../../model/kubernetes.ts';
 import { selects } from '../../model/selector.ts';
-import { type Family, familyOf, parseAddress } from '../../net/address.ts';
-import { contains, parseRange, type Range } from '../../net/cidr.ts';
+import { type Family, familyOf } from '../../net/address.ts';
+import { isInRanges, parseRange, type Range } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
 
 /**
@@ -34,8 +34,7 @@ export function rangesOf({ spec }: Inputs['LoadBalancerIPPool']): readonly Range
 
 /** Whether one of the pools has an address in its ranges. */
 export function holds(pools: readonly Inputs['LoadBalancerIPPool'][], text: string): boolean {
-  const address = parseAddress(text);
-  return address !== undefined && pools.some((pool) => rangesOf(pool).some((range) => contains(range, address)));
+  return isInRanges(pools.flatMap(rangesOf), text);
 }
 
 /** The families of a Service, the main one first. */

@@ -1,0 +1,59 @@
+/** A pool of the nodes may overlap an External Subnet. Neither gives out an address that the other has given. */
+
+import type { Inputs } from '../../model/facts.ts';
+import { balancedServices, ipsByAddress } from '../../model/indexes.ts';
+import { compare } from '../../model/precedence.ts';
+import { isInRanges, parseRange, type Range } from '../../net/cidr.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { heldOnNodes } from '../claims/held.ts';
+
+/** The addresses that Services have from pools of the nodes, sorted. */
+const pooledAddresses: Derivation<Inputs, readonly string[]> = {
+  name: 'pooledAddresses',
+  compute(world) {
+    const ranges = world.derive(heldOnNodes, 'pool').map(({ range }) => range);
+    if (ranges.length === 0) return [];
+    return world
+      .list(balancedServices, '')
+      .map((key) => world.get('Service', key)!)
+      .flatMap(({ pooled, ingress }) => (pooled ? ingress : []))
+      .filter((text) => isInRanges(ranges, text))
+      .sort(compare);
+  },
+};
+
+/** Those in one Subnet. A derivation of its own, so that other Services concern no Subnet. */
+export const pooledIn: Derivation<Inputs, readonly string[]> = {
+  name: 'pooledAddressesInSubnet',
+  compute(world, subnet) {
+    const ranges = rangesIn(world.get('Subnet', subnet)?.spec.cidrs ?? []);
+    return world
+      .derive(pooledAddresses, '')
+      .filter((text) => isInRanges(ranges, text) && !holderIn(world, subnet, text));
+  },
+};
+
+const holderIn = (world: World<Inputs>, subnet: string, address: string): Inputs['IP'] | undefined =>
+  world
+    .list(ipsByAddress, subnet, address)
+    .map((key) => world.get('IP', key)!)
+    .find(({ held }) => held.ipv4 === address || held.ipv6 === address);
+
+const externalSubnets: Derivation<Inputs, readonly { readonly name: string; readonly cidrs: readonly string[] }[]> = {
+  name: 'externalSubnetRanges',
+  compute: (world) =>
+    world.all('Subnet').flatMap((name) => {
+      const { type, cidrs } = world.get('Subnet', name)!.spec;
+      return type === 'External' ? [{ name, cidrs }] : [];
+    }),
+};
+
+/** The IP of an External Subnet that has an address. No pool of the nodes gives that address. */
+export const externalHolderOf = (world: World<Inputs>, address: string): Inputs['IP'] | undefined =>
+  world
+    .derive(externalSubnets, '')
+    .filter(({ cidrs }) => isInRanges(rangesIn(cidrs), address))
+    .map(({ name }) => holderIn(world, name, address))
+    .find(Boolean);
+
+const rangesIn = (cidrs: readonly string[]): readonly Range[] => cidrs.flatMap((text) => parseRange(text) ?? []);
