@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { run as runProgram } from '../../tools/command.ts';
 import { Cluster } from '../bed/cluster.ts';
+import { kernelDatapath } from '../bed/datapath.ts';
 import { underlayHostAddress } from '../bed/external.ts';
 import { builtRelease } from '../bed/release.ts';
 import { endpointSlices, ip, namespaceNamed, service, subnet, vpc } from '../expect/objects.ts';
@@ -69,6 +70,9 @@ describe('replacing the controller and agents of the last release', function () 
     await cluster.wait('vgw/red', undefined, 90);
     const run = (name: string, node: string, namespace = 'default') =>
       cluster.runPod(name, { node, namespace, labels: { app: name } });
+    const startPods = async () => {
+      for (const node of ['n1', 'n2']) await assertReaches((await run(`new-${node}`, node, 'red')).from, '192.0.2.1');
+    };
     const [client, near, far, tenant, floats] = await Promise.all([
       run('client', 'n1'),
       run('near', 'n1'),
@@ -117,6 +121,8 @@ describe('replacing the controller and agents of the last release', function () 
         return answer?.stdout === '1';
       });
     }
+    // On the userspace datapath, tunnels can lose a packet whenever the node gets an interface. There pods start after the streams.
+    if (kernelDatapath) await startPods();
     await bed.nbctl('--wait=hv', 'sync');
 
     const lost: Record<string, readonly number[]> = {};
@@ -127,7 +133,6 @@ describe('replacing the controller and agents of the last release', function () 
       if (numbers.length > 0) lost[name] = numbers;
     }
     assert.deepEqual(lost, {});
-    // Not under the streams: on the userspace datapath, tunnels can lose a packet whenever the node gets an interface.
-    for (const node of ['n1', 'n2']) await assertReaches((await run(`new-${node}`, node, 'red')).from, '192.0.2.1');
+    if (!kernelDatapath) await startPods();
   });
 });
