@@ -55,6 +55,7 @@ const failures = await tell().catch((error: unknown) => {
 });
 if (once) await cluster.down();
 else {
+  await bed.kube.renewTokens(bed.manifest);
   bed.keep(label);
   bed.kube.close();
   screen.text(`\nThe cluster stays up; logs are in ${bed.directory}. To remove it: make demo-down`);

@@ -333,15 +333,19 @@ export class ApiServer {
    * Writes a kubeconfig and returns its path.
    * @param server another URL than the server's own, as that of a relay
    */
-  async writeKubeconfig(name: string, user: ApiUser, server: string = this.url): Promise<string> {
+  async writeKubeconfig(
+    name: string,
+    user: ApiUser | { readonly tokenFile: string },
+    server: string = this.url,
+  ): Promise<string> {
     const base64 = async (file: string): Promise<string> => (await readFile(file)).toString('base64');
     const credentials =
-      'token' in user
-        ? { token: user.token }
-        : {
+      'certificate' in user
+        ? {
             'client-certificate-data': await base64(user.certificate.cert),
             'client-key-data': await base64(user.certificate.key),
-          };
+          }
+        : user;
     const config = {
       apiVersion: 'v1',
       kind: 'Config',

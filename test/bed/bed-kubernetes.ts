@@ -1,10 +1,12 @@
 // The Kubernetes part of a test bed: an API server on the loopback of the root namespace, a relay that makes it reachable in the underlay, Node
 // objects, and the credentials of the programs under test. For real nodes: a whole control plane in the underlay.
-import { readFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { kinds } from '../../src/api/generated/kinds.ts';
 import { apiVersion } from '../../src/api/group.ts';
 import { CommandError } from '../../tools/command.ts';
+import { kubectlProgram } from '../../tools/kubectl.ts';
 import { eventually } from '../packets/traffic.ts';
 import { type ApiAnswer, ApiServer } from './api-server.ts';
 import type { BedLedger } from './bed-ledger.ts';
@@ -189,13 +191,40 @@ export class BedKubernetes {
   /** Path of a kubeconfig for the controller, as ServiceAccount subnetes-system:controller, for use in the underlay. */
   async controllerKubeconfig(): Promise<string> {
     const token = await this.server.serviceAccountToken(systemNamespace, 'controller');
-    return this.server.writeKubeconfig('controller', { token }, this.underlayUrl);
+    return this.#kubeconfigWith('controller', token);
   }
 
   /** Path of a kubeconfig for a node's agent: a token of ServiceAccount subnetes-system:agent bound to the Node object. */
   async nodeKubeconfig(node: string): Promise<string> {
     const token = await this.server.serviceAccountToken(systemNamespace, 'agent', node);
-    return this.server.writeKubeconfig(`agent-${node}`, { token }, this.underlayUrl);
+    return this.#kubeconfigWith(`agent-${node}`, token);
+  }
+
+  async #kubeconfigWith(name: string, token: string): Promise<string> {
+    const tokenFile = join(this.server.directory, `${name}.token`);
+    await writeFile(tokenFile, token, { mode: 0o600 });
+    return this.server.writeKubeconfig(name, { tokenFile }, this.underlayUrl);
+  }
+
+  /** Replaces the programs' tokens every hour and when a Node registers, as a kubelet does for pods. For a bed that stays up. */
+  async renewTokens(manifest: BedLedger): Promise<Daemon> {
+    const script = `umask 077
+      renew() { "$0" -n ${systemNamespace} create token --duration=10h "\${@:2}" >"$1.new" && mv "$1.new" "$1.token"; }
+      while :; do
+        renew controller controller
+        timeout 1h "$0" get nodes --watch --output-watch-events -o 'jsonpath={.type} {.object.metadata.name}{"\\n"}' |
+          while read -r event node; do
+            [ "$event" != ADDED ] || renew "agent-$node" agent --bound-object-kind=Node --bound-object-name="$node"
+          done
+        sleep 1
+      done`;
+    return Daemon.start({
+      name: 'tokens',
+      manifest,
+      cwd: this.server.directory,
+      env: { KUBECONFIG: this.server.kubeconfig },
+      command: ['bash', '-c', script, await kubectlProgram()],
+    });
   }
 
   /** Runs kubectl as the administrator, or does the same without a process, and hands back what it printed. */
