@@ -13,6 +13,7 @@ import { installation } from './objects.ts';
 import { type BundledOvnSettings, bundledOvn } from './ovn.ts';
 import { nodePaths, programDefaults } from './programs.ts';
 import { type InstallSettings, leaseSettings } from './settings.ts';
+import { valuesSchema } from './values-schema.ts';
 
 /** A mark that becomes an expression: `text` within a line, `tree` for a whole field, `optional` for a field that may be absent. */
 const mark = (form: 'text' | 'tree' | 'optional', value: string): never => `⟦${form} ${value}⟧` as never;
@@ -81,6 +82,7 @@ export function chartFiles(schemas: readonly KindSchema[]): ReadonlyMap<string, 
   return new Map([
     ['Chart.yaml', stringify(chart)],
     ['values.yaml', values()],
+    ['values.schema.json', valuesSchema(schemas)],
     [
       'templates/crds.yaml',
       `{{- if .Values.crds.enabled }}\n${toTemplate(all.filter(isDefinition).map(kept))}{{- end }}\n`,

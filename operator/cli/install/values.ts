@@ -5,14 +5,16 @@
 
 import { readFile } from 'node:fs/promises';
 import { isIP } from 'node:net';
-import { parse } from 'yaml';
+import { type Document, isScalar, parseDocument } from 'yaml';
 import packageFile from '../../../package.json' with { type: 'json' };
 import { apiVersion, defaultName, violations } from '../../../src/api/index.ts';
 import { areLeaseTimes } from '../../../src/kube/election.ts';
 import { hostPort } from '../../../src/net/text.ts';
+import { fieldOf, misfits, type Shape } from '../../../src/preview/server/shape.ts';
 import { bundledDatabase } from '../../install/ovn.ts';
 import { programDefaults } from '../../install/programs.ts';
 import { type InstallSettings, type LeaseSetting, leaseSettings } from '../../install/settings.ts';
+import { type ValuesFile, valuesShape } from '../../install/values-schema.ts';
 import { UsageError } from '../errors.ts';
 
 /** The flags of `subnetes install` that are values. */
@@ -125,43 +127,43 @@ export function refuseWrongLease({ controller }: InstallSettings): void {
   );
 }
 
-/** What a values file writes in another way than the settings. */
-interface ValuesFile extends Omit<InstallSettings, 'image' | 'apiServer' | 'imagePullPolicy'> {
-  readonly image?: { readonly repository?: string; readonly tag?: string; readonly pullPolicy?: string };
-  readonly apiServer?: { readonly host?: string; readonly port?: number | string };
+/** A value with its words as the shape spells them: Helm reads yes and no as true and false. */
+function spelt(shape: Shape | undefined, value: unknown): unknown {
+  if (Array.isArray(value)) return value.map((item) => spelt(shape?.items, item));
+  if (isTree(value))
+    return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, spelt(fieldOf(shape, key), each)]));
+  if (typeof value !== 'string') return value;
+  if (shape?.type === 'boolean' && /^(y|yes|on|true|n|no|off|false)$/i.test(value)) return /^(y|on|t)/i.test(value);
+  return shape?.enum?.find((word) => String(word).toLowerCase() === value.toLowerCase()) ?? value;
 }
 
-/** The members that a values file may have, as in the chart. */
-const known = {
-  image: true,
-  imagePullSecrets: true,
-  apiServer: true,
-  networkConfig: true,
-  insecureOvsdbTcp: true,
-  cni: true,
-  ovn: true,
-  controller: true,
-  agent: true,
-  logLevel: true,
-  metrics: true,
-  crds: true,
-} as const satisfies Readonly<Record<keyof ValuesFile, true>>;
-
-/** Reads a values file. @throws UsageError for what it can't mean */
-export async function settingsOfFile(path: string): Promise<InstallSettings> {
+/** The content of a values file. A tag such as 1.10 is a number in YAML, which is not what was written. @throws UsageError */
+async function contentOf(path: string): Promise<unknown> {
+  let document: Document;
   let content: unknown;
   try {
-    content = parse(await readFile(path, 'utf8'));
+    document = parseDocument(await readFile(path, 'utf8'), { merge: true });
+    if (document.errors[0]) throw document.errors[0];
+    content = document.toJS();
+    // Throws for an alias within its own anchor.
+    JSON.stringify(content);
   } catch (error) {
     throw new UsageError(`can't read ${path}: ${(error as Error).message.split('\n')[0]}`);
   }
+  const tag = document.getIn(['image', 'tag'], true);
+  if (!isScalar(tag) || typeof tag.value !== 'number') return content;
+  if (String(tag.value) !== tag.source)
+    throw new UsageError(`${path}: image.tag is read as the number ${tag.value}: write it in quotes, "${tag.source}"`);
+  return merged(content as Tree, { image: { tag: tag.source } } as Tree);
+}
+
+/** Reads a values file. @throws UsageError for what it can't mean */
+export async function settingsOfFile(path: string): Promise<InstallSettings> {
+  const content = spelt(valuesShape, await contentOf(path));
   if (!isTree(content))
     throw new UsageError(`${path} has no values: write for example "networkConfig: {podCidrs: [10.244.0.0/16]}"`);
-  for (const name of Object.keys(content))
-    if (!Object.hasOwn(known, name))
-      throw new UsageError(
-        `${path}: ${name} is no value of the installation; there are ${Object.keys(known).join(', ')}`,
-      );
+  const wrong = misfits(valuesShape, withoutEmpty(valuesShape, content));
+  if (wrong.length > 0) throw new UsageError(wrong.map((each) => `${path}: ${each.path} ${each.message}`).join('\n'));
   // Empty values are those that the chart's values.yaml leaves open.
   const { image, apiServer, ...rest } = present(content) as ValuesFile;
   const { repository = 'subnetes', tag = packageFile.version, pullPolicy } = image ?? {};
@@ -185,6 +187,14 @@ export async function settingsOfFile(path: string): Promise<InstallSettings> {
   }) as InstallSettings;
 }
 
+/** A value without the known fields that are left open. An unknown field stays, to be refused. */
+function withoutEmpty(shape: Shape | undefined, value: unknown): unknown {
+  if (Array.isArray(value)) return value.map((item) => withoutEmpty(shape?.items, item));
+  if (!isTree(value)) return value;
+  const members = Object.entries(value).filter(([key, each]) => !(fieldOf(shape, key) && isEmpty(each)));
+  return Object.fromEntries(members.map(([key, each]) => [key, withoutEmpty(fieldOf(shape, key), each)]));
+}
+
 type Tree = Readonly<Record<string, unknown>>;
 const isTree = (value: unknown): value is Tree => typeof value === 'object' && value !== null && !Array.isArray(value);
 
@@ -202,11 +212,12 @@ export function merged(...all: readonly InstallSettings[]): InstallSettings {
 /** An object without members that say nothing: undefined, null, empty texts, lists and objects. */
 export function present(object: Tree): Tree {
   const members = Object.entries(object).map(([key, value]) => [key, isTree(value) ? present(value) : value] as const);
-  const isEmpty = (value: unknown): boolean =>
-    value === undefined ||
-    value === null ||
-    value === '' ||
-    (Array.isArray(value) && value.length === 0) ||
-    (isTree(value) && Object.keys(value).length === 0);
   return Object.fromEntries(members.filter(([, value]) => !isEmpty(value)));
 }
+
+const isEmpty = (value: unknown): boolean =>
+  value === undefined ||
+  value === null ||
+  value === '' ||
+  (Array.isArray(value) && value.length === 0) ||
+  (isTree(value) && Object.keys(value).length === 0);

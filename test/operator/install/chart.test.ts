@@ -102,6 +102,15 @@ describe('the Helm chart', function () {
     await assert.rejects(other, /--namespace subnetes-system --create-namespace/);
   });
 
+  it('refuses a misspelt value with the right names, and takes values that are left open', async () => {
+    const rendered = async (values: object) =>
+      helm('template', 'subnetes', chart, '--values', await valuesFile(values));
+    await assert.rejects(rendered({ cni: { bindir: '/opt' } }), /binDir/);
+    await assert.rejects(rendered({ networkConfig: { podCIDRs: ['10.1.0.0/16'] } }), /podCidrs/);
+    const open = { global: { a: 1 }, logLevel: null, networkConfig: null, ovn: { datapath: 'kernel' } };
+    assert.match(await rendered({ ...open, controller: { replicas: '3', nodeSelector: null } }), /^ {2}replicas: 3$/m);
+  });
+
   it('has no hook, which would run only after pods that wait for it', async () => {
     const file = await valuesFile({ networkConfig });
     // Argo CD names the kinds that the cluster serves.

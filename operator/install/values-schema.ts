@@ -1,0 +1,134 @@
+/** The values that a file may have, for `subnetes install -f` and, as values.schema.json, for Helm and editors. */
+import type { JsonSchema, KindSchema } from '../../src/generate/json-schema.ts';
+import { kubernetesShapes } from '../../src/preview/server/generated/kubernetes.ts';
+import type { Fields, Shape } from '../../src/preview/server/shape.ts';
+import type { InstallSettings } from './settings.ts';
+
+/** What a values file writes in another way than the settings. */
+export interface ValuesFile extends Omit<InstallSettings, 'image' | 'apiServer' | 'imagePullPolicy'> {
+  readonly image?: { readonly repository?: string; readonly tag?: string; readonly pullPolicy?: string };
+  readonly apiServer?: { readonly host?: string; readonly port?: number | string };
+}
+
+/** The shape of an object of type T. A field without an entry does not compile. */
+const object = <T>(properties: { readonly [K in keyof NonNullable<T>]-?: Shape }, more: Shape = {}): Shape => ({
+  type: 'object',
+  properties,
+  ...more,
+});
+
+type Part<K extends keyof ValuesFile> = NonNullable<ValuesFile[K]>;
+
+const text: Shape = { type: 'string' };
+const flag: Shape = { type: 'boolean' };
+const count: Shape = { type: 'integer', minimum: 0 };
+const seconds: Shape = { type: ['number', 'string'] };
+const labels: Shape = { type: 'object', additionalProperties: text };
+const oneOf = (...words: readonly string[]): Shape => ({ type: 'string', enum: words });
+const listOf = (items: Shape): Shape => ({ type: 'array', items });
+const switched = object<Part<'crds'>>({ enabled: flag }, { example: '{enabled: true} or {enabled: false}' });
+
+/** All values. The rules of NetworkConfig check `networkConfig`. */
+export const valuesShape: Shape = object<ValuesFile>({
+  image: object<Part<'image'>>(
+    {
+      repository: text,
+      tag: { type: ['string', 'integer'] },
+      pullPolicy: oneOf('Always', 'IfNotPresent', 'Never'),
+    },
+    { example: '{repository: registry.example/subnetes, tag: "0.2.0"}' },
+  ),
+  imagePullSecrets: listOf(
+    object<Part<'imagePullSecrets'>[number]>({ name: text }, { required: ['name'], example: '{name: registry}' }),
+  ),
+  apiServer: object<Part<'apiServer'>>(
+    { host: text, port: { type: ['integer', 'string'], minimum: 1, maximum: 65_535 } },
+    { example: '{host: 10.0.0.1, port: 6443}' },
+  ),
+  networkConfig: { type: 'object' },
+  ovn: object<Part<'ovn'>>({
+    databaseNodes: listOf(
+      object<Part<'ovn'>['databaseNodes'][number]>(
+        { name: text, address: text },
+        { required: ['name', 'address'], example: "{name: n1, address: 10.0.0.1}, with the node's InternalIP" },
+      ),
+    ),
+    image: { ...text, example: 'the whole name, as registry.example/subnetes-ovn:0.2.0' },
+    datapath: oneOf('Kernel', 'Userspace'),
+  }),
+  insecureOvsdbTcp: flag,
+  cni: object<Part<'cni'>>({ binDir: text, confDir: text }),
+  controller: object<Part<'controller'>>({
+    replicas: count,
+    resources: kubernetesShapes.ResourceRequirements,
+    nodeSelector: labels,
+    tolerations: listOf(kubernetesShapes.Toleration),
+    leaseDurationSeconds: seconds,
+    renewDeadlineSeconds: seconds,
+    retryPeriodSeconds: seconds,
+  }),
+  agent: object<Part<'agent'>>({
+    resources: kubernetesShapes.ResourceRequirements,
+    updateStrategy: kubernetesShapes.DaemonSetUpdateStrategy,
+  }),
+  logLevel: oneOf('error', 'warn', 'info', 'debug'),
+  metrics: object<Part<'metrics'>>({ address: text, labels, podMonitor: switched, prometheusRule: switched }),
+  crds: switched,
+});
+
+/** The text of the chart's values.schema.json. */
+export function valuesSchema(schemas: readonly KindSchema[]): string {
+  const properties = {
+    ...valuesShape.properties,
+    networkConfig: structure(schemas.find(({ kind }) => kind === 'NetworkConfig')!.spec),
+    // Helm gives these two to a chart that is the dependency of another.
+    global: {},
+    enabled: {},
+  };
+  const schema = {
+    $schema: 'http://json-schema.org/draft-07/schema#',
+    $comment: 'Generated from operator/install/values-schema.ts by `make generate`: do not edit.',
+    title: 'Values of Subnetes',
+    ...forHelm({ type: 'object', properties }),
+  };
+  return `${JSON.stringify(schema, undefined, 2)}\n`;
+}
+
+/** Names and types only: the chart completes a NetworkConfig, and the API server checks the rest. */
+function structure({ type, enum: words, items, properties, additionalProperties }: JsonSchema): Shape {
+  return {
+    ...(type && { type }),
+    ...(words && { enum: words }),
+    ...(items && { items: structure(items) }),
+    ...(properties && { properties: mapped(properties, structure) }),
+    ...(additionalProperties && { additionalProperties: structure(additionalProperties) }),
+  };
+}
+
+const mapped = <T, U>(all: Readonly<Record<string, T>>, change: (each: T) => U): Record<string, U> =>
+  Object.fromEntries(Object.entries(all).map(([name, each]) => [name, change(each)]));
+
+/** Spellings that the templates take for the same as an allowed word. */
+const spellings: Readonly<Record<string, string>> = { Kernel: 'kernel' };
+
+/** A shape as JSON Schema. Any field may be empty, and Helm's templates print a number in quotes as a number. */
+function forHelm(shape: Shape, isField = false): Fields {
+  const { type, enum: words, minimum, maximum, required, items, properties, additionalProperties } = shape;
+  if (type === undefined) return {};
+  const types = [type].flat();
+  const texts = { integer: '^[0-9]*$', boolean: '^(true)?$' }[types[0] as string] ?? '^$';
+  const isText = types.includes('string');
+  return {
+    type: isField ? [...new Set([...types, 'string', 'null'])] : type,
+    pattern: isField && !isText ? texts : undefined,
+    enum: words && [...words, ...words.flatMap((word) => spellings[String(word)] ?? []), '', null],
+    minimum,
+    maximum,
+    required,
+    items: items && forHelm(items),
+    properties: properties && mapped(properties, (each) => forHelm(each, true)),
+    // Unlike additionalProperties, this makes Helm list the right names.
+    propertyNames: properties && { enum: Object.keys(properties) },
+    additionalProperties: additionalProperties && forHelm(additionalProperties, true),
+  };
+}
