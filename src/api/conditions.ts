@@ -78,6 +78,9 @@ export function findCondition(conditions: readonly Condition[] | undefined, type
   return conditions?.find((condition) => condition.type === type);
 }
 
+/** Whether a condition Ready is False because the object has ended as its spec says. That is no problem. */
+export const hasEndedAsPlanned = (ready: Condition | undefined): boolean => ready?.reason === 'Expired';
+
 /** Whether the condition is True for the present generation of the object; a True of an older one does not count. */
 export function isConditionTrue(
   object: {

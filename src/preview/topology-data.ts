@@ -85,6 +85,34 @@ export interface WorkloadEntry {
   readonly egress?: Readonly<Record<string, readonly EgressPath[]>>;
 }
 
+export interface PeeringEntry extends Entry {
+  readonly vpc: string;
+  readonly peer: string;
+  /** What the peer reaches in `vpc` now. */
+  readonly cidrs: readonly string[];
+  /** What `vpc` reaches in the peer now. */
+  readonly peerCidrs: readonly string[];
+}
+
+export interface EgressEntry extends Entry {
+  /** Absent while its Gateways are unknown. */
+  readonly vpc?: string | undefined;
+  readonly gateways: readonly string[];
+  /** Absent: everything outside the Vpc. */
+  readonly destinations?: readonly string[] | undefined;
+}
+
+/** An IP with `floating: true`. */
+export interface FloatingEntry extends Entry {
+  readonly namespace: string;
+  /** Its External Subnet. */
+  readonly subnet: string;
+  readonly addresses: readonly string[];
+  readonly target?: { readonly kind: string; readonly name: string } | undefined;
+  /** Absent while it leads nowhere. */
+  readonly gateway?: string | undefined;
+}
+
 /** An object with a problem whose kind has no column in the picture. */
 export interface OtherEntry extends Entry {
   readonly kind: string;
@@ -103,30 +131,42 @@ export interface Topology {
   readonly gateways: readonly GatewayEntry[];
   readonly subnets: readonly SubnetEntry[];
   readonly workloads: readonly WorkloadEntry[];
+  readonly peerings: readonly PeeringEntry[];
+  readonly egresses: readonly EgressEntry[];
+  readonly floatingAddresses: readonly FloatingEntry[];
   readonly others: readonly OtherEntry[];
 }
 
-interface ChangeOf<Kind, T> {
+/** An object that a plan creates, changes or deletes. */
+export interface PlanChange {
   readonly op: 'add' | 'change' | 'remove';
-  readonly kind: Kind;
+  readonly kind: string;
+  /** Absent for an object of the cluster. */
+  readonly namespace?: string;
   readonly name: string;
   readonly effect: string;
   readonly warn: boolean;
-  /** The object that is added. */
-  readonly object?: T | undefined;
-  /** The object after its change. */
-  readonly set?: T | undefined;
+  /** The Subnet or Gateway that is added. */
+  readonly object?: SubnetEntry | GatewayEntry | undefined;
+  /** The Subnet or Gateway after its change. */
+  readonly set?: SubnetEntry | GatewayEntry | undefined;
 }
-
-/** A Subnet or Gateway that a plan creates, changes or deletes. */
-export type PlanChange = ChangeOf<'Subnet', SubnetEntry> | ChangeOf<'Gateway', GatewayEntry>;
 
 /** What a plan does to the picture. */
 export interface PlanOverlay {
   readonly title: string;
-  /** Effects on pods that belong to no single change. */
+  /** What pods lose, if it belongs to no single change. */
   readonly notes: readonly string[];
+  /** The other effects on pods. */
+  readonly gains: readonly string[];
   readonly changes: readonly PlanChange[];
+  /** The pods whose network changes, as `namespace/name`. */
+  readonly pods: readonly string[];
+  /** The entries of the other kinds after the change. */
+  readonly after: Pick<
+    Topology,
+    'providerNetworks' | 'vpcs' | 'peerings' | 'egresses' | 'floatingAddresses' | 'workloads'
+  >;
 }
 
 /** A trace in terms of the picture. */

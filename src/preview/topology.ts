@@ -1,32 +1,41 @@
 /** The data of the topology page: how pods get out of their Vpcs, and what is wrong. Read from the objects and their conditions. */
 import {
   type Condition,
+  type Egress,
   findCondition,
   type Gateway,
+  hasEndedAsPlanned,
   type InspectionHop,
+  type IP,
   type ReasonEntry,
   reasonEntries,
   type Subnet,
   type Vpc,
+  type VpcPeering,
 } from '../api/index.ts';
 import { allKinds } from '../kinds/index.ts';
 import { type Inputs, keyOf } from '../model/facts.ts';
 import { ipsByTarget, targetKey } from '../model/indexes.ts';
 import { ipOfPod } from '../model/pod-ip.ts';
 import { formatAddress } from '../net/address.ts';
-import { parseCidr } from '../net/cidr.ts';
+import { formatCidr, parseCidr } from '../net/cidr.ts';
 import { addressesOf, missingFamilies } from '../topology/addressing/ip.ts';
 import { subnetNetwork } from '../topology/addressing/subnets.ts';
+import { egressWay } from '../topology/egress/egress-gateways.ts';
 import { type EgressPath, egressOfInterface, egressOfSubnet } from '../topology/egress/egress-paths.ts';
+import { floatingWay } from '../topology/egress/floating-addresses.ts';
 import { providerNodes } from '../topology/egress/provider-networks.ts';
-import { peersOf } from '../topology/peerings/peerings.ts';
+import { peering, peersOf } from '../topology/peerings/peerings.ts';
 import { addressReport } from './address-report.ts';
 import type { StoredObject } from './complete.ts';
 import { mayBeElsewhere } from './lint.ts';
 import type { Plan, PodChange } from './plan.ts';
 import type { Simulation } from './simulation.ts';
 import type {
+  EgressEntry,
+  FloatingEntry,
   OtherEntry,
+  PeeringEntry,
   PlanChange,
   PlanOverlay,
   PodEntry,
@@ -92,6 +101,11 @@ export function topology(cluster: Cluster, name: string, at: Date): Topology {
     }),
     subnets: all('Subnet').map((object) => ({ ...subnetEntry(cluster.world, object, used), ...problemOf(object) })),
     workloads: workloads(cluster),
+    peerings: all('VpcPeering').map((object) => ({ ...peeringEntry(cluster.world, object), ...problemOf(object) })),
+    egresses: all('Egress').map((object) => ({ ...egressEntry(cluster.world, object), ...problemOf(object) })),
+    floatingAddresses: all('IP')
+      .filter(({ spec }) => spec?.floating === true)
+      .map((object) => ({ ...floatingEntry(cluster.world, object), ...problemOf(object) })),
     others: others(cluster),
   };
 }
@@ -128,6 +142,35 @@ function subnetEntry(
       allowFrom: (spec.isolation.allowFrom ?? []).flatMap(({ subnet }) => subnet ?? []),
     },
     ...Object.fromEntries([...written, ...families]),
+  };
+}
+
+function peeringEntry(world: Cluster['world'], object: StoredObject): PeeringEntry {
+  const { metadata, spec } = object as unknown as VpcPeering;
+  const [cidrs = [], peerCidrs = []] = (world.derive(peering, metadata.name)?.sides ?? []).map(({ reached }) =>
+    reached.map(formatCidr),
+  );
+  return { name: metadata.name, vpc: spec.vpc, peer: spec.peer, cidrs, peerCidrs };
+}
+
+function egressEntry(world: Cluster['world'], object: StoredObject): EgressEntry {
+  const { metadata, spec } = object as unknown as Egress;
+  const { name } = metadata;
+  return { name, vpc: world.derive(egressWay, name)?.vpc, gateways: spec.gateways, destinations: spec.destinations };
+}
+
+function floatingEntry(world: Cluster['world'], object: StoredObject): FloatingEntry {
+  const { spec, status } = object as unknown as IP;
+  const { name, namespace = 'default' } = object.metadata;
+  const way = world.derive(floatingWay, keyOf(object.metadata));
+  const held = [status?.ipv4, status?.ipv6].flatMap((address) => address || []);
+  return {
+    name,
+    namespace,
+    subnet: spec.subnet,
+    addresses: held.length > 0 ? held : (spec.addresses ?? []),
+    target: spec.target && { kind: spec.target.kind, name: spec.target.name },
+    gateway: way.state === 'leads' ? way.gateway.name : status?.gateway,
   };
 }
 
@@ -211,7 +254,7 @@ function problemIn(object: StoredObject | undefined, partial = false): { readonl
   const conditions = object?.status?.conditions as readonly Condition[] | undefined;
   const ready = findCondition(conditions, 'Ready');
   if (!ready || (ready.status === 'True' && !risks.has(ready.reason))) return {};
-  if (partial && fromNodes.has(ready.reason)) return {};
+  if (hasEndedAsPlanned(ready) || (partial && fromNodes.has(ready.reason))) return {};
   const cause = conditions?.find(({ type, status }) => type !== 'Ready' && status === ready.status) ?? ready;
   const entry = (reasonEntries as readonly ReasonEntry[]).find(({ reason }) => reason === ready.reason);
   const severity =
@@ -232,27 +275,39 @@ function problemIn(object: StoredObject | undefined, partial = false): { readonl
 export function planOverlay(title: string, { objects, pods }: Plan, after: Topology): PlanOverlay {
   const losses = pods.filter(({ loss }) => loss);
   const text = ({ namespace, pods: names, effect }: PodChange) =>
-    `${names.length} pods of namespace ${namespace} ${effect}.`;
+    `${names.length === 1 ? `Pod ${namespace}/${names[0]}:` : `${names.length} pods of namespace ${namespace}`} ${effect}.`;
   const placed = new Set<PodChange>();
   const changes = objects.flatMap(({ object, action, problem }): readonly PlanChange[] => {
-    const [kind = '', name = ''] = object.split('/');
-    if (action === undefined || (kind !== 'Subnet' && kind !== 'Gateway')) return [];
+    const [kind = '', ...path] = object.split('/');
+    const [name = '', namespace] = path.reverse();
+    if (action === undefined) return [];
     const subnet = kind === 'Subnet' ? after.subnets.find((each) => each.name === name) : undefined;
     const lost = problem ? [] : losses.filter(({ ranges }) => ranges?.some((range) => subnet?.cidrs.includes(range)));
     for (const each of lost) placed.add(each);
     const op = ({ create: 'add', change: 'change', delete: 'remove' } as const)[action];
     const change = {
       op,
+      kind,
+      ...(namespace === undefined ? {} : { namespace }),
       name,
       effect: problem?.message ?? lost.map(text).join(' '),
       warn: problem !== undefined || lost.length > 0,
     };
-    const data = <T>(entry: T) => (op === 'add' ? { object: entry } : op === 'change' ? { set: entry } : {});
-    return kind === 'Subnet'
-      ? [{ ...change, kind, ...data(subnet) }]
-      : [{ ...change, kind, ...data(after.gateways.find((each) => each.name === name)) }];
+    const entry = kind === 'Gateway' ? after.gateways.find((each) => each.name === name) : subnet;
+    return [{ ...change, ...(!entry || op === 'remove' ? {} : op === 'add' ? { object: entry } : { set: entry }) }];
   });
-  return { title, notes: losses.filter((each) => !placed.has(each)).map(text), changes };
+  const broken = objects.flatMap(({ object, action, problem }) =>
+    action === undefined && problem ? [`${object.replace('/', ' ')}: ${problem.message}`] : [],
+  );
+  const { providerNetworks, vpcs, peerings, egresses, floatingAddresses, workloads } = after;
+  return {
+    title,
+    notes: [...broken, ...losses.filter((each) => !placed.has(each)).map(text)],
+    gains: pods.filter(({ loss }) => !loss).map(text),
+    changes,
+    pods: [...new Set(pods.flatMap(({ namespace, pods: names }) => names.map((name) => `${namespace}/${name}`)))],
+    after: { providerNetworks, vpcs, peerings, egresses, floatingAddresses, workloads },
+  };
 }
 
 /** What `subnetes trace -o json` answers. */

@@ -196,6 +196,58 @@ describe('the topology page in a browser', function () {
     await isSound(page);
   });
 
+  it('draws peerings, Egresses and floating addresses, and takes an expired MirrorSession for no problem', async () => {
+    const history = History.of(
+      ...campus,
+      'Gateway edge {vpc: default, external: {subnet: campus, addresses: [192.0.2.100]}}',
+      'Egress finance {namespaceSelector: {}, podSelector: {matchLabels: {team: finance}}, gateways: [edge], destinations: [203.0.113.0/24]}',
+      ...[1, 2, 3, 4, 5].flatMap((number) => [
+        `IP t/public-${number} {subnet: campus, addresses: [192.0.2.6${number}], floating: true, target: {kind: Pod, name: db-${number}}}`,
+        `Pod t/db-${number} {nodeName: n1}`,
+      ]),
+      'Pod t/books {nodeName: n1} with {labels: {team: finance}}',
+      'Vpc mill {}',
+      'Subnet floor {vpc: mill, cidrs: [10.12.0.0/24]}',
+      'VpcPeering orders {vpc: mill, peer: default}',
+    );
+    const ended = { type: 'Ready', status: 'False', reason: 'Expired', message: 'Expired.', lastTransitionTime: '' };
+    const session = own('MirrorSession', 'look', { podSelector: {}, sink: { pod: { name: 'books' } } });
+    const { page } = await show([...history.now.objects.values(), { ...session, status: { conditions: [ended] } }], {
+      stored: true,
+    });
+    assert.doesNotMatch(await page.text('.say'), /broken|MirrorSession/);
+    const rowOf = async (key: string) =>
+      String(await page.evaluate(`document.querySelector('.map [data-k="${key}"]').closest('.row').textContent`));
+    assert.match(await rowOf('other/Egress//finance'), /edge.*finance.*203.0.113.0\/24.*books/);
+    assert.match(await rowOf('other/IP/t/public-1'), /public-1.*192.0.2.61.*db/);
+    assert.match(await rowOf('other/VpcPeering//orders'), /mill.*orders.*default.*10.12.0.0\/24/);
+    assert.doesNotMatch(await page.text('.map'), /nothing leaves|public-5/);
+    assert.equal(await page.evaluate('document.querySelectorAll(".map .peered").length'), 1);
+    await isSound(page);
+    await page.click('.map [data-open]');
+    await page.click('[data-k="other/IP/t/public-5"]');
+    assert.match(await page.text('.side'), /192.0.2.65.*Pod db-5.*edge/);
+    await isSound(page);
+  });
+
+  it('counts every kind in a plan, and shows the pods that a policy closes', async () => {
+    const policy = {
+      kind: 'NetworkPolicy',
+      metadata: { name: 'deny', namespace: 'shop-web' },
+      spec: { podSelector: {} },
+    };
+    const planned = [policy, own('Vpc', 'mill', {}), subnet('mill', 'floor', '10.12.0.0/24')];
+    const source = { version: async () => '', objects: async () => planned, close: async () => {} };
+    const { page } = await show(few, { planned: source });
+    await page.click('.views [value=plan]');
+    assert.match(await page.text('.say'), /3 added, 0 changed, 0 removed/);
+    assert.match(await page.text('.map'), /shop.*mill.*floor.*1 other Vpc not touched/);
+    assert.ok(await page.evaluate('!!document.querySelector(".map [data-k=\\"workload/shop-web/web\\"] .op.change")'));
+    await page.click('.say [data-k="other/NetworkPolicy/shop-web/deny"]');
+    assert.match(await page.text('.side'), /kubectl describe networkpolicy -n shop-web deny/);
+    await isSound(page);
+  });
+
   it('stays readable with 300 Subnets, and finds one of 5,000 pods by its address', async () => {
     const { page } = await show(many(), { stored: true });
     assert.match(await page.text('.say'), /12 Vpcs, 300 Subnets, 0 Gateways, 5,000 pods/);

@@ -126,7 +126,7 @@ describe('the topology page', () => {
       const { notes, changes } = planOverlay('', { objects, rows: [], pods: [loss] }, page(start()));
       return [notes, changes.map(({ effect }) => effect)];
     };
-    const text = '1 pods of namespace t lose something.';
+    const text = 'Pod t/a: lose something.';
     assert.deepEqual(overlay([{ object: 'Subnet/default', action: 'change' }]), [[], [text]]);
     assert.deepEqual(overlay([]), [[text], []]);
   });

@@ -6,6 +6,7 @@ import { isOptional, type SourceKind, sources } from '../../../src/model/sources
 import type { ManifestObject } from '../../../src/preview/documents.ts';
 import type { Api } from '../cluster/api.ts';
 import { mayList } from '../cluster/cluster-objects.ts';
+import { readKinds } from '../cluster/reading.ts';
 import { readObjects, versionOf } from '../manifests/manifest-files.ts';
 
 /** Objects, and whether they are still the same. */
@@ -41,8 +42,8 @@ export const fixedSource = (objects: readonly ManifestObject[]): ObjectSource =>
 export async function clusterSource(api: Api, signal: AbortSignal): Promise<ObjectSource> {
   let changes = 0;
   const kinds = Object.entries(sources) as [SourceKind, { readonly type: ResourceType }][];
-  const permitted = await Promise.all(
-    kinds.map(async ([kind, { type }]) => ((await mayList(api, type)) ? [{ kind, type }] : [])),
+  const permitted = await readKinds(kinds, async ([kind, { type }]) =>
+    (await mayList(api, type)) ? [{ kind, type }] : [],
   );
   const watched = permitted.flat().map(({ kind, type }) => {
     const reflector = new Reflector<KubeObject>(api.client, type, {
@@ -56,7 +57,7 @@ export async function clusterSource(api: Api, signal: AbortSignal): Promise<Obje
   });
   // One listener for each kind; Node.js warns about more than ten.
   setMaxListeners(0, signal);
-  await Promise.all(watched.map(({ reflector }) => reflector.synced(signal)));
+  await readKinds(watched, ({ reflector }) => reflector.synced(signal));
   return {
     version: async () => String(changes),
     objects: async () =>

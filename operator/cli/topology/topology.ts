@@ -7,7 +7,7 @@ import { Api } from '../cluster/api.ts';
 import { type ClusterFlags, connectionOf, NoKubeconfig } from '../cluster/kubeconfig.ts';
 import { UsageError } from '../errors.ts';
 import { clusterToChange } from '../manifests/plan.ts';
-import { type Format, result } from '../report.ts';
+import { type Format, print, result } from '../report.ts';
 import { pictureOf, serveTopology } from './server.ts';
 import { clusterSource, fixedSource, manifestSource } from './sources.ts';
 
@@ -44,7 +44,8 @@ export async function showTopology(paths: readonly string[], flags: TopologyFlag
     await serveTopology(
       source,
       flags.port,
-      (url) => console.log(`The page is at ${url}${view === undefined ? '' : `#view=${view}`} until you press Ctrl+C.`),
+      (url) =>
+        print('stdout', `The page is at ${url}${view === undefined ? '' : `#view=${view}`} until you press Ctrl+C.`),
       signal,
     );
   } finally {

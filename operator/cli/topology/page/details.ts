@@ -4,10 +4,14 @@ import { parseCidr } from '../../../../src/net/cidr.ts';
 import { egressSection } from './egress.ts';
 import { addresses, age, changeMark, count, element, esc, mark, plural, shortened, soft, sum } from './format.ts';
 import {
+  type Egress,
+  type Floating,
   fullName,
   type Gateway,
+  gatewaysOf,
   type Model,
   type Node,
+  type Peering,
   type Physical,
   type Subnet,
   type Thing,
@@ -26,7 +30,9 @@ export function drawDetails({ model, state }: View): void {
   side.innerHTML = [
     `<button class="close" aria-label="Close" data-go="sel">×</button><p class="soft">${esc(thing.title)}</p><h2>${esc(fullName(thing))}</h2>`,
     ...boxes(model, thing),
-    sender ? egressSection(model, sender) + isolationSection(model, sender.subnet) : '',
+    sender
+      ? egressSection(model, sender) + peersSection(model, sender.subnet) + isolationSection(model, sender.subnet)
+      : '',
     ownSections(model, thing),
     `<h3>On the command line</h3><div class="cmd"><code>${command}</code> <button class="link" data-copy="${command}">Copy</button></div>`,
   ].join('');
@@ -54,12 +60,17 @@ const shortNames = {
   physical: 'vprov',
   node: 'vnode',
   pod: 'pod',
+  peering: 'vpeer',
+  egress: 'vout',
+  floating: 'vaddr',
 } as const;
 
 function commandFor(thing: Thing): string {
   const namespace = thing.namespace ? ` -n ${thing.namespace}` : '';
   if (thing.role === 'workload') return `kubectl get ips${namespace}`;
-  const kind = thing.role === 'other' ? `${thing.kind.toLowerCase()}.subnetes.io` : shortNames[thing.role];
+  // Of Kubernetes' own kinds the page has no problems, only what a plan changes. "ip" alone is one of theirs.
+  const group = thing.problem || thing.title === 'IP' ? '.subnetes.io' : '';
+  const kind = thing.role === 'other' ? `${thing.kind.toLowerCase()}${group}` : shortNames[thing.role];
   return `kubectl describe ${kind}${namespace} ${thing.name}`;
 }
 
@@ -93,6 +104,11 @@ function ownSections(model: Model, thing: Thing): string {
       return physicalSections(model, thing);
     case 'node':
       return nodeSections(model, thing);
+    case 'peering':
+      return peeringSections(model, thing);
+    case 'egress':
+    case 'floating':
+      return passageSections(model, thing);
     default:
       return '';
   }
@@ -154,6 +170,33 @@ function vpcSections(model: Model, { name, peers, attachedNodes }: Vpc): string 
       ? `${plural(attachedNodes, 'node reaches', 'nodes reach')} its pods.`
       : 'Nodes reach its pods with probes only.';
   return `<h3>Egress paths</h3>${terms(lanes)}<h3>Joined with</h3><p>${links(model, 'vpc', peers) || 'no other Vpc'}</p><h3>Nodes</h3><p>${nodes}</p>`;
+}
+
+function peeringSections(model: Model, { vpc, peer, cidrs, peerCidrs }: Peering): string {
+  const side = (from: string, to: string, ranges: readonly string[]): string =>
+    `<h3>What ${model.link(`vpc/${from}`)} reaches in ${model.link(`vpc/${to}`)}</h3><p>${ranges.length > 0 ? lines(ranges) : 'nothing'}</p>`;
+  return side(vpc, peer, peerCidrs) + side(peer, vpc, cidrs);
+}
+
+function passageSections(model: Model, passage: Egress | Floating): string {
+  const pods = model
+    .workloadsUsing(passage)
+    .flatMap(({ namespace, pods }) => pods.flatMap(([name]) => model.named('pod', `${namespace}/${name}`) ?? []));
+  const own =
+    passage.role === 'egress'
+      ? `<h3>Destinations</h3><p>${passage.destinations ? lines(passage.destinations) : 'everything outside the Vpc'}</p>`
+      : `<h3>Floating addresses</h3><p>${lines(passage.addresses)}</p><h3>Target</h3><p>${esc(passage.target ? `${passage.target.kind} ${passage.target.name}` : 'none')}</p>`;
+  const gateways = links(model, 'gateway', gatewaysOf(passage)) || 'none';
+  return `${own}<h3>Gateways</h3><p>${gateways}</p><h3>${plural(pods.length, 'pod')}</h3>${podLinks(model, pods)}`;
+}
+
+/** What the pods of a Vpc reach in other Vpcs. */
+function peersSection(model: Model, { vpc }: Subnet): string {
+  const peers = model.peeringsOf(vpc).map((each) => {
+    const [other, ranges] = each.vpc === vpc ? [each.peer, each.peerCidrs] : [each.vpc, each.cidrs];
+    return [model.link(each.key, other), ranges.length > 0 ? lines(ranges) : 'nothing'] as const;
+  });
+  return peers.length === 0 ? '' : `<h3>What its Vpc reaches in peers</h3>${terms(peers)}`;
 }
 
 function physicalSections(model: Model, physical: Physical): string {

@@ -78,7 +78,7 @@ export interface Hop {
 export const hopMark = ({ number, drop }: Hop): string =>
   `<span class="no${drop ? ' drop' : ''}">${drop ? '✕' : number}</span>`;
 
-export function changeMark({ op }: PlanChange): string {
+export function changeMark({ op }: Pick<PlanChange, 'op'>): string {
   const [label, sign] = { add: ['added', '+'], change: ['changed', '~'], remove: ['removed', '−'] }[op];
   return `<span class="op ${op}" role="img" aria-label="${label}">${sign}</span>`;
 }

@@ -15,10 +15,10 @@ import {
   soft,
   words,
 } from './format.ts';
-import { changeKey } from './model.ts';
+import { keyOf } from './model.ts';
 import type { View } from './view.ts';
 
-export function drawFilters({ model: { picture }, state }: View): void {
+export function drawFilters({ model: { picture, vpcs }, state }: View): void {
   const options = (id: 'vpc' | 'ns' | 'health', first: string, names: readonly string[]): void => {
     const select = element(`#${id}`);
     const rest = names.map((name) => `<option${state[id] === name ? ' selected' : ''}>${esc(name)}</option>`);
@@ -28,7 +28,7 @@ export function drawFilters({ model: { picture }, state }: View): void {
   options(
     'vpc',
     'All Vpcs',
-    picture.vpcs.map(({ name }) => name),
+    vpcs.map(({ name }) => name),
   );
   options('ns', 'All namespaces', [...new Set(picture.workloads.map(({ namespace }) => namespace))].sort());
   options('health', 'Any health', ['with problems', 'nearly full']);
@@ -72,16 +72,16 @@ function traceHeadline({ model }: View, trace: TraceOverlay): string {
   ].join('');
 }
 
-function planHeadline(view: View, { title, notes, changes }: PlanOverlay): string {
+function planHeadline(view: View, { title, notes, gains, changes }: PlanOverlay): string {
   const number = (op: string): number => changes.filter((change) => change.op === op).length;
   const warnings = changes.filter(({ warn }) => warn).length;
   const rows = changes
-    .toSorted((a, b) => Number(b.warn) - Number(a.warn))
+    .toSorted((a, b) => Number(b.warn) - Number(a.warn) || Number(a.kind === 'Pod') - Number(b.kind === 'Pod'))
     .map((change) =>
       row(view, {
-        keys: [changeKey(change)],
+        keys: [keyOf(change)],
         sign: change.warn ? mark('risk') : '<span></span>',
-        what: `${changeMark(change)} ${soft(change.kind)} <b>${shortened(change.name)}</b>`,
+        what: `${changeMark(change)} ${soft(change.kind)} <b>${shortened(change.namespace ? `${change.namespace}/${change.name}` : change.name)}</b>`,
         fact: esc(change.effect),
         when: '',
       }),
@@ -91,6 +91,7 @@ function planHeadline(view: View, { title, notes, changes }: PlanOverlay): strin
     soft(`if ${title} is applied${warnings > 0 ? `; check ${plural(warnings, 'change')} first` : ''}`),
     ...notes.map((note) => `<p>${mark('risk')} ${esc(note)}</p>`),
     `<ol class="list">${rows.join('')}</ol>`,
+    ...gains.map((gain) => `<p>${mark('good')} ${esc(gain)}</p>`),
   ].join('');
 }
 

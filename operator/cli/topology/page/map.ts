@@ -1,20 +1,9 @@
 /** Draws the picture: a row for each Subnet, from the outside on the left to the pods on the right. */
 import { parseCidr } from '../../../../src/net/cidr.ts';
-import {
-  changeMark,
-  count,
-  element,
-  elements,
-  esc,
-  hopMark,
-  list,
-  mark,
-  plural,
-  shortened,
-  soft,
-  sum,
-} from './format.ts';
-import { activeNode, type Gateway, type Lane, type Subnet, type Workload } from './model.ts';
+import { button, empty, podCount, podsCell } from './cells.ts';
+import { drawPeeringLines, type Passage, passageCells, passagesOf, peeringRow } from './connections.ts';
+import { count, element, elements, esc, list, plural, soft, sum } from './format.ts';
+import { activeNode, type Gateway, type Lane, type Subnet } from './model.ts';
 import { nodesKey, type View } from './view.ts';
 
 const heads = [
@@ -27,7 +16,6 @@ const heads = [
   'Addresses used',
   'Pods, by workload',
 ];
-const empty = '<span></span>';
 /** The share of its addresses from which a Subnet is nearly full. */
 const nearlyFull = 0.85;
 
@@ -37,32 +25,48 @@ let scrolledTo = '';
 /** @param focused the key of the button that the Tab key reaches */
 export function drawMap(view: View, focused: string | undefined): void {
   const { model, state, trace } = view;
-  const isTouched = ({ subnets, gateways }: Lane): boolean =>
-    [...subnets, ...gateways].some(({ key }) => model.changes.has(key) || (trace && view.lit.has(key)));
+  const isTouched = ({ key }: { readonly key: string }): boolean =>
+    model.isTouched(key) || (!!trace && view.lit.has(key));
   const onlyTouched = (model.plan || trace) && !state.all;
-  const chosen = model.picture.vpcs
+  const chosen = model.vpcs
     .filter(({ name }) => !state.vpc || name === state.vpc)
-    .map(({ name }) => model.lanes(name));
-  const touched = chosen.filter((lanes) => !onlyTouched || lanes.some(isTouched));
+    .map((vpc) => ({ vpc, lanes: model.lanes(vpc.name), peerings: model.peeringsOf(vpc.name) }));
+  const touched = chosen.filter(
+    ({ vpc, lanes, peerings }) =>
+      !onlyTouched ||
+      (model.plan && isTouched(vpc)) ||
+      [...peerings, ...lanes.flatMap((lane) => [...lane.subnets, ...lane.gateways, ...lane.passages])].some(isTouched),
+  );
   const vpcs = touched
-    .map((lanes) => lanes.flatMap((lane) => filtered(view, lane)))
-    .filter((lanes) => lanes.length > 0);
-  const shown = sum(vpcs.flat(), ({ subnets }) => subnets.length);
+    .map(({ vpc, lanes, peerings }) => ({
+      name: vpc.name,
+      lanes: lanes.flatMap((lane) => filtered(view, lane)),
+      peerings: peerings.filter((each) => passes(view, each)),
+    }))
+    .filter(({ lanes, peerings }) => lanes.length + peerings.length > 0);
+  const shown = sum(
+    vpcs.flatMap(({ lanes }) => lanes),
+    ({ subnets }) => subnets.length,
+  );
   const hidden = chosen.length - touched.length;
   element('.map').innerHTML = [
     `<div class="row heads" role="row">${heads.map((head) => `<span role="columnheader">${head}</span>`).join('')}</div>`,
     state.vpc || state.ns || state.health
       ? `<p class="note">${shown} of ${plural(model.subnets.length, 'Subnet')} shown. <button class="link" data-go="vpc,ns,health">Show all</button></p>`
       : '',
-    ...vpcs.map(
-      (lanes) =>
-        `<section class="vpc" role="rowgroup" aria-label="Vpc ${esc(lanes[0]?.vpc)}">${lanes.map((lane, index) => laneRows(view, lane, index === 0)).join('')}</section>`,
-    ),
+    ...vpcs.map(({ name, lanes, peerings }) => {
+      const rows = [
+        ...lanes.map((lane, index) => laneRows(view, lane, index === 0)),
+        ...peerings.map((peering, index) => peeringRow(view, peering, name, lanes.length + index === 0)),
+      ];
+      return `<section class="vpc" role="rowgroup" aria-label="Vpc ${esc(name)}">${rows.join('')}</section>`;
+    }),
     hidden > 0
       ? `<p class="note">${plural(hidden, 'other Vpc')} not touched. <button class="link" data-all="1">Show</button></p>`
       : '',
   ].join('');
   countHiddenWorkloads();
+  drawPeeringLines(view);
   const buttons = elements('.map .k');
   (buttons.find(({ dataset }) => dataset.k === focused) ?? buttons[0])?.setAttribute('tabindex', '0');
   if (state.sel !== scrolledTo) scrollToSelected();
@@ -93,45 +97,41 @@ function scrollToSelected(): void {
 }
 
 /** A lane with the Subnets that pass the filters; nothing if neither they nor its Gateways do. */
-function filtered({ model, state: { ns, health } }: View, lane: Lane): readonly Lane[] {
+function filtered(view: View, lane: Lane): readonly Lane[] {
+  const { model, state } = view;
+  const { ns, health } = state;
   const subnets = lane.subnets.filter((subnet) => {
     const workloads = model.workloadsOf(subnet.name);
     if (ns && !workloads.some(({ namespace }) => namespace === ns)) return false;
     if (health === 'with problems') return model.severityOf(subnet.key) || workloads.some(({ waiting }) => waiting > 0);
     return health !== 'nearly full' || usedShare(subnet) >= nearlyFull;
   });
-  const passes = ({ key }: Gateway) => !ns && (!health || (health === 'with problems' && model.severityOf(key)));
-  return subnets.length > 0 || lane.gateways.some(passes) ? [{ ...lane, subnets }] : [];
+  const passages = lane.passages.filter((each) =>
+    ns && !health ? model.workloadsUsing(each).some(({ namespace }) => namespace === ns) : passes(view, each),
+  );
+  const isShown = subnets.length + passages.length > 0 || lane.gateways.some((each) => passes(view, each));
+  return isShown ? [{ ...lane, subnets, passages }] : [];
 }
+
+/** Whether the filters show an object that has no pods or addresses of its own. */
+const passes = ({ model, state: { ns, health } }: View, { key }: { readonly key: string }): boolean =>
+  !ns && (!health || (health === 'with problems' && model.severityOf(key) !== undefined));
 
 /** An IPv6 range is never full, and gets a sliver. */
 const usedShare = ({ ipv4 }: Subnet): number => (ipv4 ? Number(ipv4.used) / Number(ipv4.total) || 0 : 0.02);
-
-/** The button of an object, with its marks. */
-function button(
-  { model, state, hops, lit }: View,
-  key: string,
-  text: string,
-  { isName = true, label = '', isLit = lit.has(key) } = {},
-): string {
-  const [change, hop] = [model.changes.get(key), hops.get(key)];
-  const attributes = `${state.sel === key ? ' aria-current="true"' : ''}${label ? ` aria-label="${esc(label)}"` : ''}`;
-  const marks = `${change ? changeMark(change) : ''}${hop ? hopMark(hop) : ''}${mark(model.severityOf(key))}`;
-  const classes = `label${isName ? ' name' : ''}${change?.op === 'remove' ? ' gone' : ''}`;
-  return `<button class="k${isLit ? ' lit' : ''}" data-k="${esc(key)}" tabindex="-1"${attributes}>${marks}<span class="${classes}">${shortened(text)}</span></button>`;
-}
 
 function laneRows(view: View, lane: Lane, isFirst: boolean): string {
   const { model, state, lit } = view;
   const { subnets, gateways } = lane;
   const many = model.subnets.length > 40;
   const folded = subnets.length > 3 && many !== state.open.split(',').includes(lane.id) && !state.ns && !state.health;
-  const isPinned = ({ key }: Subnet) => lit.has(key) || model.severityOf(key) || model.changes.has(key);
-  const rows: readonly (Subnet | 'fold')[] = [
+  const isPinned = ({ key }: Subnet) => lit.has(key) || model.severityOf(key) || model.isTouched(key);
+  const rows: readonly (Subnet | Passage | 'fold')[] = [
     ...(folded || (many && subnets.length > 3) ? (['fold'] as const) : []),
     ...(folded ? subnets.filter(isPinned) : subnets),
+    ...passagesOf(view, lane),
   ];
-  const isLit = (row: Subnet | 'fold' | undefined): boolean => typeof row === 'object' && lit.has(row.key);
+  const isLit = (row: (typeof rows)[number] | undefined): boolean => typeof row === 'object' && lit.has(row.key);
   const lastLit = rows.findLastIndex(isLit);
   const vpc = `vpc/${lane.vpc}`;
   // A pod with an Egress or a floating address leaves through the Gateway of another lane.
@@ -148,7 +148,14 @@ function laneRows(view: View, lane: Lane, isFirst: boolean): string {
     const cells = [
       outsideCells(view, lane, index, lastLit >= 0),
       index === 0 ? `<span class="cell${row ? ' wire in' : ''}${lastLit >= 0 ? ' on' : ''}">${router}</span>` : empty,
-      row ? branch + (row === 'fold' ? foldCells(view, lane, folded) : subnetCells(view, row)) : empty,
+      row
+        ? branch +
+          (row === 'fold'
+            ? foldCells(view, lane, folded)
+            : row.role === 'subnet'
+              ? subnetCells(view, row)
+              : passageCells(view, row))
+        : empty,
     ];
     return `<div class="row${isLit(row) ? ' here' : ''}" role="row">${cells.join('')}</div>`;
   }).join('');
@@ -163,12 +170,14 @@ function tree(lines: readonly (readonly [path: string, isDrawn: boolean, isLit: 
 }
 
 /** The first two cells of a row: the physical network and the Gateway, or what stands in their place. */
-function outsideCells(view: View, { through, gateways }: Lane, index: number, hasLitSubnet: boolean): string {
+function outsideCells(view: View, { vpc, through, gateways }: Lane, index: number, hasLitSubnet: boolean): string {
   const { model, state, lit, trace } = view;
   const gateway = gateways[index];
   if (!gateway) {
     if (index > 0) return empty + empty;
-    if (through !== 'node') return `<span class="cell soft">nothing leaves</span>${empty}`;
+    const isPeered = model.peeringsOf(vpc).some(({ cidrs, peerCidrs }) => cidrs.length + peerCidrs.length > 0);
+    if (through !== 'node')
+      return `<span class="cell soft">${isPeered ? 'to peers only' : 'nothing leaves'}</span>${empty}`;
     const on = hasLitSubnet && (trace ? trace.leaves : lit.has(nodesKey)) ? ' on' : '';
     return `<span class="cell wire soft${on}">nodes’ network</span><span class="cell wire soft${on}">each pod’s own node</span>`;
   }
@@ -206,8 +215,6 @@ function gatewayNodes({ nodes }: Gateway): string {
     );
   return `<span class="nodes">${marks.join('')}</span>`;
 }
-
-const podCount = (workloads: readonly Workload[]): number => sum(workloads, ({ pods }) => pods.length);
 
 /** The row that stands for all Subnets of a lane. */
 function foldCells({ model }: View, { id, subnets }: Lane, folded: boolean): string {
@@ -248,19 +255,4 @@ function useCell(subnet: Subnet): string {
   const width = Math.max(share * 100, share > 0 ? 3 : 0);
   const meter = `<span class="meter${share >= nearlyFull ? ' full' : ''}" aria-hidden="true"><i style="width:${width}%"></i></span>`;
   return `<span class="use">${meter}<span>${esc(ipv4.used)} ${soft(`of ${count(ipv4.total)}`)}</span></span>`;
-}
-
-/** The workloads of a Subnet: lit ones first, then those with waiting pods, then the largest. */
-function podsCell(view: View, workloads: readonly Workload[]): string {
-  const rank = ({ key, waiting }: Workload): number => (view.lit.has(key) ? 2 : 0) + (waiting > 0 ? 1 : 0);
-  const hasNamespaces = new Set(workloads.map(({ namespace }) => namespace)).size > 1;
-  const items = workloads
-    .toSorted((a, b) => rank(b) - rank(a) || b.pods.length - a.pods.length)
-    .slice(0, 12)
-    .map(({ key, namespace, name, waiting, pods: { length } }) => {
-      const label = button(view, key, hasNamespaces ? `${namespace}/${name}` : name, { isName: false });
-      if (waiting > 0) return `<li>${mark('broken')}${label}<b>${length - waiting} of ${length}</b></li>`;
-      return `<li>${label}${length > 1 ? soft(length) : ''}</li>`;
-    });
-  return `<span class="pods"><span>${podCount(workloads) || soft(0)}</span><ul>${items.join('')}</ul>${soft('')}</span>`;
 }

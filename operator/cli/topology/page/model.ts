@@ -1,8 +1,11 @@
 /** The server's data with an index by key, such as `subnet/web`, and its problems. */
 import type {
+  EgressEntry,
+  FloatingEntry,
   GatewayEntry,
   NodeEntry,
   OtherEntry,
+  PeeringEntry,
   Picture,
   PlanChange,
   PlanOverlay,
@@ -29,6 +32,9 @@ export type Gateway = Keyed<'gateway', GatewayEntry>;
 export type Vpc = Keyed<'vpc', VpcEntry>;
 export type Node = Keyed<'node', NodeEntry>;
 export type Physical = Keyed<'physical', ProviderNetworkEntry>;
+export type Peering = Keyed<'peering', PeeringEntry>;
+export type Egress = Keyed<'egress', EgressEntry>;
+export type Floating = Keyed<'floating', FloatingEntry>;
 /** `waiting`: how many of its pods have no address. */
 export type Workload = Keyed<'workload', WorkloadEntry & { readonly waiting: number }>;
 export type Pod = Keyed<
@@ -46,7 +52,18 @@ export type Pod = Keyed<
     readonly egress: readonly EgressPath[] | undefined;
   }
 >;
-export type Thing = Subnet | Gateway | Vpc | Node | Physical | Workload | Pod | Keyed<'other', OtherEntry>;
+export type Thing =
+  | Subnet
+  | Gateway
+  | Vpc
+  | Node
+  | Physical
+  | Workload
+  | Pod
+  | Peering
+  | Egress
+  | Floating
+  | Keyed<'other', OtherEntry>;
 
 /** Objects of one kind with the same message. */
 export interface ProblemGroup extends Problem {
@@ -62,9 +79,20 @@ export interface Lane {
   readonly through: EgressPath['through'];
   readonly gateways: readonly Gateway[];
   readonly subnets: readonly Subnet[];
+  /** The Egresses and floating addresses that use its Gateways. */
+  readonly passages: readonly (Egress | Floating)[];
 }
 
-export const changeKey = ({ kind, name }: PlanChange): string => `${kind.toLowerCase()}/${name}`;
+/** Kinds whose keys begin with their role. */
+const roles: ReadonlyMap<string, string> = new Map(
+  Object.entries({ Subnet: 'subnet', Gateway: 'gateway', Vpc: 'vpc', Node: 'node', ProviderNetwork: 'physical' }),
+);
+
+/** The key of an object of any kind. */
+export function keyOf({ kind, namespace = '', name }: Pick<PlanChange, 'kind' | 'namespace' | 'name'>): string {
+  if (kind === 'Pod') return `pod/${namespace}/${name}`;
+  return roles.has(kind) ? `${roles.get(kind)}/${name}` : `other/${kind}/${namespace}/${name}`;
+}
 
 /** The objects of a picture, with or without those of its plan. */
 export class Model {
@@ -77,14 +105,19 @@ export class Model {
   /** Those of type Overlay, which are the rows of the picture. */
   readonly subnets: readonly Subnet[];
   readonly gateways: readonly Gateway[];
+  readonly vpcs: readonly Vpc[];
+  readonly peerings: readonly Peering[];
   readonly problems: readonly ProblemGroup[];
+  readonly #passages: readonly (Egress | Floating)[];
+  /** Keys of what a plan changes, and of the pods, workloads and Subnets that notice it. */
+  readonly #touched: ReadonlySet<string>;
   readonly #workloads = new Map<string, Workload[]>();
   readonly #problemOf: ReadonlyMap<string, ProblemGroup>;
 
   constructor(picture: Picture, plan: PlanOverlay | undefined) {
     this.picture = picture;
     this.plan = plan;
-    this.changes = new Map(plan?.changes.map((change) => [changeKey(change), change]));
+    this.changes = new Map(plan?.changes.map((change) => [keyOf(change), change]));
     const add = (thing: Thing) => this.things.set(thing.key, thing);
     const keyed = <Role extends string, T extends { readonly name: string }>(role: Role, title: string, entry: T) => ({
       ...entry,
@@ -92,21 +125,38 @@ export class Model {
       title,
       key: `${role}/${entry.name}`,
     });
+    /** The entries of a kind, and after them those that the plan adds or changes. */
+    const planned = <T extends { readonly name: string }>(kind: string, now: readonly T[], then: readonly T[] = []) => {
+      const all = [...now, ...then.filter((entry) => this.changes.has(keyOf({ ...entry, kind })))];
+      return all.map((entry) => ({ ...entry, title: kind, key: keyOf({ ...entry, kind }) }));
+    };
+    const after = plan?.after;
+    for (const entry of picture.others) add({ ...entry, role: 'other', title: entry.kind, key: keyOf(entry) });
     for (const entry of picture.nodes) add(keyed('node', 'Node', entry));
-    for (const entry of picture.providerNetworks) add(keyed('physical', 'ProviderNetwork', entry));
-    for (const entry of picture.vpcs) add(keyed('vpc', 'Vpc', entry));
+    for (const entry of planned('ProviderNetwork', picture.providerNetworks, after?.providerNetworks))
+      add({ ...entry, role: 'physical' });
+    for (const entry of planned('Vpc', picture.vpcs, after?.vpcs)) add({ ...entry, role: 'vpc' });
+    for (const entry of planned('VpcPeering', picture.peerings, after?.peerings)) add({ ...entry, role: 'peering' });
+    for (const entry of planned('Egress', picture.egresses, after?.egresses)) add({ ...entry, role: 'egress' });
+    for (const entry of planned('IP', picture.floatingAddresses, after?.floatingAddresses))
+      add({ ...entry, role: 'floating' });
     for (const entry of picture.gateways) add(keyed('gateway', 'Gateway', entry));
     for (const entry of picture.subnets) add(keyed('subnet', 'Subnet', entry));
-    for (const change of this.changes.values()) {
-      const subnet = change.kind === 'Subnet' && (change.object ?? change.set);
-      const gateway = change.kind === 'Gateway' && (change.object ?? change.set);
-      if (subnet) add(keyed('subnet', 'Subnet', subnet));
-      if (gateway) add(keyed('gateway', 'Gateway', gateway));
+    for (const entry of after?.workloads ?? picture.workloads) this.#addWorkload(entry);
+    for (const [key, { kind, namespace = '', name, object, set }] of this.changes) {
+      const entry = object ?? set;
+      if (entry) add('cidrs' in entry ? keyed('subnet', kind, entry) : keyed('gateway', kind, entry));
+      else if (!this.get(key)) add({ role: 'other', title: kind, key, kind, namespace, name });
     }
-    for (const entry of picture.workloads) this.#addWorkload(entry);
-    for (const entry of picture.others)
-      add({ ...entry, role: 'other', title: entry.kind, key: `other/${entry.kind}/${entry.namespace}/${entry.name}` });
+    const noticing = (plan?.pods ?? []).flatMap((name) => this.named('pod', name) ?? []);
+    this.#touched = new Set([
+      ...this.changes.keys(),
+      ...noticing.flatMap(({ key, workload, subnet }) => [key, workload, `subnet/${subnet}`]),
+    ]);
     const all = [...this.things.values()];
+    this.peerings = all.filter((each) => each.role === 'peering');
+    this.#passages = all.filter((each) => each.role === 'egress' || each.role === 'floating');
+    this.vpcs = this.#besideTheirPeers(all.filter((each) => each.role === 'vpc'));
     this.subnets = all.filter((each) => each.role === 'subnet').filter(({ type }) => type === 'Overlay');
     this.gateways = all.filter((each) => each.role === 'gateway');
     this.problems = this.#groupProblems();
@@ -124,6 +174,27 @@ export class Model {
 
   workloadsOf(subnet: string): readonly Workload[] {
     return this.#workloads.get(subnet) ?? [];
+  }
+
+  /** The workloads with the pods that use an Egress or a floating address, each with those pods alone. */
+  workloadsUsing(passage: Egress | Floating): readonly Workload[] {
+    const [kind, name] = passage.role === 'egress' ? ['Egress', passage.name] : ['IP', fullName(passage)];
+    return [...this.#workloads.values()].flat().flatMap((workload) => {
+      const paths = new Map(Object.entries(workload.egress ?? {}));
+      if (paths.size === 0) return [];
+      const pods = workload.pods.filter(([pod]) =>
+        paths.get(pod)?.some(({ by }) => by.kind === kind && by.name === name),
+      );
+      return pods.length === 0 ? [] : [{ ...workload, pods, waiting: 0 }];
+    });
+  }
+
+  peeringsOf(vpc: string | undefined): readonly Peering[] {
+    return this.peerings.filter((each) => each.vpc === vpc || each.peer === vpc);
+  }
+
+  isTouched(key: string): boolean {
+    return this.#touched.has(key);
   }
 
   problemOf(key: string): ProblemGroup | undefined {
@@ -148,21 +219,36 @@ export class Model {
 
   /** The lanes of a Vpc: Gateways first, also those that no Subnet uses, then the nodes, then Subnets that nothing leaves. */
   lanes(vpc: string): readonly Lane[] {
-    const found = new Map<string, Lane & { readonly subnets: Subnet[] }>();
+    const found = new Map<string, Lane & { readonly subnets: Subnet[]; readonly passages: (Egress | Floating)[] }>();
     const lane = (through: Lane['through'], names: readonly string[]) => {
       const id = `${vpc}:${through === 'gateways' ? names.join('+') : through === 'node' ? 'Distributed' : 'None'}`;
       const gateways = names.flatMap((name) => this.named('gateway', name) ?? []);
-      const present = found.get(id) ?? { id, vpc, through, gateways, subnets: [] };
+      const present = found.get(id) ?? { id, vpc, through, gateways, subnets: [], passages: [] };
       found.set(id, present);
       return present;
     };
     const subnets = this.subnets.filter((each) => each.vpc === vpc).sort((a, b) => a.name.localeCompare(b.name));
     for (const subnet of subnets) lane(subnet.egress.path.through, subnet.egress.gateways).subnets.push(subnet);
-    const used = new Set(subnets.flatMap(({ egress }) => egress.gateways));
+    for (const each of this.#passages) {
+      const own = each.role === 'egress' ? each.vpc : this.named('gateway', each.gateway)?.vpc;
+      if (own === vpc) lane('gateways', gatewaysOf(each)).passages.push(each);
+    }
+    const used = new Set([...found.values()].flatMap(({ gateways }) => gateways.map(({ name }) => name)));
     for (const { name } of this.gateways.filter((each) => each.vpc === vpc))
       if (!used.has(name)) lane('gateways', [name]);
     const rank = ({ through }: Lane) => ['gateways', 'node', 'physical', 'nothing'].indexOf(through);
     return [...found.values()].sort((a, b) => rank(a) - rank(b) || a.id.localeCompare(b.id));
+  }
+
+  /** In their order, but each Vpc is followed by its peers. */
+  #besideTheirPeers(vpcs: readonly Vpc[]): readonly Vpc[] {
+    const sorted = new Set<Vpc>();
+    for (const vpc of vpcs) {
+      sorted.add(vpc);
+      for (const { vpc: one, peer } of this.peeringsOf(vpc.name))
+        for (const each of [one, peer].flatMap((name) => this.named('vpc', name) ?? [])) sorted.add(each);
+    }
+    return [...sorted];
   }
 
   #addWorkload(entry: WorkloadEntry): void {
@@ -201,6 +287,9 @@ export class Model {
 
 /** `namespace/name`, or the name alone. */
 export const fullName = ({ namespace, name }: Thing): string => (namespace ? `${namespace}/${name}` : name);
+
+export const gatewaysOf = (passage: Egress | Floating): readonly string[] =>
+  passage.role === 'egress' ? passage.gateways : passage.gateway === undefined ? [] : [passage.gateway];
 
 /** The node that carries a Gateway. */
 export const activeNode = (gateway: Gateway | undefined): string | undefined =>

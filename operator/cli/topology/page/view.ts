@@ -2,7 +2,7 @@
 import type { TraceOverlay } from '../../../../src/preview/topology-data.ts';
 import type { EgressPath } from '../../../../src/topology/egress/egress-paths.ts';
 import type { Hop } from './format.ts';
-import type { Model, Pod, Subnet, Thing } from './model.ts';
+import { gatewaysOf, keyOf, type Model, type Pod, type Subnet, type Thing } from './model.ts';
 import type { State } from './state.ts';
 
 export interface View {
@@ -61,6 +61,9 @@ function pathOfSelected(model: Model, { sel, view }: State): readonly string[] {
   if (!thing) return [];
   const outside = (gateway: string) => [`gateway/${gateway}`, `physical/${model.outsideOf(gateway)?.providerNetwork}`];
   if (thing.role === 'gateway') return [`vpc/${thing.vpc}`, ...outside(thing.name)];
+  if (thing.role === 'vpc') return model.peeringsOf(thing.name).map(({ key }) => key);
+  if (thing.role === 'egress' || thing.role === 'floating')
+    return gatewaysOf(thing).flatMap((name) => [`vpc/${model.named('gateway', name)?.vpc}`, ...outside(name)]);
   const sender = senderOf(model, thing);
   if (!sender) return [];
   const gateways = sender.paths.flatMap(({ gateways, waiting }) => (waiting ? [] : gateways));
@@ -71,6 +74,10 @@ function pathOfSelected(model: Model, { sel, view }: State): readonly string[] {
     // The picture has no object for the nodes' network.
     ...(sender.paths.some(({ through }) => through === 'node') ? [nodesKey] : []),
     ...gateways.flatMap(({ name }) => outside(name)),
+    ...sender.paths.flatMap(({ by: { kind, name: path }, waiting }) => {
+      const [name = '', namespace = ''] = path.split('/').reverse();
+      return kind === 'Subnet' || waiting ? [] : [keyOf({ kind, namespace, name })];
+    }),
   ];
 }
 

@@ -1,0 +1,37 @@
+/** What the rows of the map are made of. */
+import { changeMark, esc, hopMark, mark, shortened, soft, sum } from './format.ts';
+import type { Workload } from './model.ts';
+import type { View } from './view.ts';
+
+export const empty = '<span></span>';
+
+/** The button of an object, with its marks. */
+export function button(
+  { model, state, hops, lit }: View,
+  key: string,
+  text: string,
+  { isName = true, label = '', isLit = lit.has(key) } = {},
+): string {
+  const [change, hop] = [model.changes.get(key), hops.get(key)];
+  const attributes = `${state.sel === key ? ' aria-current="true"' : ''}${label ? ` aria-label="${esc(label)}"` : ''}`;
+  const marks = `${change ? changeMark(change) : key.startsWith('workload/') && model.isTouched(key) ? changeMark({ op: 'change' }) : ''}${hop ? hopMark(hop) : ''}${mark(model.severityOf(key))}`;
+  const classes = `label${isName ? ' name' : ''}${change?.op === 'remove' ? ' gone' : ''}`;
+  return `<button class="k${isLit ? ' lit' : ''}" data-k="${esc(key)}" tabindex="-1"${attributes}>${marks}<span class="${classes}">${shortened(text)}</span></button>`;
+}
+
+export const podCount = (workloads: readonly Workload[]): number => sum(workloads, ({ pods }) => pods.length);
+
+/** The workloads of a row: lit ones first, then those with waiting pods, then the largest. */
+export function podsCell(view: View, workloads: readonly Workload[]): string {
+  const rank = ({ key, waiting }: Workload): number => (view.lit.has(key) ? 2 : 0) + (waiting > 0 ? 1 : 0);
+  const hasNamespaces = new Set(workloads.map(({ namespace }) => namespace)).size > 1;
+  const items = workloads
+    .toSorted((a, b) => rank(b) - rank(a) || b.pods.length - a.pods.length)
+    .slice(0, 12)
+    .map(({ key, namespace, name, waiting, pods: { length } }) => {
+      const label = button(view, key, hasNamespaces ? `${namespace}/${name}` : name, { isName: false });
+      if (waiting > 0) return `<li>${mark('broken')}${label}<b>${length - waiting} of ${length}</b></li>`;
+      return `<li>${label}${length > 1 ? soft(length) : ''}</li>`;
+    });
+  return `<span class="pods"><span>${podCount(workloads) || soft(0)}</span><ul>${items.join('')}</ul>${soft('')}</span>`;
+}

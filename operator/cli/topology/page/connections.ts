@@ -1,0 +1,101 @@
+/** Draws what connects a Vpc besides its Subnets' own egress: peerings, Egresses and floating addresses. */
+import { isIPv6Text } from '../../../../src/net/text.ts';
+import { button, empty, podsCell } from './cells.ts';
+import { element, elements, esc, soft } from './format.ts';
+import { type Egress, type Floating, fullName, type Lane, type Peering } from './model.ts';
+import type { View } from './view.ts';
+
+/** A row of a lane that is no Subnet. `more` is the one that folds the others. */
+export type Passage = Egress | Floating | { readonly role: 'more'; readonly key: string; readonly hidden: number };
+
+/** More of them in one lane are folded. */
+const mostPassages = 4;
+
+/** The Egresses and floating addresses of a lane that get a row. */
+export function passagesOf({ model, state, lit }: View, { id, passages }: Lane): readonly Passage[] {
+  if (passages.length <= mostPassages) return passages;
+  const key = `${id}:more`;
+  const isOpen = state.open.split(',').includes(key);
+  const shown = passages.filter(
+    (each, index) =>
+      isOpen ||
+      index < mostPassages - 1 ||
+      lit.has(each.key) ||
+      model.severityOf(each.key) ||
+      model.isTouched(each.key),
+  );
+  return [...shown, { role: 'more', key, hidden: passages.length - shown.length }];
+}
+
+/** The cells to the right of the router. */
+export function passageCells(view: View, passage: Passage): string {
+  if (passage.role === 'more') {
+    const { key, hidden } = passage;
+    const text = hidden > 0 ? `▸ ${hidden} more` : '▾ fewer';
+    return `<span class="cell"><button class="k" data-open="${esc(key)}" data-k="fold/${esc(key)}" tabindex="-1" aria-expanded="${hidden === 0}">${text}</button></span>`;
+  }
+  const isEgress = passage.role === 'egress';
+  const label = `${passage.title} ${fullName(passage)}`;
+  return [
+    `<span class="cell">${button(view, passage.key, passage.name, { isName: false, label })}${soft(isEgress ? 'Egress' : 'floating')}</span>`,
+    isEgress
+      ? rangesCell('to', passage.destinations ?? [], 'everywhere outside')
+      : rangesCell('', passage.addresses, ''),
+    podsCell(view, view.model.workloadsUsing(passage)),
+  ].join('');
+}
+
+function rangesCell(word: string, ranges: readonly string[], otherwise: string): string {
+  const all = esc(ranges.join(' '));
+  // One range of each family stands in the columns of the Subnets' ranges.
+  const isPair = word === '' && ranges.map(isIPv6Text).join() === 'false,true';
+  const pair = `<span class="ip cell"><span style="flex:0 0 104px">${esc(ranges[0])}</span>${esc(ranges[1])}</span>`;
+  const texts = ranges.length === 0 ? soft(otherwise) : isPair ? pair : `<span class="ip label">${all}</span>`;
+  return `<span class="cell wide" title="${all}">${word && soft(word)}${texts}</span>`;
+}
+
+/** The row of a peering in one of its Vpcs: the other Vpc stands where the outside does. */
+export function peeringRow(view: View, peering: Peering, vpc: string, isFirst: boolean): string {
+  const { key, name } = peering;
+  const [other, ranges] = peering.vpc === vpc ? [peering.peer, peering.peerCidrs] : [peering.vpc, peering.cidrs];
+  const isOn = view.lit.has(key);
+  const wire = `cell wire${view.model.severityOf(key) === 'broken' ? ' cut' : isOn ? ' on' : ''}`;
+  const cells = [
+    `<span class="${wire}">${soft('Vpc')}${button(view, `vpc/${other}`, other, { isName: false, isLit: isOn })}</span>`,
+    `<span class="${wire}">${button(view, key, name, { label: `VpcPeering ${name}` })}${soft('peering')}</span>`,
+    `<span class="cell">${button(view, `vpc/${vpc}`, vpc, { isName: isFirst, isLit: isOn })}</span>`,
+    empty,
+    `<span class="cell">${soft(`reaches in ${other}`)}</span>`,
+    rangesCell('', ranges, 'nothing'),
+  ];
+  return `<div class="row" role="row" data-peering="${esc(key)}">${cells.join('')}</div>`;
+}
+
+/** The margin has room for so many lines side by side. */
+const tracks = 3;
+
+/** Joins the two rows of each peering by a line in the left margin. The selected peering gets a track first. */
+export function drawPeeringLines({ lit }: View): void {
+  const rows = new Map<string, HTMLElement[]>();
+  for (const row of elements('.map [data-peering]')) {
+    const key = row.dataset.peering ?? '';
+    rows.set(key, [...(rows.get(key) ?? []), row]);
+  }
+  const spans = [...rows]
+    .flatMap(([key, [first, second]]) => {
+      const middle = (row: HTMLElement): number => row.offsetTop + row.offsetHeight / 2;
+      return first && second ? [{ isLit: lit.has(key), top: middle(first), bottom: middle(second) }] : [];
+    })
+    .sort((a, b) => Number(b.isLit) - Number(a.isLit) || a.bottom - a.top - (b.bottom - b.top));
+  const taken = Array.from({ length: tracks }, (): typeof spans => []);
+  const lines = spans.flatMap((span) => {
+    const track = taken.findIndex((others) =>
+      others.every(({ top, bottom }) => bottom < span.top || top > span.bottom),
+    );
+    if (track < 0) return [];
+    taken[track]!.push(span);
+    const place = `top:${span.top}px;height:${span.bottom - span.top}px;left:${11 - 4 * track}px;width:${5 + 4 * track}px`;
+    return `<i class="peered${span.isLit ? ' on' : ''}" style="${place}" aria-hidden="true"></i>`;
+  });
+  element('.map').insertAdjacentHTML('beforeend', lines.join(''));
+}
