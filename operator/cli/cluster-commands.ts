@@ -17,13 +17,17 @@ export interface CommandTools {
 
 type Run = <Flags>(action: (flags: Flags, signal: AbortSignal) => Promise<unknown>) => (flags: Flags) => Promise<void>;
 
-const namespace = ['-n, --namespace <name>', 'namespace for names that have none'] as const;
+const namespace = [
+  '-n, --namespace <name>',
+  'namespace for names that have none (default: that of the context)',
+] as const;
+const image = ['--image <name>', "image with Node.js for the command's own pods (default: the installed one)"] as const;
 
 /** Adds them to the program. */
 export function addClusterCommands({ command, run, runTidily, timeout }: CommandTools): void {
   command('trace', 'trace a packet through OVN and show what allows or drops it; exits with 1 if it does not arrive')
-    .argument('<from>', 'sender: a pod (web-0, shop/web-0), node/n1, or an address')
-    .argument('<to>', 'receiver: a pod, svc/db, node/n1, an address, or a host outside')
+    .argument('<from>', 'sender: a pod (web-0, shop/web-0), deploy/web, node/n1, or an address')
+    .argument('<to>', 'receiver: the same, svc/db, or a host as curl takes it (db.shop:80, https://example.com)')
     .argument('[port]', "5432, udp/53, the name of a port, or icmp (default: the receiver's first port)")
     .option(...namespace)
     .option('-6, --ipv6', 'use IPv6 where both ends have both')
@@ -46,6 +50,7 @@ export function addClusterCommands({ command, run, runTidily, timeout }: Command
     .option('--nodes <number>', 'number of nodes to test', Number, 3)
     .option('--outside <host:port>', 'an external host that pods must reach too')
     .option('--junit <file>', 'write the results as JUnit XML as well')
+    .option(...image)
     .addOption(timeout('2m'))
     .action(async (_what: string, flags: CheckFlags) =>
       runTidily<CheckFlags>(async (all, signal) =>
@@ -54,10 +59,11 @@ export function addClusterCommands({ command, run, runTidily, timeout }: Command
     );
 
   command('capture', 'record the packets of a pod as a pcap file, until you press Ctrl+C or the time is over')
-    .argument('<pod>', 'the pod: web-0, shop/web-0')
+    .argument('<pod>', 'the pod: web-0, shop/web-0, deploy/web')
     .argument('[filter...]', 'expression of tcpdump: port 5432')
     .option(...namespace)
     .option('-w, --write <file>', 'file to write; - for standard output (default: POD.pcap)')
+    .option(image[0], image[1].replace('Node.js', 'Node.js and tcpdump'))
     .addOption(timeout('1m'))
     .action(async (pod: string, filter: readonly string[], flags: CaptureFlags) =>
       runTidily<CaptureFlags>(async (all, signal) =>

@@ -18,7 +18,7 @@ import type { UninstallFlags } from './install/uninstall.ts';
 import type { LintFlags } from './manifests/lint.ts';
 import type { MigrateFlags, Plugin } from './manifests/migrate.ts';
 import type { PlanFlags } from './manifests/plan.ts';
-import { endWaiting, type Format, formats, startWaiting } from './report.ts';
+import { endWaiting, type Format, formats, print, printable, startWaiting } from './report.ts';
 import type { TopologyFlags } from './topology/topology.ts';
 
 const stopping = new AbortController();
@@ -27,7 +27,7 @@ let tidies = false;
 process.once('SIGINT', () => {
   stopping.abort(new Error('interrupted'));
   if (tidies) return;
-  console.error('\ninterrupted: run the same command again to go on');
+  print('stderr', '\ninterrupted: run the same command again to go on');
   process.exit(130);
 });
 
@@ -47,6 +47,7 @@ const program = new Command('subnetes')
   .description('Install Subnetes, the network operator on OVN and Open vSwitch, and inspect its networks.')
   .version(packageFile.version, '--version', 'print the version of this program')
   .helpCommand(true)
+  .configureOutput({ outputError: (text, write) => write(printable(text)) })
   .showHelpAfterError('(see --help)')
   .showSuggestionAfterError()
   .exitOverride((error) => process.exit(error.exitCode === 0 ? 0 : 2));
@@ -73,11 +74,11 @@ const run =
       const code = await action(flags, stopping.signal);
       process.exitCode = typeof code === 'number' ? code : 0;
     } catch (error) {
-      endWaiting();
       const { explain } = await import('./errors.ts');
-      console.error(`subnetes: ${stopping.signal.aborted ? 'interrupted' : explain(error)}`);
+      print('stderr', `subnetes: ${stopping.signal.aborted ? 'interrupted' : explain(error)}`);
       process.exitCode = stopping.signal.aborted ? 130 : 1;
     }
+    endWaiting();
   };
 
 /** The same for one that removes what it made, also when it is interrupted. */
@@ -207,8 +208,8 @@ program
   );
 
 command('why', 'explain why a resource is not Ready, or how a pod is connected; exits with 1 if it is not Ready')
-  .argument('<object...>', 'kind and name: pod web-0, vsub/web')
-  .option('-n, --namespace <name>', 'namespace of the object')
+  .argument('<object...>', 'kind and name, as for kubectl: pod web-0, deploy/web, vsub/web')
+  .option('-n, --namespace <name>', 'namespace of the object (default: that of the context)')
   .action(async (words: readonly string[], flags: WhyFlags) =>
     run<WhyFlags>(async (all) => (await import('./commands/why.ts')).explainObject(words, all))(flags),
   );

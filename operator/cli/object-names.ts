@@ -2,25 +2,57 @@
 import { kinds } from '../../src/api/index.ts';
 import type { ResourceType } from '../../src/kube/index.ts';
 import { sources } from '../../src/model/sources.ts';
+import type { Api } from './cluster/api.ts';
+import { isWorkload, podsOfWorkload, workloadTypes } from './cluster/workloads.ts';
 import { UsageError } from './errors.ts';
 
 /**
- * `Pod/shop/web-0` or `Subnet/web`, from `pod web-0`, `pod/web-0`, `shop/web-0` or `vsub web`.
+ * `Pod/shop/web-0` or `Subnet/web`, from `pod web-0`, `pod/web-0`, `web-0`, `shop/web-0`, `vsub web`, `deployment.apps/web` or `db.shop.svc`.
  * @param command the command that was given, for the example in its message
  * @throws UsageError
  */
 export function idOf(words: readonly string[], namespace: string, command: string): string {
   const parts = words.flatMap((word) => word.split('/'));
   const [wanted = ''] = parts;
-  // As for the other commands, NAMESPACE/NAME is a pod.
-  const isPod = words.length === 1 && parts.length === 2 && !typeOf(wanted.toLowerCase());
-  const [kind = '', ...names] = isPod ? ['pod', ...parts] : parts;
-  const type = typeOf(kind.toLowerCase());
+  // As for the other commands, a name without a kind is a pod's, unless it has the form of a Service in DNS.
+  const isBare = words.length === 1 && parts.length <= 2 && wanted !== '' && !typeOf(wanted);
+  const isHost = isBare && parts.length === 1 && hostInCluster(wanted)?.isCertain === true;
+  const [kind = '', ...names] = isBare ? [isHost ? 'service' : 'pod', ...parts] : parts;
+  const type = typeOf(kind);
   const name = names.pop();
   const example = `write the kind and the name, for example: subnetes ${command} pod web-0 -n shop`;
   if (!type && name !== undefined) throw new UsageError(`${kind} is no kind that Subnetes reads: ${example}`);
   if (!type || name === undefined) throw new UsageError(example);
+  const host = type.kind === 'Service' ? hostInCluster(name) : undefined;
+  if (host) return `Service/${host.namespace}/${host.service}`;
   return type.namespaced ? `${type.kind}/${names[0] ?? namespace}/${name}` : `${type.kind}/${name}`;
+}
+
+/** The pods of a workload, the ready ones first; any other object itself. */
+export async function objectsBehind(api: Api, id: string): Promise<readonly string[]> {
+  const [kind = '', namespace = '', name = ''] = id.split('/');
+  if (!isWorkload(kind)) return [id];
+  return (await podsOfWorkload(api, kind, namespace, name)).map((pod) => `Pod/${namespace}/${pod}`);
+}
+
+/** A name of cluster DNS. */
+export interface HostInCluster {
+  readonly service: string;
+  readonly namespace: string;
+  /** One pod behind a headless Service. */
+  readonly hostname: string | undefined;
+  /** Without `.svc` it may be a host outside, too. */
+  readonly isCertain: boolean;
+}
+
+/** Reads `db.shop`, `db.shop.svc.cluster.local` or `db-0.db.shop.svc`. */
+export function hostInCluster(text: string): HostInCluster | undefined {
+  const labels = text.toLowerCase().split('.');
+  const svc = labels.indexOf('svc', 2);
+  const own = svc < 0 ? labels : labels.slice(0, svc);
+  if (own.length < 2 || own.length > 3 || own.includes('')) return undefined;
+  const [namespace = '', service = '', hostname] = own.reverse();
+  return { service, namespace, hostname, isCertain: svc >= 0 };
 }
 
 /** What kubectl calls Kubernetes' own kinds in short. */
@@ -31,14 +63,20 @@ const shortNames: Readonly<Record<string, string>> = {
   ns: 'namespaces',
   netpol: 'networkpolicies',
   cnp: 'clusternetworkpolicies',
-  sts: 'statefulsets',
 };
 
-function typeOf(word: string): ResourceType | undefined {
+/** The kind of `svc`, `Service`, `services`, `deployment.apps` or `subnets.v1alpha1.subnetes.io`. */
+export function typeOf(text: string): ResourceType | undefined {
   const types: readonly (ResourceType & { readonly shortNames?: readonly string[] })[] = [
     ...Object.values(kinds),
+    ...workloadTypes,
     ...Object.values(sources).map(({ type }) => type),
   ];
+  const [word = '', ...rest] = text.toLowerCase().split('.');
   const plural = Object.hasOwn(shortNames, word) ? shortNames[word]! : word;
-  return types.find((type) => [type.kind.toLowerCase(), type.plural, ...(type.shortNames ?? [])].includes(plural));
+  return types.find(
+    ({ kind, group, version, ...type }) =>
+      [kind.toLowerCase(), type.plural, ...(type.shortNames ?? [])].includes(plural) &&
+      (rest.length === 0 || [group, `${version}.${group}`].includes(rest.join('.'))),
+  );
 }

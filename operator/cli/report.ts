@@ -1,37 +1,70 @@
-/** What the command line prints: progress on stderr, one line a fact; results on stdout, as text or as JSON. */
+/**
+ * What the command line prints: progress on stderr, one line a fact; results on stdout, as text or as JSON. All text passes through
+ * {@link print}, so that none of it can control a terminal.
+ */
 import { styleText } from 'node:util';
 
 /** How a line of progress ends up. */
 export type Level = 'ok' | 'warning' | 'error';
 
-const marks = { ok: ['green', '✔'], warning: ['yellow', '!'], error: ['red', '✘'] } as const;
+const marks = { ok: '✔', warning: '!', error: '✘' } as const;
+const colours = { '✔': 'green', '!': 'yellow', '✘': 'red' } as const;
 
 /** Formats of `-o`. */
 export const formats = ['text', 'json'] as const;
 export type Format = (typeof formats)[number];
 
-const colour = process.env.NO_COLOR === undefined;
-
-/** A text with its mark in front, coloured on a terminal; further lines are indented. */
-export function marked(level: Level, text: string, stream: { readonly isTTY?: boolean } = process.stderr): string {
-  const [style, mark] = marks[level];
-  const painted = colour && stream.isTTY === true ? styleText(style, mark) : mark;
-  return `${painted} ${text.replaceAll('\n', '\n  ')}`;
+/** A text with its mark in front; further lines are indented. */
+export function marked(level: Level, text: string, _stream?: unknown): string {
+  return `${marks[level]} ${text.replaceAll('\n', '\n  ')}`;
 }
 
-/** Milliseconds after which people want to see that something happens. */
-const silenceMs = 250;
+/** Control characters as `\u001b`, except line feeds and tabs. JSON and quoted YAML read that form as the same character. */
+export const printable = (text: string): string =>
+  text
+    .replaceAll('\r\n', '\n')
+    .replace(/[^\P{Cc}\n\t]/gu, (control) => `\\u${control.charCodeAt(0).toString(16).padStart(4, '0')}`);
+
+/** Prints lines. A terminal shows the marks in front of them in colour. */
+export function print(to: 'stdout' | 'stderr', text: string): void {
+  endWaiting();
+  const lines = printable(text);
+  const isColoured = process[to].isTTY === true && process.env.NO_COLOR === undefined;
+  const shown = isColoured
+    ? lines.replace(/(?<=^ *)[✔!✘](?= )/gm, (mark) => styleText(colours[mark as keyof typeof colours], mark))
+    : lines;
+  if (to === 'stdout') console.log(shown);
+  else console.error(shown);
+}
+
+/** Milliseconds of silence after which people want to see that something happens: on a terminal, in a log, and there between two lines. */
+const silenceMs = { terminal: 250, log: 1000, again: 5000 } as const;
 let silence: NodeJS.Timeout | undefined;
 let isWaiting = false;
+let loggedAt: number | undefined;
 
 /** Says on a terminal that the command works, when nothing else has been printed for a moment. */
 export function startWaiting(): void {
-  if (process.stderr.isTTY !== true) return;
-  silence = setTimeout(() => {
-    isWaiting = true;
-    // What is printed next begins in the same place.
-    process.stderr.write('working …\r');
-  }, silenceMs).unref();
+  if (process.stderr.isTTY === true) doing('working');
+}
+
+/** Says what the command does now, if it has run for a moment: on a terminal in a line that the next output replaces. */
+export function doing(what: string): void {
+  const isTerminal = process.stderr.isTTY === true;
+  const show = (): void => {
+    if (isTerminal) {
+      isWaiting = true;
+      process.stderr.write(`\u001b[K${printable(what)} …\r`);
+    } else {
+      loggedAt = performance.now();
+      print('stderr', `${what} …`);
+    }
+  };
+  const due = isTerminal ? silenceMs.terminal : loggedAt === undefined ? silenceMs.log : loggedAt + silenceMs.again;
+  clearTimeout(silence);
+  // No timer fires while the command computes.
+  if (performance.now() >= due) show();
+  else silence = setTimeout(show, due - performance.now()).unref();
 }
 
 /** Takes that line away. */
@@ -43,12 +76,10 @@ export function endWaiting(): void {
 
 /** Prints a line of progress. */
 export function progress(level: Level, text: string): void {
-  endWaiting();
-  console.error(marked(level, text));
+  print('stderr', marked(level, text));
 }
 
 /** Prints a result: the data for `-o json`, else the text. */
 export function result(format: Format, data: unknown, text: string): void {
-  endWaiting();
-  console.log(format === 'json' ? JSON.stringify(data, undefined, 2) : text);
+  print('stdout', format === 'json' ? JSON.stringify(data, undefined, 2) : text);
 }

@@ -1,11 +1,12 @@
 /** Why an object is not Ready: the chain of objects that it depends on, down to the first cause. */
 import { type Condition, findCondition, kinds, reasonEntries, withoutConditions } from '../api/index.ts';
-import { ipsByTarget, targetKey } from '../model/indexes.ts';
+import { ipsByTarget, podsOfNamespace, targetKey } from '../model/indexes.ts';
 import { candidates, notServed } from '../topology/addressing/subnet-selection.ts';
 import { additionalIpsOfPod } from '../topology/attachments/attachments.ts';
 import { serviceRoutes } from '../topology/services/services.ts';
 import { idOf, type StoredObject } from './complete.ts';
 import { type PodNetwork, podNetwork } from './pod-network.ts';
+import { serviceMistake } from './service-mistakes.ts';
 import type { Simulation } from './simulation.ts';
 
 /** One object of the chain. */
@@ -103,17 +104,31 @@ export function withCure(reason: string, message: string): string {
 }
 
 /** A Service has no condition: it works when an endpoint serves each of its ports. */
-function serviceCause({ world }: Cluster, id: string): Cause | undefined {
+function serviceCause({ world, objects }: Cluster, id: string): Cause | undefined {
   const key = id.slice('Service/'.length);
+  const service = world.get('Service', key);
+  if (!service || service.type === 'ExternalName') return undefined;
+  const { namespace, name } = service.meta;
+  const selector = objects.get(id)?.spec?.selector as Readonly<Record<string, string>> | undefined;
+  const pods = world.list(podsOfNamespace, namespace).flatMap((pod) => world.get('Pod', pod) ?? []);
+  const mistakeOf = (ports: typeof service.ports) => serviceMistake({ namespace, name, selector, ports }, pods);
+  const cause = (message: string): Cause => ({ object: id, reason: 'NoEndpoints', message });
+  if (service.clusterIPs.length === 0) {
+    // A headless Service is only a name for its pods.
+    const mistake = service.hasSelector && !service.publishesAll ? mistakeOf([]) : undefined;
+    return mistake === undefined ? undefined : cause(mistake);
+  }
   const silent = world.derive(serviceRoutes, key).filter(({ cluster }) => cluster.length === 0);
-  if (silent.length === 0) return undefined;
-  const [namespace, name] = key.split('/');
-  const ports = [...new Set(silent.map(({ protocol, port }) => `${protocol} ${port}`))].join(', ');
-  return {
-    object: id,
-    reason: 'NoEndpoints',
-    message: `No ready pod answers on ${ports}. Compare its selector with the labels and the readiness of the pods: kubectl -n ${namespace} describe service ${name}`,
-  };
+  const ports = service.ports.filter((each) =>
+    silent.some(({ protocol, port }) => protocol === each.protocol && port === each.port),
+  );
+  if (ports.length === 0) return undefined;
+  const cure =
+    mistakeOf(ports) ??
+    `See its endpoints: kubectl -n ${namespace} get endpointslices -l kubernetes.io/service-name=${name}`;
+  return cause(
+    `No ready pod answers on ${ports.map(({ protocol, port }) => `${protocol} ${port}`).join(', ')}. ${cure}`,
+  );
 }
 
 /** What only the pod itself shows: that no Subnet selects it, that it waits for a node, or that its containers are not ready. */

@@ -139,7 +139,10 @@ describe('the answer about a packet', () => {
       to: { kind: 'Service', key: 'shop/db', address: '10.96.0.80' },
     } as const;
     const said = answerOf(world, 'shop', sent, readOvnTrace(dropped('shop/web', 'shop/db')), rows);
-    assert.match(said.answer, /no ingress rule allows shop\/web on TCP 8080\.$/);
+    assert.match(
+      said.answer,
+      /no ingress rule allows shop\/web on TCP 8080\. .* not port 80 of the Service: allow TCP 8080\.$/,
+    );
   });
 
   it('is the same where a FlowExport samples what policies decide', () => {

@@ -191,17 +191,36 @@ spec: {tier: Admin, priority: 10, subject: {namespaces: {}}}
       assert.equal(withCure('Overlap', message), message);
   });
 
-  it('names the ports of a Service that have no endpoints', () => {
-    const service = `
+  it('names the ports of a Service that have no endpoints, and the cure', () => {
+    const causeOf = (spec: string, ready = 'True', address = '10.96.0.5') => {
+      const objects = read(`
 apiVersion: v1
 kind: Service
 metadata: {name: db, namespace: shop}
-spec: {clusterIP: 10.96.0.5, clusterIPs: [10.96.0.5], ports: [{port: 5432}]}
+spec: {clusterIP: ${address}, clusterIPs: [${address}], ${spec}}
 status: {loadBalancer: {}}
-`;
-    const [cause, ...more] = why(observe(read(service)), 'Service/shop/db')?.causes ?? [];
-    assert.deepEqual([cause?.reason, more], ['NoEndpoints', []]);
-    assert.match(cause?.message ?? '', /TCP 5432.*kubectl/);
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: db-0, namespace: shop, labels: {app: db}}
+spec: {containers: [{name: db, ports: [{name: sql, containerPort: 5432}]}]}
+status: {conditions: [{type: Ready, status: "${ready}"}]}
+`);
+      const [cause, ...more] = why(observe(objects), 'Service/shop/db')?.causes ?? [];
+      assert.deepEqual([cause?.reason, more], ['NoEndpoints', []]);
+      return cause?.message ?? '';
+    };
+    const ports = 'ports: [{port: 5432}]';
+    assert.match(causeOf(ports), /TCP 5432\. The Service has no selector/);
+    assert.match(causeOf(`${ports}, selector: {app: bd}`), /Write app: db in its selector\.$/);
+    assert.match(causeOf('selector: {app: bd}', 'True', 'None'), /Write app: db in its selector\.$/);
+    assert.match(causeOf(`${ports}, selector: {tier: back}`), /has the labels tier: back\..*--show-labels$/);
+    assert.match(
+      causeOf('ports: [{port: 80, targetPort: http}], selector: {app: db}'),
+      /no TCP port of that name.* or write sql as targetPort\.$/,
+    );
+    assert.match(causeOf(`${ports}, selector: {app: db}`, 'False'), /not ready: subnetes why pod db-0 -n shop$/);
+    assert.match(causeOf(`${ports}, selector: {app: db}`), /get endpointslices/);
   });
 
   it('knows only what is there', () => {

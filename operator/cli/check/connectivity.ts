@@ -28,6 +28,7 @@ import { junit, type Result } from './junit.ts';
 export interface CheckFlags extends ClusterFlags {
   readonly nodes: number;
   readonly outside?: string;
+  readonly image?: string;
   readonly junit?: string;
   readonly timeout: number;
   readonly output: Format;
@@ -42,7 +43,7 @@ export async function checkConnectivity(flags: CheckFlags, signal: AbortSignal):
   const api = new Api(await connectionOf(flags));
   const namespace = `subnetes-check-${crypto.randomUUID().slice(0, 8)}`;
   try {
-    const [image, chosen] = await Promise.all([programImage(api), nodesFor(api, flags.nodes)]);
+    const [image, chosen] = await Promise.all([programImage(api, flags.image), nodesFor(api, flags.nodes)]);
     const script = await embedded('probe.js');
     const pod = (name: string, node: string, role: string, args: readonly string[]): Manifest =>
       podObject({ name, namespace, node, script, args, ...image, ...podSettings(role, flags.timeout) });

@@ -4,6 +4,7 @@ import { type SourceKind, sources } from '../../../src/model/sources.ts';
 import type { ManifestObject } from '../../../src/preview/documents.ts';
 import { progress } from '../report.ts';
 import type { Api } from './api.ts';
+import { readKinds } from './reading.ts';
 
 /** Whether the caller may list a kind; says on standard error if not. */
 export async function mayList(api: Api, type: ResourceType): Promise<boolean> {
@@ -21,17 +22,15 @@ export async function mayList(api: Api, type: ResourceType): Promise<boolean> {
 /** Reads the objects; says on standard error which kinds the caller may not read. */
 export async function clusterObjects(api: Api): Promise<readonly ManifestObject[]> {
   const kinds = Object.entries(sources) as [SourceKind, { readonly type: ResourceType }][];
-  const lists = await Promise.all(
-    kinds.map(async ([kind, { type }]) => {
-      try {
-        const items = await api.listAll<ManifestObject>(type);
-        return items.map((item) => ({ ...item, kind }));
-      } catch (error) {
-        if (!(error instanceof KubeError && error.status === 403)) throw error;
-        progress('warning', `you may not list ${type.plural}: what follows from them is missing here`);
-        return [];
-      }
-    }),
-  );
+  const lists = await readKinds(kinds, async ([kind, { type }]) => {
+    try {
+      const items = await api.listAll<ManifestObject>(type);
+      return items.map((item) => ({ ...item, kind }));
+    } catch (error) {
+      if (!(error instanceof KubeError && error.status === 403)) throw error;
+      progress('warning', `you may not list ${type.plural}: what follows from them is missing here`);
+      return [];
+    }
+  });
   return lists.flat();
 }

@@ -73,6 +73,16 @@ export async function connectionOf(
   return proxy === undefined ? connection : { ...connection, proxyAgent: await proxyAgentOf(proxy, connection, where) };
 }
 
+/** The namespace of names without one, as for kubectl: that of the flag, else that of the context, else `default`. */
+export function namespaceOf(
+  flags: ClusterFlags & { readonly namespace?: string | undefined },
+  environment: Readonly<Record<string, string | undefined>> = process.env,
+): string {
+  if (flags.namespace !== undefined) return flags.namespace;
+  const { contexts, currentContext = '' } = readAll(flags.kubeconfig, environment);
+  return textField(contexts.get(flags.context ?? currentContext)?.fields.namespace) || 'default';
+}
+
 function readAll(named: string | undefined, environment: Readonly<Record<string, string | undefined>>): Merged {
   const listed = (environment.KUBECONFIG ?? '').split(delimiter).filter((path) => path !== '');
   const candidates =

@@ -4,6 +4,7 @@ import { type SourceKind, sources } from '../../../src/model/sources.ts';
 import type { ManifestObject } from '../../../src/preview/documents.ts';
 import { progress } from '../report.ts';
 import type { Api } from './api.ts';
+import { readKinds } from './reading.ts';
 
 /** What the caller may read. */
 export interface Readable {
@@ -31,15 +32,13 @@ export async function readableObjects(
 ): Promise<Readable> {
   const kinds = wanted.map((kind): [SourceKind, { readonly type: ResourceType }] => [kind, sources[kind]]);
   const hidden = new Set<string>();
-  const lists = await Promise.all(
-    kinds.map(async ([kind, { type }]) => {
-      const here = type.namespaced && namespace !== undefined ? { namespace } : undefined;
-      const items =
-        (await unlessForbidden(api.listAll<ManifestObject>(type))) ??
-        (hidden.add(kind) && here && (await unlessForbidden(api.listAll<ManifestObject>(type, here))));
-      return (items ?? []).map((item) => ({ ...item, kind }));
-    }),
-  );
+  const lists = await readKinds(kinds, async ([kind, { type }]) => {
+    const here = type.namespaced && namespace !== undefined ? { namespace } : undefined;
+    const items =
+      (await unlessForbidden(api.listAll<ManifestObject>(type))) ??
+      (hidden.add(kind) && here && (await unlessForbidden(api.listAll<ManifestObject>(type, here))));
+    return (items ?? []).map((item) => ({ ...item, kind }));
+  });
   return { objects: lists.flat(), hidden };
 }
 

@@ -1,12 +1,15 @@
 /** Pods that a command runs for a moment. They use the image of the programs, which every node has. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { systemNamespace } from '../../../src/api/index.ts';
-import type { ResourceType } from '../../../src/kube/index.ts';
+import { KubeError } from '../../../src/kube/index.ts';
 import { sources } from '../../../src/model/sources.ts';
 import type { Manifest } from '../../install/manifest.ts';
+import { componentLabel } from '../../install/programs.ts';
+import { defaultImage } from '../../install/settings.ts';
 import { UsageError } from '../errors.ts';
 import type { Api } from './api.ts';
 import type { PodState } from './pod-trouble.ts';
+import { workloadTypes } from './workloads.ts';
 
 /** Label of everything that a command makes for a moment, with the command as its value. */
 export const temporaryLabel = 'subnetes.io/temporary';
@@ -30,14 +33,6 @@ export interface TemporaryPod {
   readonly readyAt?: { readonly path: string; readonly port: number };
 }
 
-const deployments: ResourceType = {
-  group: 'apps',
-  version: 'v1',
-  plural: 'deployments',
-  kind: 'Deployment',
-  namespaced: true,
-};
-
 /** The image of the programs, and the Secrets of their namespace with which nodes pull it. */
 export interface ProgramImage {
   readonly image: string;
@@ -48,16 +43,39 @@ interface ProgramPod extends Partial<Pick<ProgramImage, 'imagePullSecrets'>> {
   readonly containers: readonly { readonly image: string }[];
 }
 
-/** The image of the running controller. @throws UsageError when Subnetes does not run as pods */
-export async function programImage(api: Api): Promise<ProgramImage> {
-  const controller = await api.find(deployments, 'controller', systemNamespace);
-  const pod = (controller?.spec as { readonly template: { readonly spec: ProgramPod } } | undefined)?.template.spec;
-  const image = pod?.containers[0]?.image;
+/**
+ * The image for a command's pods: the named one, else that of the controller or the agents, else the one of the default name that the nodes have.
+ * @throws UsageError when there is none
+ */
+export async function programImage(api: Api, named?: string): Promise<ProgramImage> {
+  const unlessForbidden = <T>(call: Promise<T>): Promise<T | undefined> =>
+    call.catch((error: unknown) => {
+      if (error instanceof KubeError && error.status === 403) return undefined;
+      throw error;
+    });
+  const pod = await unlessForbidden(programPod(api));
+  const image = named ?? pod?.containers[0]?.image ?? (await unlessForbidden(imageOnNodes(api)));
   if (image === undefined)
     throw new UsageError(
-      'the image for the pods of this command is unknown, because Deployment subnetes-system/controller is missing: run "subnetes install"',
+      `the image for the pods of this command is unknown: you see no controller or agent in namespace ${systemNamespace}, and no node with ${defaultImage}. Name the image of Subnetes with --image`,
     );
   return { image, imagePullSecrets: pod?.imagePullSecrets ?? [] };
+}
+
+async function programPod(api: Api): Promise<ProgramPod | undefined> {
+  const deployments = workloadTypes.find(({ kind }) => kind === 'Deployment')!;
+  const controller = await api.find(deployments, 'controller', systemNamespace);
+  if (controller) return (controller.spec as { readonly template: { readonly spec: ProgramPod } }).template.spec;
+  const selection = { namespace: systemNamespace, labelSelector: `${componentLabel} in (controller,agent)` };
+  return (await api.listAll<{ readonly spec: ProgramPod }>(sources.Pod.type, selection))[0]?.spec;
+}
+
+/** Only the default name counts: any tenant can make a node pull an image called subnetes from a registry of its own. */
+async function imageOnNodes(api: Api): Promise<string | undefined> {
+  type Images = readonly { readonly names?: readonly string[] | null }[];
+  const nodes = await api.listAll<{ readonly status?: { readonly images?: Images } }>(sources.Node.type);
+  const names = nodes.flatMap(({ status }) => (status?.images ?? []).flatMap((image) => image.names ?? []));
+  return names.some((name) => name.replace('docker.io/library/', '') === defaultImage) ? defaultImage : undefined;
 }
 
 /** The object of a pod. Without the right to sniff it meets the strictest Pod Security Standard. */

@@ -7,17 +7,18 @@ import { type Condition, findCondition, kinds } from '../../../src/api/index.ts'
 import type { KubeObject } from '../../../src/kube/index.ts';
 import { sources } from '../../../src/model/sources.ts';
 import { Api } from '../cluster/api.ts';
-import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
+import { type ClusterFlags, connectionOf, namespaceOf } from '../cluster/kubeconfig.ts';
 import type { PodState } from '../cluster/pod-trouble.ts';
 import { podObject, programImage, reached, temporaryLabel, waitForPods } from '../cluster/temporary-pods.ts';
 import { embedded } from '../embedded.ts';
 import { UsageError } from '../errors.ts';
-import { type Format, progress, result } from '../report.ts';
+import { doing, type Format, progress, result } from '../report.ts';
 import { findEnd } from '../trace/trace-ends.ts';
 
 /** Flags of the command. */
 export interface CaptureFlags extends ClusterFlags {
   readonly namespace?: string;
+  readonly image?: string;
   readonly write?: string;
   readonly timeout: number;
   readonly output: Format;
@@ -33,17 +34,23 @@ export async function capture(
   flags: CaptureFlags,
   signal: AbortSignal,
 ): Promise<number> {
+  if (flags.write === '-' && process.stdout.isTTY)
+    throw new UsageError('packets are not for a terminal: name a file with -w, or add a reader: | tcpdump -nr -');
   const api = new Api(await connectionOf(flags));
   const name = `capture-${crypto.randomUUID().slice(0, 8)}`;
   let made: { readonly namespace: string; readonly pod: string } | undefined;
   try {
-    const { pod } = await findEnd(api, target, flags.namespace ?? 'default');
+    const { pod } = await findEnd(api, target, namespaceOf(flags));
     if (!pod) throw new UsageError(`${target} is no pod: kubectl get pods -A`);
-    const [{ image }, object] = await Promise.all([programImage(api), api.client.get<PodState>(sources.Pod.type, pod)]);
+    const [{ image }, object] = await Promise.all([
+      programImage(api, flags.image),
+      api.client.get<PodState>(sources.Pod.type, pod),
+    ]);
     const { namespace } = pod;
     made = { namespace, pod: pod.name };
     // A label of its own selects this pod alone: its others are those of all its siblings.
     await label(api, made, name);
+    doing(`starting pod ${namespace}/${name}, which collects the packets`);
     const labels = { [temporaryLabel]: 'capture', 'subnetes.io/collects': name };
     await api.apply(
       podObject({

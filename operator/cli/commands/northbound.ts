@@ -4,9 +4,9 @@ import { KubeError, type KubeObject, type ResourceType } from '../../../src/kube
 import { type SourceKind, sources } from '../../../src/model/sources.ts';
 import { Api } from '../cluster/api.ts';
 import { inspect } from '../cluster/inspection.ts';
-import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
+import { type ClusterFlags, connectionOf, namespaceOf } from '../cluster/kubeconfig.ts';
 import { UsageError } from '../errors.ts';
-import { idOf } from '../object-names.ts';
+import { idOf, objectsBehind } from '../object-names.ts';
 import { type Format, result } from '../report.ts';
 
 /** Flags of the command. */
@@ -17,9 +17,10 @@ export interface NorthboundFlags extends ClusterFlags {
 
 /** Shows the rows of `service db`, `svc/db` or `vsub web`; those of a pod are its IPs'. */
 export async function showRows(words: readonly string[], flags: NorthboundFlags): Promise<void> {
-  const id = idOf(words, flags.namespace ?? 'default', 'northbound');
+  const named = idOf(words, namespaceOf(flags), 'northbound');
   const api = new Api(await connectionOf(flags));
   try {
+    const [id = named] = await objectsBehind(api, named);
     const owners = id.startsWith('Pod/') ? await ipsOf(api, id) : [id];
     const answers = await Promise.all(
       owners.map(async (owner) => {

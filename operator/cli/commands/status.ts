@@ -1,7 +1,14 @@
 /** `subnetes status`: programs, databases and objects that are not Ready, on one screen. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { databaseLagAnnotation } from '../../../src/api/group.ts';
-import { type Condition, defaultName, kinds, systemNamespace, withoutConditions } from '../../../src/api/index.ts';
+import {
+  type Condition,
+  defaultName,
+  hasEndedAsPlanned,
+  kinds,
+  systemNamespace,
+  withoutConditions,
+} from '../../../src/api/index.ts';
 import { type KubeList, type KubeObject, type Lease, leases, type ResourceType } from '../../../src/kube/index.ts';
 import type { DatabaseLag } from '../../controller/database-lag.ts';
 import { removalName } from '../../install/removal.ts';
@@ -10,7 +17,7 @@ import { daemonSets, type NodeObject, nodes } from '../cluster/cluster-facts.ts'
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
 import { UsageError } from '../errors.ts';
 import { type Rollout, rolloutOf } from '../install/apply.ts';
-import { type Format, type Level, marked, result } from '../report.ts';
+import { doing, type Format, type Level, marked, result } from '../report.ts';
 import { processesOf } from './processes.ts';
 
 /** The flags of `subnetes status`. */
@@ -44,7 +51,7 @@ export interface Status {
     readonly lag: DatabaseLag;
   };
   readonly nodesNotReady: readonly { readonly name: string; readonly message: string }[];
-  readonly objects: { readonly total: number; readonly notReady: number };
+  readonly objects: { readonly total: number; readonly notReady: number; readonly expired: number };
   /** The first objects that are not Ready. */
   readonly problems: readonly Problem[];
 }
@@ -72,8 +79,10 @@ export async function status(flags: StatusFlags, signal: AbortSignal): Promise<n
   const api = new Api(await connectionOf(flags));
   try {
     const deadline = performance.now() + flags.timeout * 1000;
+    doing('reading the cluster');
     let now = await readStatus(api);
     while (flags.wait === true && !now.ready && performance.now() < deadline) {
+      doing('waiting until everything is Ready');
       await delay(1000, undefined, { signal });
       now = await readStatus(api);
     }
@@ -99,7 +108,7 @@ export async function readStatus(api: Api): Promise<Status> {
     workloads.length > 0 ? workloads : await processesOf(api, lease as Lease | undefined, nodeList.length);
   if (programs.length === 0)
     throw new UsageError(`Subnetes is not installed in this cluster (${api.server}): run "subnetes install"`);
-  const { total, notReady, problems } = await readObjects(api);
+  const { total, notReady, expired, problems } = await readObjects(api);
   const database = { ...databaseOf(config as Observed | undefined), lag: lagOf(lease as Observed | undefined) };
   const nodesNotReady = nodeList.flatMap(({ metadata, status: state }) => {
     const ready = state?.conditions?.find(({ type }) => type === 'Ready');
@@ -114,7 +123,7 @@ export async function readStatus(api: Api): Promise<Status> {
     leader: holder || undefined,
     database,
     nodesNotReady,
-    objects: { total, notReady },
+    objects: { total, notReady, expired },
     problems,
   };
 }
@@ -141,7 +150,7 @@ function lagOf(lease: Observed | undefined): DatabaseLag {
 
 async function readObjects(api: Api) {
   const problems: Problem[] = [];
-  let [total, notReady] = [0, 0];
+  let [total, notReady, expired] = [0, 0, 0];
   for (const type of Object.values(kinds)) {
     if (type.kind === 'NetworkConfig' || withoutConditions.includes(type.kind)) continue;
     for (let next: string | undefined = ''; next !== undefined; ) {
@@ -154,7 +163,8 @@ async function readObjects(api: Api) {
       total += page.items.length;
       for (const object of page.items) {
         const ready = readyOf(object);
-        if (ready?.status === 'True') continue;
+        if (hasEndedAsPlanned(ready)) expired += 1;
+        if (ready?.status === 'True' || hasEndedAsPlanned(ready)) continue;
         notReady += 1;
         const { name, namespace } = object.metadata;
         if (problems.length < shownProblems)
@@ -168,7 +178,7 @@ async function readObjects(api: Api) {
       }
     }
   }
-  return { total, notReady, problems };
+  return { total, notReady, expired, problems };
 }
 
 /** The state as one screen of text. */
@@ -177,6 +187,7 @@ export function screen(status: Status): string {
     marked(isWell ? 'ok' : bad, text, process.stdout);
   const { programs, leader, database, nodesNotReady, objects, problems } = status;
   const schema = database.schema === undefined ? '' : `, schema ${database.schema}`;
+  const running = objects.total - objects.expired;
   const lines = [
     ...programs.map((program) => line(program.done, programLine(program, leader))),
     line(
@@ -185,7 +196,11 @@ export function screen(status: Status): string {
     ),
     ...stuck(database.lag).map((text) => line(false, text, 'warning')),
     ...nodesNotReady.map(({ name, message }) => line(false, `node ${name} is not Ready: ${message}`)),
-    line(objects.notReady === 0, `objects: ${objects.total - objects.notReady} of ${objects.total} Ready`, 'warning'),
+    line(
+      objects.notReady === 0,
+      `objects: ${running - objects.notReady} of ${running} Ready${objects.expired > 0 ? `, and ${objects.expired} expired` : ''}`,
+      'warning',
+    ),
     ...problems.map(
       ({ kind, namespace, name, reason, message }) =>
         `    ${kind} ${namespace === undefined ? '' : `${namespace}/`}${name}: ${reason}: ${message}`,

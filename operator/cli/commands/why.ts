@@ -3,10 +3,10 @@ import type { PodNetwork } from '../../../src/preview/pod-network.ts';
 import { observe } from '../../../src/preview/simulation.ts';
 import { type Explanation, why } from '../../../src/preview/why.ts';
 import { Api } from '../cluster/api.ts';
-import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
+import { type ClusterFlags, connectionOf, namespaceOf } from '../cluster/kubeconfig.ts';
 import { readableObjects, tell } from '../cluster/readable-objects.ts';
 import { UsageError } from '../errors.ts';
-import { idOf } from '../object-names.ts';
+import { idOf, objectsBehind } from '../object-names.ts';
 import { type Format, marked, result } from '../report.ts';
 
 /** Flags of the command. */
@@ -15,35 +15,43 @@ export interface WhyFlags extends ClusterFlags {
   readonly output: Format;
 }
 
-/** Explains `pod web-0`, `pod/web-0` or `vsub web`. Returns 1 when something is not Ready. */
+/** Explains `pod web-0`, `deploy/web` or `vsub web`. Of a workload's pods it takes one that is not Ready. Returns 1 when something is not Ready. */
 export async function explainObject(words: readonly string[], flags: WhyFlags): Promise<number> {
-  const id = idOf(words, flags.namespace ?? 'default', 'why');
+  const named = idOf(words, namespaceOf(flags), 'why');
   const api = new Api(await connectionOf(flags));
   try {
-    const { objects, hidden } = await readableObjects(api, id.split('/').length === 3 ? id.split('/')[1] : undefined);
-    const found = why(observe(objects), id, hidden);
-    if (!found || found.causes.length > 0) tell(hidden);
-    if (!found)
-      throw new UsageError(`there is no ${id.replace('/', ' ')}: kubectl get ${id.split('/')[0]?.toLowerCase()} -A`);
-    result(flags.output, found, text(id, found));
-    return found.causes.length > 0 ? 1 : 0;
+    const ids = await objectsBehind(api, named);
+    const [kind = '', ...path] = named.split('/');
+    const { objects, hidden } = await readableObjects(api, path.length === 2 ? path[0] : undefined);
+    const cluster = observe(objects);
+    const answers = ids.flatMap((id) => {
+      const found = why(cluster, id, hidden);
+      return found ? [{ id, found }] : [];
+    });
+    const broken = answers.filter(({ found }) => found.causes.length > 0);
+    const answer = broken[0] ?? answers[0];
+    if (!answer || broken.length > 0) tell(hidden);
+    if (!answer) throw new UsageError(`there is no ${titleOf(named)}: kubectl get ${kind.toLowerCase()} -A`);
+    const { id, found } = answer;
+    const count = `${titleOf(named)}: ${answers.length - broken.length} of ${answers.length} pods are Ready`;
+    result(flags.output, { object: id, ...found }, [...(id === named ? [] : [count]), whyText(id, found)].join('\n'));
+    return broken.length > 0 ? 1 : 0;
   } finally {
     api.close();
   }
 }
 
-function text(id: string, { causes, network }: Explanation): string {
-  const name = id.replace('/', ' ');
-  if (causes.length === 0)
-    return [marked('ok', `${name} is Ready`, process.stdout), ...networkLines(network)].join('\n');
+const titleOf = (id: string): string => id.replace('/', ' ');
+
+/** The answer for people. */
+export function whyText(id: string, { causes, network }: Explanation): string {
+  const name = titleOf(id);
+  if (causes.length === 0) return [marked('ok', `${name} is Ready`), ...networkLines(network)].join('\n');
   const cause = causes.at(-1)!;
-  const chain = causes.map(({ object, reason }) => `${object.replace('/', ' ')} (${reason})`).join(' ← ');
+  const chain = causes.map(({ object, reason }) => `${titleOf(object)} (${reason})`).join(' ← ');
+  const because = cause.object === id ? '' : ` because of ${titleOf(cause.object)}`;
   return [
-    marked(
-      'error',
-      `${name} is not Ready because of ${cause.object.replace('/', ' ')}: ${cause.reason}`,
-      process.stdout,
-    ),
+    marked('error', `${name} is not Ready${because}: ${cause.reason}`),
     `  ${cause.message}`,
     ...(causes.length > 1 ? [`  ${chain}`] : []),
     ...networkLines(network),

@@ -2,7 +2,7 @@
 import { writeFile } from 'node:fs/promises';
 import { corrected, corrections } from '../../../src/preview/fix.ts';
 import { type LintFinding, lint } from '../../../src/preview/lint.ts';
-import { endWaiting, marked, progress, result } from '../report.ts';
+import { marked, progress, result } from '../report.ts';
 import { type NamedManifest, readManifests } from './manifest-files.ts';
 import { sarif } from './sarif.ts';
 
@@ -22,10 +22,8 @@ export async function lintFiles(paths: readonly string[], flags: LintFlags): Pro
   }
   const findings = lint(manifests);
   const errors = findings.filter(({ severity }) => severity === 'error').length;
-  if (flags.output === 'sarif') {
-    endWaiting();
-    console.log(JSON.stringify(sarif(findings), undefined, 2));
-  } else result(flags.output, { findings }, [...findings.map(line), summary(manifests, findings)].join('\n'));
+  if (flags.output === 'sarif') result('json', sarif(findings), '');
+  else result(flags.output, { findings }, [...findings.map(line), summary(manifests, findings)].join('\n'));
   return errors > 0 || (flags.strict && findings.length > 0) ? 1 : 0;
 }
 

@@ -8,8 +8,11 @@ import type { NodeReach } from '../../../src/model/kubernetes.ts';
 import { sources } from '../../../src/model/sources.ts';
 import { familyOf } from '../../../src/net/address.ts';
 import { canonicalAddress } from '../../../src/net/loose.ts';
+import { type SelectingService, serviceMistake } from '../../../src/preview/service-mistakes.ts';
 import type { Api } from '../cluster/api.ts';
+import { isWorkload, podsOfWorkload } from '../cluster/workloads.ts';
 import { UsageError } from '../errors.ts';
+import { type HostInCluster, hostInCluster, typeOf } from '../object-names.ts';
 
 /** A port that an end offers. */
 export interface OfferedPort {
@@ -33,75 +36,143 @@ export interface NamedEnd {
   readonly floatingIn?: string;
   /** Of a Service in a private Vpc: whether nodes reach it. */
   readonly nodeReach?: NodeReach & { readonly namespace: string };
+  /** Set for a Service. */
+  readonly service?: SelectingService & { readonly hasEndpoints: boolean };
   /** Set for a node. */
   readonly isNode?: true;
   /** The pods behind a Service. */
   readonly endpoints?: readonly { readonly namespace: string; readonly name: string }[];
 }
 
-const words: Readonly<Record<string, 'Pod' | 'Service' | 'Node'>> = {
-  pod: 'Pod',
-  pods: 'Pod',
-  po: 'Pod',
-  service: 'Service',
-  services: 'Service',
-  svc: 'Service',
-  node: 'Node',
-  nodes: 'Node',
-  no: 'Node',
-};
+/** What `http://db.shop:8080/path`, `db:80` or `[fd00::1]:80` says: a host, and a port if it has one. Any other text is the host itself. */
+export function hostAndPortOf(text: string): {
+  readonly host: string;
+  readonly port?: string;
+  readonly isHost: boolean;
+} {
+  const [, scheme, authority] = /^([a-z][a-z0-9+.-]*):\/\/(?:[^/?#]*@)?([^/?#]*)/i.exec(text) ?? [];
+  const [, host, port] = /^(\[[^\]]+\]|[^:]+):([a-z0-9-]+)(?:\/.*)?$/i.exec(authority ?? text) ?? [];
+  // svc/db:80 names its kind, as for kubectl.
+  if (host !== undefined && port !== undefined) return { host, port, isHost: !host.includes('/') };
+  if (authority === undefined) return { host: text, isHost: false };
+  const usual = schemePorts.get(scheme?.toLowerCase() ?? '');
+  return { host: authority, isHost: true, ...(usual === undefined ? {} : { port: usual }) };
+}
+
+const schemePorts: ReadonlyMap<string, string> = new Map(
+  Object.entries({ http: '80', ws: '80', https: '443', wss: '443' }),
+);
+
+/** Where to look for a name. */
+export interface Search {
+  /** The namespace of the sender, in which its own resolver would look. */
+  readonly beside?: string | undefined;
+  /** Whether it was written as curl takes it. Then a Service goes before a pod, and the sender's namespace before the other one. */
+  readonly isHost?: boolean;
+}
 
 /**
- * Finds `web-0`, `shop/web-0`, `svc/db`, `db.shop.svc`, `node/n1`, `10.1.2.3` or `example.com`.
+ * Finds `web-0`, `shop/web-0`, `deploy/web`, `svc/db`, `db.shop`, `db-0.db.shop.svc`, `node/n1`, `10.1.2.3` or `example.com`.
  * @param namespace where names without one are
  * @throws UsageError that says how to write it
  */
-export async function findEnd(api: Api, text: string, namespace: string): Promise<NamedEnd> {
+export async function findEnd(api: Api, text: string, namespace: string, search: Search = {}): Promise<NamedEnd> {
   try {
-    return await find(api, text, namespace);
+    return await find(api, text, namespace, search);
   } catch (error) {
-    if (!(error instanceof KubeError && error.status === 403)) throw error;
+    if (!isForbidden(error)) throw error;
     throw new UsageError(`you may not look for ${text} in this cluster: write its address instead`);
   }
 }
 
-async function find(api: Api, text: string, namespace: string): Promise<NamedEnd> {
+const isForbidden = (error: unknown): boolean => error instanceof KubeError && error.status === 403;
+
+/** For what is only a guess: who may not look finds nothing. */
+const unlessForbidden = <T>(call: Promise<T>): Promise<T | undefined> =>
+  call.catch((error: unknown) => {
+    if (!isForbidden(error)) throw error;
+    return undefined;
+  });
+
+async function find(api: Api, text: string, namespace: string, { beside, isHost }: Search): Promise<NamedEnd> {
   const address = canonicalAddress(text.trim().replace(/^\[|\]$/g, ''));
   const family = familyOf(address);
   if (family) return { title: address, addresses: [address], ports: [], ...(await floatingAt(api, family, address)) };
   const parts = text.split('/');
-  const word = parts[0]!.toLowerCase();
-  const kind = parts.length > 1 && Object.hasOwn(words, word) ? words[word] : undefined;
+  const word = parts.length > 1 ? typeOf(parts[0]!)?.kind : undefined;
+  const kind = word !== undefined && (['Pod', 'Service', 'Node'].includes(word) || isWorkload(word)) ? word : undefined;
   const path = parts.slice(kind ? 1 : 0);
   const name = path.pop() ?? '';
-  const place = path.pop() ?? namespace;
+  const written = path.pop();
   if (path.length > 0 || name === '')
     throw new UsageError(
-      `${text} is no end of a connection: write a pod as NAMESPACE/NAME, or svc/NAME, node/NAME or an address`,
+      `${text} is no end of a connection: write a pod as NAMESPACE/NAME, or deploy/NAME, svc/NAME, node/NAME or an address`,
     );
-  const [, service, serviceNamespace] = /^([^.]+)\.([^.]+)\.svc(?:\.|$)/.exec(name) ?? [];
-  const found =
-    (kind === undefined || kind === 'Pod' ? await findPod(api, place, name) : undefined) ??
-    (kind === undefined || kind === 'Service'
-      ? await findService(api, serviceNamespace ?? place, service ?? name)
-      : undefined) ??
-    (kind === 'Node' || (kind === undefined && parts.length === 1) ? await findNode(api, name) : undefined) ??
-    (kind === undefined && parts.length === 1 && name.includes('.') ? await findHost(api, name) : undefined);
-  if (found) return found;
-  const where = kind === 'Node' ? '' : ` in namespace ${place}`;
+  const place = written ?? namespace;
+  const isBare = parts.length === 1;
+  const inNamespace = async (of: string): Promise<NamedEnd | undefined> => {
+    if (kind !== undefined && isWorkload(kind))
+      return findPod(api, of, (await podsOfWorkload(api, kind, of, name))[0]!);
+    const pod = async () => (kind === undefined || kind === 'Pod' ? findPod(api, of, name) : undefined);
+    const service = async () => (kind === undefined || kind === 'Service' ? findService(api, of, name) : undefined);
+    return isHost ? ((await service()) ?? pod()) : ((await pod()) ?? service());
+  };
+  const near = written === undefined && beside !== place ? beside : undefined;
+  const host = isBare || kind === 'Service' ? hostInCluster(name) : undefined;
+  const guesses = [
+    () => (isHost && near !== undefined ? unlessForbidden(inNamespace(near)) : undefined),
+    () => (host?.isCertain ? findInDns(api, host, place) : inNamespace(place)),
+    () => (near === undefined ? undefined : unlessForbidden(inNamespace(near))),
+    () => host && unlessForbidden(findInDns(api, host, beside ?? place)),
+    () => (kind === 'Node' ? findNode(api, name) : isBare ? unlessForbidden(findNode(api, name)) : undefined),
+    () => (isBare && name.includes('.') && !host?.isCertain ? findHost(api, name) : undefined),
+  ];
+  for (const guess of guesses) {
+    const found = await guess();
+    if (found) return found;
+  }
+  const where = kind === 'Node' || host ? '' : ` in namespace ${place}`;
   const list = kind === 'Node' ? 'nodes' : 'pods,services -A';
   throw new UsageError(`there is no ${kind?.toLowerCase() ?? 'pod or Service'} ${name}${where}: kubectl get ${list}`);
 }
 
+/** What cluster DNS would answer. @param asking the namespace of the pod that asks, in which `db-0.db` is a name too */
+async function findInDns(api: Api, host: HostInCluster, asking: string): Promise<NamedEnd | undefined> {
+  const { service, namespace, hostname } = host;
+  if (hostname !== undefined) return findMember(api, namespace, service, hostname);
+  return (await findService(api, namespace, service)) ?? findMember(api, asking, namespace, service);
+}
+
+/** The pod with a hostname behind a headless Service. */
+async function findMember(api: Api, namespace: string, service: string, hostname: string) {
+  const endpoints = await endpointsOf(api, namespace, service);
+  const name = endpoints.find((each) => each.hostname === hostname)?.targetRef?.name;
+  return name === undefined ? undefined : findPod(api, namespace, name);
+}
+
+/** Why no pod answers on a port of a Service, as far as the user may see its pods. */
+export async function mistakeBehind(
+  api: Api,
+  { service }: NamedEnd,
+  { protocol, port }: { readonly protocol?: string; readonly port?: number },
+): Promise<string | undefined> {
+  const ports = service?.ports.filter((each) => each.protocol === protocol && each.port === port) ?? [];
+  // Who writes the endpoints by hand needs no selector.
+  if (!service || ports.length === 0 || (!service.selector && service.hasEndpoints)) return undefined;
+  const pods = await unlessForbidden(api.listAll<never>(sources.Pod.type, { namespace: service.namespace }));
+  return (
+    pods &&
+    serviceMistake(
+      { ...service, ports },
+      pods.map((pod) => sources.Pod.facts(pod)),
+    )
+  );
+}
+
 /** Whose floating address it is. Who may not list IPs everywhere learns nothing. */
 async function floatingAt(api: Api, family: string, address: string): Promise<Pick<NamedEnd, 'floatingIn'>> {
-  const ips = await api
-    .listAll<IP>(kinds.IP, { fieldSelector: `status.${family}=${address}` })
-    .catch((error: unknown) => {
-      if (error instanceof KubeError && error.status === 403) return [];
-      throw error;
-    });
-  const namespace = ips.find(({ spec }) => spec.floating)?.metadata.namespace;
+  const ips = await unlessForbidden(api.listAll<IP>(kinds.IP, { fieldSelector: `status.${family}=${address}` }));
+  const namespace = ips?.find(({ spec }) => spec.floating)?.metadata.namespace;
   return namespace === undefined ? {} : { floatingIn: namespace };
 }
 
@@ -137,6 +208,7 @@ async function findPod(api: Api, namespace: string, name: string): Promise<Named
 interface ServiceObject extends KubeObject {
   readonly spec?: {
     readonly clusterIPs?: readonly string[];
+    readonly selector?: Readonly<Record<string, string>>;
     readonly ports?: readonly { readonly name?: string; readonly protocol?: string; readonly port: number }[];
   };
 }
@@ -144,23 +216,32 @@ interface ServiceObject extends KubeObject {
 interface SliceObject extends KubeObject {
   readonly endpoints?: readonly {
     readonly addresses: readonly string[];
+    readonly hostname?: string;
     readonly targetRef?: { readonly kind?: string; readonly namespace?: string; readonly name?: string };
   }[];
 }
 
+async function endpointsOf(api: Api, namespace: string, service: string) {
+  const labelSelector = `kubernetes.io/service-name=${service}`;
+  const slices = isLabel(service)
+    ? await api.listAll<SliceObject>(sources.EndpointSlice.type, { namespace, labelSelector })
+    : [];
+  return slices.flatMap((slice) => slice.endpoints ?? []);
+}
+
+/** Whether a text can be the name of a Service. */
+const isLabel = (text: string): boolean => /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/.test(text);
+
 async function findService(api: Api, namespace: string, name: string): Promise<NamedEnd | undefined> {
   const service = (await api.find(sources.Service.type, name, namespace)) as unknown as ServiceObject | undefined;
   if (!service) return undefined;
-  const slices = await api.listAll<SliceObject>(sources.EndpointSlice.type, {
-    namespace,
-    labelSelector: `kubernetes.io/service-name=${name}`,
-  });
-  const endpoints = slices.flatMap((slice) => slice.endpoints ?? []);
+  const endpoints = await endpointsOf(api, namespace, name);
   const own = (service.spec?.clusterIPs ?? []).filter((address) => familyOf(address));
-  const { nodeReach } = sources.Service.facts(service as never);
+  const { nodeReach, ports } = sources.Service.facts(service as never);
   return {
     ...(nodeReach ? { nodeReach: { ...nodeReach, namespace } } : {}),
     title: `Service ${namespace}/${name}`,
+    service: { namespace, name, ports, selector: service.spec?.selector, hasEndpoints: endpoints.length > 0 },
     // A headless Service is only a name for its pods.
     addresses: own.length > 0 ? own : endpoints.flatMap(({ addresses }) => addresses),
     ports: (service.spec?.ports ?? []).map(({ protocol = 'TCP', ...port }) => ({ ...port, protocol })),
@@ -174,10 +255,7 @@ async function findService(api: Api, namespace: string, name: string): Promise<N
 
 /** The domain names in policies, with the addresses that pods were told. Empty for those who may not read them. */
 async function namesInPolicies(api: Api): Promise<ReadonlyMap<string, readonly string[]>> {
-  const nodes = await api.listAll<NodeNames>(kinds.NodeNames).catch((error: unknown) => {
-    if (error instanceof KubeError && error.status === 403) return [];
-    throw error;
-  });
+  const nodes = (await unlessForbidden(api.listAll<NodeNames>(kinds.NodeNames))) ?? [];
   const told = new Map<string, string[]>();
   for (const { spec } of nodes)
     for (const [name, addresses] of Object.entries(spec.names ?? {}))

@@ -3,11 +3,11 @@ import type { InspectionPacket, InspectionStatus } from '../../../src/api/index.
 import { familyOf } from '../../../src/net/address.ts';
 import { Api } from '../cluster/api.ts';
 import { inspect } from '../cluster/inspection.ts';
-import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
+import { type ClusterFlags, connectionOf, namespaceOf } from '../cluster/kubeconfig.ts';
 import { UsageError } from '../errors.ts';
-import { type Format, marked, result } from '../report.ts';
+import { doing, type Format, marked, result } from '../report.ts';
 import { separateVpcs } from './separate-vpcs.ts';
-import { findEnd, type NamedEnd } from './trace-ends.ts';
+import { findEnd, hostAndPortOf, mistakeBehind, type NamedEnd } from './trace-ends.ts';
 
 /** Flags of the command. */
 export interface TraceFlags extends ClusterFlags {
@@ -20,9 +20,13 @@ export interface TraceFlags extends ClusterFlags {
 export async function trace(from: string, to: string, port: string | undefined, flags: TraceFlags): Promise<number> {
   const api = new Api(await connectionOf(flags));
   try {
-    const namespace = flags.namespace ?? 'default';
-    const [sender, receiver] = await Promise.all([findEnd(api, from, namespace), findEnd(api, to, namespace)]);
-    const { asked, packet } = question(sender, receiver, transportOf(port, receiver), flags.ipv6);
+    const namespace = namespaceOf(flags);
+    doing('looking for both ends');
+    const target = hostAndPortOf(to);
+    const sender = await findEnd(api, from, namespace);
+    const beside = (sender.pod ?? sender.service)?.namespace;
+    const receiver = await findEnd(api, target.host, namespace, { beside, isHost: target.isHost });
+    const { asked, packet } = question(sender, receiver, transportOf(port ?? target.port, receiver), flags.ipv6);
     const vpcs = sender.pod && receiver.pod && (await separateVpcs(api, sender.pod, receiver.pod));
     const {
       conditions: _,
@@ -31,7 +35,8 @@ export async function trace(from: string, to: string, port: string | undefined, 
     } = vpcs
       ? apart(sender, receiver, vpcs)
       : (notOffered(sender, receiver) ?? (await inspect(api, asked, { packet })));
-    const { caution, text } = told(answer, receiver);
+    const mistake = arrives(answer) ? undefined : await mistakeBehind(api, receiver, packet);
+    const { caution, text } = told(answer, mistake === undefined ? receiver : { ...receiver, caution: mistake });
     result(flags.output, { from: sender.title, to: receiver.title, packet, ...answer, caution }, text);
     return arrives(answer) ? 0 : 1;
   } finally {

@@ -59,19 +59,20 @@ function byIsolation({ world, names, packet }: Story, { side, inport, outport }:
   const shown = [...new Set(policies.map(([kind, key]) => names.of(kind, key)))];
   const other = direction === 'ingress' ? packet.from : packet.to;
   const rule = policies.length === 1 ? `no ${direction} rule allows` : `none of their ${direction} rules allows`;
-  const text = `Dropped by ${shown.join(' and ')}: ${rule} ${names.end(other)} ${onPort(balanced({ world, names, packet }))}.`;
+  const text = `Dropped by ${shown.join(' and ')}: ${rule} ${names.end(other)} ${asPoliciesSee({ world, names, packet })}`;
   return plain(text, policies);
 }
 
-/** The packet as policies see it: with the port of the Service's endpoints, if they all have the same. */
-function balanced({ world, names, packet }: Pick<Story, 'world' | 'names' | 'packet'>): Story['packet'] {
-  if (packet.to.kind !== 'Service' || packet.to.key === undefined || !names.knows('Service', packet.to.key))
-    return packet;
-  const routes = world
-    .derive(serviceRoutes, packet.to.key)
-    .filter(({ protocol, port }) => protocol === packet.protocol && port === packet.port);
-  const [port, ...others] = new Set(routes.flatMap(({ cluster }) => cluster.map((endpoint) => endpoint.port)));
-  return port === undefined || others.length > 0 ? packet : { ...packet, port };
+/** The end of that sentence. Policies see a packet to a Service with the port of its endpoint, and people write the Service's. */
+function asPoliciesSee({ world, names, packet }: Pick<Story, 'world' | 'names' | 'packet'>): string {
+  const { to, protocol, port } = packet;
+  if (to.kind !== 'Service' || to.key === undefined || port === undefined) return `${onPort(packet)}.`;
+  if (!names.knows('Service', to.key)) return `${onPort(packet)}. Policies see the pod's port, not the Service's.`;
+  const routes = world.derive(serviceRoutes, to.key).filter((each) => each.protocol === protocol && each.port === port);
+  const ports = [...new Set(routes.flatMap(({ cluster }) => cluster.map((endpoint) => endpoint.port)))];
+  if (ports.every((each) => each === port)) return `${onPort(packet)}.`;
+  const seen = (word: string): string => `${protocol} ${ports.slice(0, 8).join(` ${word} `)}`;
+  return `on ${seen('or')}. Policies see the pod's port, not port ${port} of the Service: allow ${seen('and')}.`;
 }
 
 const isServed = ({ world, packet: { to, protocol, port } }: Story): boolean =>

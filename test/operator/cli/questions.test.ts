@@ -72,8 +72,18 @@ describe('subnetes trace', () => {
     assert.equal(idOf(['po', 'other/web'], 'shop', 'why'), 'Pod/other/web');
     assert.equal(idOf(['vsub', 'web'], 'shop', 'why'), 'Subnet/web');
     assert.equal(idOf(['other/web'], 'shop', 'why'), 'Pod/other/web');
-    assert.throws(() => idOf(['deploy', 'web'], 'shop', 'why'), /^UsageError: deploy is no kind that Subnetes reads/);
-    assert.throws(() => idOf(['web'], 'shop', 'why'), /^UsageError: write the kind and the name/);
+    for (const [words, id] of [
+      ['deploy web', 'Deployment/shop/web'],
+      ['deployment.apps/web', 'Deployment/shop/web'],
+      ['subnets.v1alpha1.subnetes.io web', 'Subnet/web'],
+      ['web-0', 'Pod/shop/web-0'],
+      ['db.other.svc.cluster.local', 'Service/other/db'],
+      ['svc db.other', 'Service/other/db'],
+    ] as const)
+      assert.equal(idOf(words.split(' '), 'shop', 'why'), id);
+    for (const kind of ['cm', 'subnets.kubeovn.io'])
+      assert.throws(() => idOf([kind, 'web'], 'shop', 'why'), /^UsageError: \S+ is no kind that Subnetes reads/);
+    assert.throws(() => idOf(['pod'], 'shop', 'why'), /^UsageError: write the kind and the name/);
   });
 
   it('knows that two pods are in separate Vpcs, whose addresses may be the same', async () => {

@@ -1,0 +1,46 @@
+/** Workloads, which stand for their pods on the command line, as they do for `kubectl exec`. */
+import type { LabelSelector } from '../../../src/api/index.ts';
+import type { ResourceType } from '../../../src/kube/index.ts';
+import { selects } from '../../../src/model/selector.ts';
+import { sources } from '../../../src/model/sources.ts';
+import { UsageError } from '../errors.ts';
+import type { Api } from './api.ts';
+
+const type = (group: string, kind: string, ...shortNames: readonly string[]) => ({
+  group,
+  version: 'v1',
+  kind,
+  plural: `${kind.toLowerCase()}s`,
+  namespaced: true,
+  shortNames,
+});
+
+export const workloadTypes: readonly (ResourceType & { readonly shortNames: readonly string[] })[] = [
+  type('apps', 'Deployment', 'deploy'),
+  type('apps', 'StatefulSet', 'sts'),
+  type('apps', 'DaemonSet', 'ds'),
+  type('apps', 'ReplicaSet', 'rs'),
+  type('batch', 'Job'),
+];
+
+export const isWorkload = (kind: string): boolean => workloadTypes.some((each) => each.kind === kind);
+
+/** The names of a workload's pods, the ready ones first. @throws UsageError when there is no such workload, or it has no pods */
+export async function podsOfWorkload(
+  api: Api,
+  kind: string,
+  namespace: string,
+  name: string,
+): Promise<readonly string[]> {
+  const workload = await api.find(workloadTypes.find((each) => each.kind === kind)!, name, namespace);
+  const word = kind.toLowerCase();
+  if (!workload) throw new UsageError(`there is no ${kind} ${namespace}/${name}: kubectl get ${word}s -A`);
+  const { selector } = workload.spec as { readonly selector?: LabelSelector };
+  const pods = (await api.listAll<never>(sources.Pod.type, { namespace }))
+    .map((pod) => sources.Pod.facts(pod))
+    .filter(({ labels, terminal, meta }) => !terminal && !meta.deleting && selects(selector, labels))
+    .sort((a, b) => Number(b.ready) - Number(a.ready));
+  if (pods.length === 0)
+    throw new UsageError(`${kind} ${namespace}/${name} has no pods: kubectl -n ${namespace} describe ${word} ${name}`);
+  return pods.map(({ meta }) => meta.name);
+}
