@@ -1,4 +1,4 @@
-# The same content as `make image`, for those who have Docker: docker build -f operator/install/Dockerfile -t subnetes:0.1.0 .
+# The same content as `make image`, for those who have Docker: docker build -f operator/install/Dockerfile -t subnetes:0.2.0 .
 FROM node:24-bookworm AS build
 COPY --from=golang:1.26-bookworm /usr/local/go /usr/local/go
 ENV PATH=$PATH:/usr/local/go/bin
