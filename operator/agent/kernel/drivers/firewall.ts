@@ -42,10 +42,10 @@ export class FirewallDriver implements Driver<Firewall | UntrackedPorts> {
     this.#onDoubt = onDoubt;
   }
 
-  /** Legacy iptables has no events. A check starts programs, so it skips every second poll. */
+  /** No monitor reports legacy iptables, nor the sets of a firewall. The first is checked every 4 s, the second every minute. */
   poll(): boolean {
     this.#polls += 1;
-    return this.#polls % 2 === 0 && hasLegacyTable('filter');
+    return this.#polls % (hasLegacyTable('filter') ? 2 : 30) === 0;
   }
 
   stop(): void {

@@ -23,8 +23,11 @@ export const isIn = ({ family, name }: IptablesTable, chain: ListedChain): boole
 
 /** The file is missing until a program loads the legacy modules. */
 function legacyTables(family: IptablesTable['family']): readonly string[] {
-  const path = `/proc/net/${family}_tables_names`;
-  return existsSync(path) ? readFileSync(path, 'utf8').split('\n') : [];
+  try {
+    return readFileSync(`/proc/net/${family}_tables_names`, 'utf8').split('\n');
+  } catch {
+    return [];
+  }
 }
 
 /** Whether legacy iptables has a table, in either family. */
