@@ -15,7 +15,7 @@ export const formats = ['text', 'json'] as const;
 export type Format = (typeof formats)[number];
 
 /** A text with its mark in front; further lines are indented. */
-export function marked(level: Level, text: string, _stream?: unknown): string {
+export function marked(level: Level, text: string): string {
   return `${marks[level]} ${text.replaceAll('\n', '\n  ')}`;
 }
 

@@ -166,9 +166,7 @@ function table(results: readonly Result[]): string {
     `  ${'CHECK'.padEnd(width)}  EXPECTED  MEASURED`,
     ...results.map(({ what, expected, measured, detail }) => {
       const line = `${what.padEnd(width)}  ${word(expected).padEnd(8)}  ${word(measured)}`;
-      return expected === measured
-        ? marked('ok', line, process.stdout)
-        : marked('error', `${line}: ${detail}`, process.stdout);
+      return expected === measured ? marked('ok', line) : marked('error', `${line}: ${detail}`);
     }),
     wrong === 0
       ? `All ${results.length} are as expected.`

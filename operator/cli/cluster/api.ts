@@ -134,3 +134,13 @@ function contentOf(object: Manifest): string {
       : value,
   );
 }
+
+/** The answer of a call; `undefined` if the user may not make it. */
+export async function unlessForbidden<T>(call: Promise<T>): Promise<T | undefined> {
+  try {
+    return await call;
+  } catch (error) {
+    if (error instanceof KubeError && error.status === 403) return undefined;
+    throw error;
+  }
+}

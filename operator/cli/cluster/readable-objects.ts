@@ -1,9 +1,9 @@
 /** Reads what the caller may read of a cluster, in one namespace where no more is allowed. */
-import { KubeError, type ResourceType } from '../../../src/kube/index.ts';
+import type { ResourceType } from '../../../src/kube/index.ts';
 import { type SourceKind, sources } from '../../../src/model/sources.ts';
 import type { ManifestObject } from '../../../src/preview/documents.ts';
 import { progress } from '../report.ts';
-import type { Api } from './api.ts';
+import { type Api, unlessForbidden } from './api.ts';
 import { readKinds } from './reading.ts';
 
 /** What the caller may read. */
@@ -40,13 +40,4 @@ export async function readableObjects(
     return (items ?? []).map((item) => ({ ...item, kind }));
   });
   return { objects: lists.flat(), hidden };
-}
-
-async function unlessForbidden<T>(call: Promise<T>): Promise<T | undefined> {
-  try {
-    return await call;
-  } catch (error) {
-    if (error instanceof KubeError && error.status === 403) return undefined;
-    throw error;
-  }
 }

@@ -1,13 +1,12 @@
 /** Pods that a command runs for a moment. They use the image of the programs, which every node has. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { systemNamespace } from '../../../src/api/index.ts';
-import { KubeError } from '../../../src/kube/index.ts';
 import { sources } from '../../../src/model/sources.ts';
 import type { Manifest } from '../../install/manifest.ts';
 import { componentLabel } from '../../install/programs.ts';
 import { defaultImage } from '../../install/settings.ts';
 import { UsageError } from '../errors.ts';
-import type { Api } from './api.ts';
+import { type Api, unlessForbidden } from './api.ts';
 import type { PodState } from './pod-trouble.ts';
 import { workloadTypes } from './workloads.ts';
 
@@ -48,11 +47,6 @@ interface ProgramPod extends Partial<Pick<ProgramImage, 'imagePullSecrets'>> {
  * @throws UsageError when there is none
  */
 export async function programImage(api: Api, named?: string): Promise<ProgramImage> {
-  const unlessForbidden = <T>(call: Promise<T>): Promise<T | undefined> =>
-    call.catch((error: unknown) => {
-      if (error instanceof KubeError && error.status === 403) return undefined;
-      throw error;
-    });
   const pod = await unlessForbidden(programPod(api));
   const image = named ?? pod?.containers[0]?.image ?? (await unlessForbidden(imageOnNodes(api)));
   if (image === undefined)

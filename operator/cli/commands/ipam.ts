@@ -54,11 +54,11 @@ function overview({ ranges, duplicates, orphans }: AddressReport): string {
     ...ranges.map(
       (each) => `${nameOf(each).padEnd(width)}  ${each.range.padEnd(rangeWidth)}  ${bar(each.used, each.total)}`,
     ),
-    duplicates.length === 0 ? marked('ok', 'no address is allocated twice', process.stdout) : '',
+    duplicates.length === 0 ? marked('ok', 'no address is allocated twice') : '',
     ...duplicates.map((holders) =>
-      marked('error', `${holders[0]!.address} is allocated twice:\n${holders.map(line).join('\n')}`, process.stdout),
+      marked('error', `${holders[0]!.address} is allocated twice:\n${holders.map(line).join('\n')}`),
     ),
-    ...orphans.map((holder) => marked('warning', `its pod is gone: ${line(holder)}`, process.stdout)),
+    ...orphans.map((holder) => marked('warning', `its pod is gone: ${line(holder)}`)),
   ]
     .filter((text) => text !== '')
     .join('\n');

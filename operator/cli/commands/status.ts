@@ -183,8 +183,7 @@ async function readObjects(api: Api) {
 
 /** The state as one screen of text. */
 export function screen(status: Status): string {
-  const line = (isWell: boolean, text: string, bad: Level = 'error') =>
-    marked(isWell ? 'ok' : bad, text, process.stdout);
+  const line = (isWell: boolean, text: string, bad: Level = 'error') => marked(isWell ? 'ok' : bad, text);
   const { programs, leader, database, nodesNotReady, objects, problems } = status;
   const schema = database.schema === undefined ? '' : `, schema ${database.schema}`;
   const running = objects.total - objects.expired;

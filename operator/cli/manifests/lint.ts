@@ -32,7 +32,6 @@ const line = ({ severity, code, object, message, place }: LintFinding): string =
   marked(
     severity,
     `${place.file}:${place.line}:${place.column}  ${object === undefined ? '' : `${object}  `}${message}  [${code}]`,
-    process.stdout,
   );
 
 function summary(manifests: readonly NamedManifest[], findings: readonly LintFinding[]): string {
@@ -42,8 +41,8 @@ function summary(manifests: readonly NamedManifest[], findings: readonly LintFin
     return `${number} ${severity}${number === 1 ? '' : 's'}`;
   };
   const checked = `${objects} ${objects === 1 ? 'object' : 'objects'} checked`;
-  if (objects === 0 && findings.length === 0) return marked('warning', 'there is no object to check', process.stdout);
-  if (findings.length === 0) return marked('ok', `${checked}: no mistakes found`, process.stdout);
+  if (objects === 0 && findings.length === 0) return marked('warning', 'there is no object to check');
+  if (findings.length === 0) return marked('ok', `${checked}: no mistakes found`);
   const files = manifests.filter(({ file }) => file !== '-');
   const fixable = files.flatMap(({ documents }) => documents.flatMap(corrections)).length;
   const cure = fixable === 0 ? '' : ` "subnetes lint --fix" corrects ${fixable === 1 ? 'one' : fixable} of them.`;

@@ -54,7 +54,7 @@ async function objectsOf(flags: ClusterFlags): Promise<readonly ManifestObject[]
 const signs = { create: '+', change: '~', delete: '-' } as const;
 
 function text({ objects, rows, pods }: Plan): string {
-  if (objects.length + rows.length === 0) return marked('ok', 'Nothing changes.', process.stdout);
+  if (objects.length + rows.length === 0) return marked('ok', 'Nothing changes.');
   const parts = [
     section('Objects', objects.map(objectLine)),
     section('Pods', pods.map(podLine)),
@@ -68,9 +68,8 @@ const section = (title: string, lines: readonly string[]): readonly string[] =>
 
 function objectLine({ object, action, problem, mended }: ObjectChange): string {
   const sign = action === undefined ? ' ' : signs[action];
-  if (problem)
-    return `${sign} ${object}\n      ${marked('error', `${problem.reason}: ${problem.message}`, process.stdout)}`;
-  return mended ? `${sign} ${object}\n      ${marked('ok', 'becomes Ready', process.stdout)}` : `${sign} ${object}`;
+  if (problem) return `${sign} ${object}\n      ${marked('error', `${problem.reason}: ${problem.message}`)}`;
+  return mended ? `${sign} ${object}\n      ${marked('ok', 'becomes Ready')}` : `${sign} ${object}`;
 }
 
 /** Names of pods that a line has room for. */
@@ -79,7 +78,7 @@ const mostNames = 3;
 function podLine({ namespace, pods, effect, loss }: PodChange): string {
   const names = pods.length <= mostNames ? ` (${pods.join(', ')})` : '';
   const count = `${pods.length} ${pods.length === 1 ? 'pod' : 'pods'}${names}`;
-  return marked(loss ? 'warning' : 'ok', `namespace ${namespace}, ${count}: ${effect}`, process.stdout);
+  return marked(loss ? 'warning' : 'ok', `namespace ${namespace}, ${count}: ${effect}`);
 }
 
 /** Rows for the sets of pods that policies select have generated names. They are merged into one line for each table. */

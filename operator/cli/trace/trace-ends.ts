@@ -9,7 +9,7 @@ import { sources } from '../../../src/model/sources.ts';
 import { familyOf } from '../../../src/net/address.ts';
 import { canonicalAddress } from '../../../src/net/loose.ts';
 import { type SelectingService, serviceMistake } from '../../../src/preview/service-mistakes.ts';
-import type { Api } from '../cluster/api.ts';
+import { type Api, unlessForbidden } from '../cluster/api.ts';
 import { isWorkload, podsOfWorkload } from '../cluster/workloads.ts';
 import { UsageError } from '../errors.ts';
 import { type HostInCluster, hostInCluster, typeOf } from '../object-names.ts';
@@ -86,13 +86,6 @@ export async function findEnd(api: Api, text: string, namespace: string, search:
 }
 
 const isForbidden = (error: unknown): boolean => error instanceof KubeError && error.status === 403;
-
-/** For what is only a guess: who may not look finds nothing. */
-const unlessForbidden = <T>(call: Promise<T>): Promise<T | undefined> =>
-  call.catch((error: unknown) => {
-    if (!isForbidden(error)) throw error;
-    return undefined;
-  });
 
 async function find(api: Api, text: string, namespace: string, { beside, isHost }: Search): Promise<NamedEnd> {
   const address = canonicalAddress(text.trim().replace(/^\[|\]$/g, ''));

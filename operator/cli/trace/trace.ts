@@ -133,7 +133,7 @@ export function screen(status: InspectionStatus): string {
   const { answer = '', hops = [] } = status;
   const width = Math.max(0, ...hops.map(({ at }) => at.length));
   return [
-    marked(arrives(status) ? 'ok' : 'error', answer, process.stdout),
+    marked(arrives(status) ? 'ok' : 'error', answer),
     ...hops.map(({ at, does }, index) => `  ${(hops[index - 1]?.at === at ? '' : at).padEnd(width)}  ${does}`),
   ].join('\n');
 }
