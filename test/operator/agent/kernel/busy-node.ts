@@ -51,7 +51,8 @@ const undo = `
   pod ip route flush table all proto 83; ovs-ofctl del-flows br-phys in_port=7; vswitchd dpctl/ct-del-limits zone=5`;
 
 const show = `
-  ip -o link show | grep -E 'PROMISC|NOARP' | sed -E 's/^[0-9]+: ([^:@]+).*(PROMISC|NOARP).*/\\1 \\2/'
+  # ip complains of each file in /run/netns that is no namespace yet, also of those that other tests are creating.
+  ip -o link show 2>/dev/null | grep -E 'PROMISC|NOARP' | sed -E 's/^[0-9]+: ([^:@]+).*(PROMISC|NOARP).*/\\1 \\2/'
   { tc qdisc show; pod tc qdisc show; } | grep tbf | sed 's/refcnt [0-9]*//'
   tc filter show dev $OUTER ingress | grep -E 'match|mirred'
   for name in eth1 $OUTER; do ethtool -k $name | grep ^tx-checksumming | sed "s/^/$name /"; done
