@@ -33,6 +33,12 @@ describe('ways in through a Gateway', function () {
       `--for=jsonpath={.status.conditions[?(@.type=="${type}")].reason}=${value}`,
     );
 
+  const retarget = (name: string): Promise<unknown> =>
+    cluster.kubectl(
+      ...['patch', '-n', 'shop', 'ips.subnetes.io/db', '--type=merge'],
+      ...['-p', JSON.stringify({ spec: { target: { kind: 'Pod', name } } })],
+    );
+
   /** Waits until a sender is seen by a server as it should be. */
   async function assertSeen(from: RunningPod['from'], at: string, as: string | undefined, what: string): Promise<void> {
     let seen: string | undefined;
@@ -165,8 +171,6 @@ describe('ways in through a Gateway', function () {
           '-p',
           JSON.stringify({ spec: { floatingAddresses } }),
         );
-      // The host learns the new MAC addresses, and so do the other Gateways, which otherwise take up to 300 s with IPv6.
-      await cluster.bed.sbctl('--all', 'destroy', 'MAC_Binding');
       for (const [address, own] of Object.entries(macs))
         await eventually(`${address} is answered ${floatingAddresses}`, patience, async () => {
           await run('ip', ['-n', host.netns, 'neigh', 'flush', 'all']);
@@ -186,6 +190,20 @@ describe('ways in through a Gateway', function () {
         await assertSeen(pod.from, own, address, `${pod.name} at ${own}`);
         await eventually(`${other.name} reaches ${address}`, patience, () => fetchTcp(other.from, address, port, 1));
       }
+    // The MAC addresses move with the target. The bridges of both nodes have seen them at another port.
+    for (const [pod, node] of [
+      [web, 'n2'],
+      [db, 'n1'],
+    ] as const) {
+      await retarget(pod.name);
+      await cluster.kubectl(...['wait', '-n', 'shop', 'vaddr/db', `--for=jsonpath={.status.translatedOn}=${node}`]);
+      for (const [index, address] of ['192.0.2.150', 'fd02::150'].entries()) {
+        await eventually(`attached reaches ${address} on ${node}`, patience, () =>
+          fetchTcp(attached.from, address, port, 1),
+        );
+        await assertSeen(pod.from, host.addresses[index]!, address, `${pod.name} at ${host.addresses[index]}`);
+      }
+    }
     await translate('Centralized');
   });
 
@@ -196,10 +214,7 @@ describe('ways in through a Gateway', function () {
     ]);
     const ask = async () => (await askUdp(host.from, '192.0.2.150', 7001, 40_001, 0.3))?.trim();
     await eventually('db answers', patience, async () => (await ask()) === 'db');
-    await cluster.kubectl(
-      ...['patch', '-n', 'shop', 'ips.subnetes.io/db', '--type=merge'],
-      ...['-p', JSON.stringify({ spec: { target: { kind: 'Pod', name: 'web' } } })],
-    );
+    await retarget('web');
     await eventually('web answers', patience, async () => (await ask()) === 'web');
     for (let count = 0; count < 5; count++) assert.notEqual(await ask(), 'db');
   });

@@ -5,6 +5,7 @@
 import type { Log } from '../../../src/log.ts';
 import { advertisementOf } from '../../../src/node/gateways/advertisement.ts';
 import type { Announcement } from '../../../src/node/gateways/gateways-on-node.ts';
+import { askSwitch } from '../host/control-socket.ts';
 import { sendFrames } from '../kernel/drivers/flows.ts';
 
 /** Milliseconds until the next repetition. A frame can be lost, and until all nodes have the new flows, the previous Gateway may still answer. */
@@ -39,7 +40,7 @@ export class Announcer {
   #send(keys: readonly string[], [pause, ...later]: readonly number[]): void {
     const due = keys.flatMap((key) => this.#wanted.get(key) ?? []);
     for (const bridge of new Set(due.map((each) => each.bridge)))
-      sendFrames(bridge, due.filter((each) => each.bridge === bridge).map(advertisementOf)).catch((error: unknown) =>
+      announce(bridge, due).catch((error: unknown) =>
         this.#log.warn('cannot announce the addresses of Gateways', { bridge, error }),
       );
     if (due.length === 0 || pause === undefined) return;
@@ -49,4 +50,12 @@ export class Announcer {
     }, pause).unref();
     this.#timers.add(timer);
   }
+}
+
+/** Sends those announcements that belong to a bridge. */
+async function announce(bridge: string, all: readonly Announcement[]): Promise<void> {
+  const here = all.filter((each) => each.bridge === bridge);
+  await sendFrames(bridge, here.map(advertisementOf));
+  // The bridge may have learnt a MAC address that moved here at its NIC. `fdb/del` is for static entries only.
+  if (here.some(({ mac, sender }) => mac === sender)) await askSwitch('fdb/flush', bridge);
 }

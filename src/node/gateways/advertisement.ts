@@ -6,10 +6,7 @@ const broadcast = 'ff:ff:ff:ff:ff:ff';
 const icmp6 = 58;
 const flags = { router: 0x80, override: 0x20 } as const;
 
-/**
- * The frame, to all nodes of the network. It comes from the node's own MAC address. If the node is wrong about carrying the Gateway, the physical
- * switch then still sends the Gateway's frames to the right node.
- */
+/** The frame, to all nodes of the network. */
 export function advertisementOf(announcement: Announcement): Buffer {
   const { address, sender, vlan } = announcement;
   const isIPv4 = familyOf(address) === 'ipv4';

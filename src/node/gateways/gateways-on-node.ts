@@ -80,8 +80,12 @@ export interface Announcement {
   readonly mac: string;
   /** Whether it is a Gateway's own address. Hosts drop their routes through a neighbour that denies being a router. */
   readonly isRouter: boolean;
-  /** The bridge of the ProviderNetwork, and the node's own MAC address there. */
+  /** The bridge of the ProviderNetwork. */
   readonly bridge: string;
+  /**
+   * The source of the frame. For a Gateway's MAC address it is the node's own: if the node is wrong about carrying the Gateway, switches then still
+   * send the Gateway's frames to the right node. An address that the pod's node translates takes its MAC address along, which switches must learn.
+   */
   readonly sender: string;
   readonly vlan: number | undefined;
 }
@@ -95,23 +99,20 @@ export const announcements: Derivation<AgentInputs, readonly Announcement[]> = {
       const uplink = world.get('Uplink', providerNetwork);
       const [first] = gateway.addresses;
       if (!uplink?.memory || !isAttached(uplink) || first === undefined) return [];
-      const [bridge, sender] = [uplink.bridge, uplink.memory.mac];
-      const announce = (address: string, macFrom: string, isRouter: boolean): Announcement => ({
-        address,
-        mac: macOf(parseAddress(macFrom)!),
-        isRouter,
-        bridge,
-        sender,
-        vlan,
-      });
+      const ofGateway = { mac: macOf(parseAddress(first)!), sender: uplink.memory.mac };
+      const announce = (address: string, role: 'router' | 'centralized' | 'distributed'): Announcement => {
+        const mac = macOf(parseAddress(address)!);
+        const macs = role === 'distributed' ? { mac, sender: mac } : ofGateway;
+        return { address, isRouter: role === 'router', bridge: uplink.bridge, vlan, ...macs };
+      };
       const own = gateway.activeNode === node ? gateway.addresses : [];
       return [
-        ...own.map((address) => announce(address, first, true)),
+        ...own.map((address) => announce(address, 'router')),
         ...answeredBy(world, gateway).flatMap(({ held: { ipv4, ipv6 }, translatedOn }) =>
           [ipv4, ipv6].flatMap((address) =>
             address === undefined || (translatedOn ?? gateway.activeNode) !== node
               ? []
-              : announce(address, translatedOn === undefined ? first : address, false),
+              : announce(address, translatedOn === undefined ? 'centralized' : 'distributed'),
           ),
         ),
       ];
