@@ -1,10 +1,14 @@
-// The container image of the bundled OVN and Open vSwitch: their daemons and tools from Debian's packages, and the scripts that start them.
-import { chmod, copyFile, mkdir, readdir, symlink } from 'node:fs/promises';
+// The container image of the bundled OVN and Open vSwitch: their daemons and tools from Debian's packages, the scripts that start them, and Node.js
+// for the steps of these scripts.
+import { chmod, copyFile, mkdir, readdir, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { build } from 'esbuild';
 import { defaultOvnImage } from '../operator/install/ovn.ts';
 import { type Architecture, DebianPrograms, ownArchitecture } from './debian-programs.ts';
 import { type BuiltImage, cachedImage } from './image-cache.ts';
 import { makeRoot } from './image-root.ts';
+import { imageNodeVersion, nodeBinary } from './node-binary.ts';
 
 /** What of the packages is in the image. */
 const programs: Readonly<Record<string, readonly string[]>> = {
@@ -64,6 +68,22 @@ const commands = [
 
 const scripts = new URL('../operator/ovn/image/', import.meta.url);
 
+/** The programs in TypeScript, by the names of their bundles beside the scripts. */
+const entryPoints = { steps: 'operator/ovn/steps/main.ts' };
+
+async function bundle() {
+  const { outputFiles } = await build({
+    entryPoints,
+    absWorkingDir: fileURLToPath(new URL('..', import.meta.url)),
+    outdir: '/usr/lib/subnetes',
+    bundle: true,
+    platform: 'node',
+    target: 'node20',
+    write: false,
+  });
+  return outputFiles;
+}
+
 /** Finds or makes the image. */
 export async function ovnImage(
   log: (line: string) => void = () => {},
@@ -74,7 +94,7 @@ export async function ovnImage(
     name: defaultOvnImage,
     architecture,
     log,
-    versions: [],
+    versions: [imageNodeVersion, ...(await bundle()).map(({ text }) => text)],
     sources: [...files, new URL(import.meta.url)],
     fill: (root) => fillOvnRoot(root, architecture, log),
   });
@@ -86,7 +106,7 @@ export async function fillOvnRoot(
   architecture: Architecture = ownArchitecture,
   log: (line: string) => void = () => {},
 ): Promise<void> {
-  const debian = await DebianPrograms.unpack(Object.keys(programs), architecture, log);
+  const debian = await DebianPrograms.unpack([...Object.keys(programs), 'libstdc++6'], architecture, log);
   await makeRoot(root);
   await debian.copyPrograms(root, Object.values(programs).flat());
   for (const folder of ['usr/share/ovn', 'usr/share/openvswitch']) await debian.copySchemas(root, folder);
@@ -94,6 +114,11 @@ export async function fillOvnRoot(
   await symlink('../bin/kmod', join(root, 'usr/sbin/modprobe'));
   for (const name of commands) await symlink('busybox', join(root, 'usr/bin', name));
   await mkdir(join(root, 'usr/lib/subnetes'), { recursive: true });
+  for (const { path, contents } of await bundle()) await writeFile(join(root, path), contents);
+  const node = join(root, 'usr/bin/node');
+  await copyFile(await nodeBinary(architecture, log), node);
+  await chmod(node, 0o755);
+  await debian.copyLibraries(root, [node]);
   for (const name of await readdir(scripts)) {
     await copyFile(new URL(name, scripts), join(root, 'usr/lib/subnetes', name));
     await chmod(join(root, 'usr/lib/subnetes', name), 0o755);

@@ -12,6 +12,14 @@ import {
 import { nodePaths } from './programs.ts';
 import type { BundledOvnSettings } from './settings.ts';
 
+/** A rollout goes to the next node only when this script succeeds. */
+const readyBy = (script: string) => ({
+  readinessProbe: { exec: { command: [`/usr/lib/subnetes/${script}`] }, periodSeconds: 5, timeoutSeconds: 10 },
+});
+
+/** A daemon that crashes on its first packets is Ready for a moment. */
+const minReadySeconds = 3;
+
 /** Open vSwitch of each node. */
 export function openVSwitch(settings: BundledOvnSettings): NodeProgram {
   // For the kernel's module.
@@ -23,10 +31,12 @@ export function openVSwitch(settings: BundledOvnSettings): NodeProgram {
   });
   return {
     name: ovnPrograms.openVSwitch,
-    // A container that exits at its start is Ready for a moment.
-    minReadySeconds: 3,
+    minReadySeconds,
     pod: {
-      containers: [part('ovsdb-server', 'switch-database.sh'), part('ovs-vswitchd', 'switch.sh')],
+      containers: [
+        part('ovsdb-server', 'switch-database.sh'),
+        { ...part('ovs-vswitchd', 'switch.sh'), ...readyBy('switch-ready.sh') },
+      ],
       volumes: [
         folderVolume('openvswitch', ovnPaths.openVSwitch),
         folderVolume('openvswitch-sockets', nodePaths.openVSwitch),
@@ -42,13 +52,13 @@ export function ovnController(settings: BundledOvnSettings): NodeProgram {
   const mounts = ['certificates', 'openvswitch-sockets', 'sockets'] as const;
   return {
     name: ovnPrograms.controller,
-    // A rollout stops at a version that exits at its start.
-    minReadySeconds: 3,
+    minReadySeconds,
     pod: {
       securityContext: writesNodeFolders,
       containers: [
         {
           ...ovnContainer(settings, 'ovn-controller', ['controller.sh'], mounts),
+          ...readyBy('controller-ready.sh'),
           resources: { requests: { cpu: '50m', memory: '50Mi' } },
           securityContext: { ...unprivileged, capabilities: { drop: ['ALL'], add: ['NET_ADMIN'] } },
         },

@@ -70,6 +70,7 @@ export function ovnContainer(
     image,
     command: [`/usr/lib/subnetes/${script}`, ...args],
     env: [
+      { name: 'NODE_NAME', valueFrom: { fieldRef: { fieldPath: 'spec.nodeName' } } },
       { name: 'NODE_ADDRESS', valueFrom: { fieldRef: { fieldPath: 'status.hostIP' } } },
       { name: 'MEMBERS', value: databaseNodes.map(({ address }) => address).join(' ') },
       { name: 'DATAPATH', value: datapath.toLowerCase() },

@@ -16,7 +16,7 @@ export class OvnImageNode {
   readonly #env: Readonly<Record<string, string>>;
 
   private constructor(datapath: string) {
-    this.#env = { DATAPATH: datapath, NODE_ADDRESS: '192.0.2.5' };
+    this.#env = { DATAPATH: datapath, NODE_NAME: 'n1', NODE_ADDRESS: '192.0.2.5' };
   }
 
   static async create(datapath: 'kernel' | 'userspace'): Promise<OvnImageNode> {

@@ -187,6 +187,10 @@ spec:
             - /usr/lib/subnetes/database.sh
             - northbound
           env:
+            - name: NODE_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: spec.nodeName
             - name: NODE_ADDRESS
               valueFrom:
                 fieldRef:
@@ -232,6 +236,10 @@ spec:
             - /usr/lib/subnetes/database.sh
             - southbound
           env:
+            - name: NODE_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: spec.nodeName
             - name: NODE_ADDRESS
               valueFrom:
                 fieldRef:
@@ -276,6 +284,10 @@ spec:
           command:
             - /usr/lib/subnetes/northd.sh
           env:
+            - name: NODE_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: spec.nodeName
             - name: NODE_ADDRESS
               valueFrom:
                 fieldRef:
@@ -363,6 +375,10 @@ spec:
           command:
             - /usr/lib/subnetes/switch-database.sh
           env:
+            - name: NODE_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: spec.nodeName
             - name: NODE_ADDRESS
               valueFrom:
                 fieldRef:
@@ -393,6 +409,10 @@ spec:
           command:
             - /usr/lib/subnetes/switch.sh
           env:
+            - name: NODE_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: spec.nodeName
             - name: NODE_ADDRESS
               valueFrom:
                 fieldRef:
@@ -414,6 +434,12 @@ spec:
               memory: 50Mi
           securityContext:
             privileged: true
+          readinessProbe:
+            exec:
+              command:
+                - /usr/lib/subnetes/switch-ready.sh
+            periodSeconds: 5
+            timeoutSeconds: 10
 {{- if .Values.image.pullPolicy }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
 {{- end }}
@@ -478,6 +504,10 @@ spec:
           command:
             - /usr/lib/subnetes/controller.sh
           env:
+            - name: NODE_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: spec.nodeName
             - name: NODE_ADDRESS
               valueFrom:
                 fieldRef:
@@ -494,6 +524,12 @@ spec:
               mountPath: /run/openvswitch
             - name: sockets
               mountPath: /run/ovn
+          readinessProbe:
+            exec:
+              command:
+                - /usr/lib/subnetes/controller-ready.sh
+            periodSeconds: 5
+            timeoutSeconds: 10
           resources:
             requests:
               cpu: 50m
@@ -707,6 +743,10 @@ spec:
             - /usr/lib/subnetes/database.sh
             - northbound
           env:
+            - name: NODE_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: spec.nodeName
             - name: NODE_ADDRESS
               valueFrom:
                 fieldRef:
@@ -752,6 +792,10 @@ spec:
             - /usr/lib/subnetes/database.sh
             - southbound
           env:
+            - name: NODE_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: spec.nodeName
             - name: NODE_ADDRESS
               valueFrom:
                 fieldRef:
@@ -796,6 +840,10 @@ spec:
           command:
             - /usr/lib/subnetes/northd.sh
           env:
+            - name: NODE_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: spec.nodeName
             - name: NODE_ADDRESS
               valueFrom:
                 fieldRef:
@@ -883,6 +931,10 @@ spec:
           command:
             - /usr/lib/subnetes/switch-database.sh
           env:
+            - name: NODE_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: spec.nodeName
             - name: NODE_ADDRESS
               valueFrom:
                 fieldRef:
@@ -916,6 +968,10 @@ spec:
           command:
             - /usr/lib/subnetes/switch.sh
           env:
+            - name: NODE_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: spec.nodeName
             - name: NODE_ADDRESS
               valueFrom:
                 fieldRef:
@@ -940,6 +996,12 @@ spec:
               memory: 50Mi
           securityContext:
             privileged: true
+          readinessProbe:
+            exec:
+              command:
+                - /usr/lib/subnetes/switch-ready.sh
+            periodSeconds: 5
+            timeoutSeconds: 10
 {{- if .Values.image.pullPolicy }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
 {{- end }}
@@ -1008,6 +1070,10 @@ spec:
           command:
             - /usr/lib/subnetes/controller.sh
           env:
+            - name: NODE_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: spec.nodeName
             - name: NODE_ADDRESS
               valueFrom:
                 fieldRef:
@@ -1024,6 +1090,12 @@ spec:
               mountPath: /run/openvswitch
             - name: sockets
               mountPath: /run/ovn
+          readinessProbe:
+            exec:
+              command:
+                - /usr/lib/subnetes/controller-ready.sh
+            periodSeconds: 5
+            timeoutSeconds: 10
           resources:
             requests:
               cpu: 50m

@@ -1,6 +1,7 @@
 // The start scripts of the bundled Open vSwitch, on nodes that are not as a test bed makes them.
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
+import { moveAddresses } from '../../../operator/ovn/steps/nic.ts';
 import { run } from '../../../tools/command.ts';
 import { patient } from '../../../tools/patience.ts';
 import { OvnImageNode } from '../../bed/ovn-image-node.ts';
@@ -36,9 +37,11 @@ describe('the scripts of the bundled Open vSwitch', function () {
     };
     const before = await state('nic');
     assert.equal(before.length, 11);
-    await shell('move_addresses nic other');
+    const ip = async (args: readonly string[], input = '') =>
+      (await run('ip', ['-n', node.netns, ...args], { input })).stdout;
+    await moveAddresses('nic', 'other', ip);
     assert.deepEqual([await state('nic'), await state('other')], [[], before]);
-    await shell('move_addresses other nic');
+    await moveAddresses('other', 'nic', ip);
     assert.deepEqual([await state('nic'), await state('other')], [before, []]);
   });
 

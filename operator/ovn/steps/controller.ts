@@ -1,0 +1,51 @@
+/** The steps around ovn-controller. */
+import { rm, writeFile } from 'node:fs/promises';
+import { hasFlows, isBeingReplaced } from './flows.ts';
+import {
+  appctl,
+  appears,
+  controls,
+  databaseSocket,
+  isConfigured,
+  outlast,
+  refuseForeignSwitch,
+  setting,
+  vsctl,
+} from './programs.ts';
+
+/** Exists once this ovn-controller has installed its flows; the readiness probe asks for it. It stays while the databases are down, as the flows do. */
+const installed = '/run/ovn/ovn-controller.installed';
+
+/** ovn-controller writes this key of br-int when Open vSwitch has confirmed its flows (ovn-controller(8)). */
+const revision = 'ovn-nb-cfg';
+
+/** Before the daemon starts. */
+export async function prepareController(): Promise<void> {
+  await rm(installed, { force: true });
+  await appears(databaseSocket);
+  await refuseForeignSwitch();
+  // ovn-controller deletes the flows that it finds after this many milliseconds; until then it computes the new ones.
+  const wait = (await hasFlows()) || (await isBeingReplaced()) ? 8000 : 0;
+  await vsctl(
+    ...['--no-wait', 'set', 'Open_vSwitch', '.', `external_ids:ovn-ofctrl-wait-before-clear=${wait}`],
+    // What the last process confirmed says nothing about the next.
+    ...['--', '--if-exists', 'remove', 'Bridge', 'br-int', 'external_ids', revision],
+  );
+}
+
+/** While the daemon starts, until its flows are in effect. */
+export async function awaitController(): Promise<void> {
+  await outlast(trouble);
+  await writeFile(installed, '');
+}
+
+async function trouble(): Promise<string | undefined> {
+  const state = await appctl(controls.controller, 'connection-status').catch(() => undefined);
+  if (state === undefined) return 'ovn-controller does not answer';
+  if ((await setting('Bridge', 'br-int', `external_ids:${revision}`)) !== '') return undefined;
+  if ((await setting('Open_vSwitch', '.', '_uuid')) === '') return 'the database of Open vSwitch does not answer';
+  if (!(await isConfigured())) return undefined;
+  return state === 'connected'
+    ? 'ovn-controller has not installed its flows'
+    : 'ovn-controller does not reach OVN_Southbound: see the pods of ovn-central, and whether TCP 6642 is open on their nodes';
+}

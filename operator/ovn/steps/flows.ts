@@ -1,0 +1,115 @@
+/**
+ * Hands the OpenFlow tables from one ovs-vswitchd to the next. The kernel's datapath goes on forwarding in between, but a new ovs-vswitchd
+ * judges its flows by the tables, and empty tables drop everything. The saved files are what ovs-ofctl prints; the next release reads them.
+ */
+import { randomUUID } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import { mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import {
+  answers,
+  appctl,
+  bootFolder,
+  controls,
+  kernelForwards,
+  run,
+  setting,
+  succeeds,
+  until,
+  vsctl,
+} from './programs.ts';
+
+export const savedFlows = `${bootFolder}/flows`;
+
+const ofctl = (args: readonly string[], input?: string): Promise<string> =>
+  run('ovs-ofctl', ['--timeout=20', '-O', 'OpenFlow15', '--no-names', ...args], input);
+
+/** Saves the tables of all bridges, or nothing. Each bridge has a socket. */
+export async function saveFlows(): Promise<void> {
+  // After an interrupted takeover the tables are incomplete, and what was saved before is still right.
+  if (existsSync(savedFlows)) return;
+  const work = `${savedFlows}.new`;
+  await rm(work, { recursive: true, force: true });
+  await mkdir(work);
+  for (const socket of (await readdir('/run/openvswitch')).filter((name) => name.endsWith('.mgmt'))) {
+    const dump = (...command: readonly string[]) => ofctl([...command, `unix:/run/openvswitch/${socket}`]);
+    const options = await dump('dump-tlv-map').catch(() => undefined);
+    // A bridge that was deleted while no ovs-vswitchd ran has left its socket.
+    if (options === undefined) continue;
+    const [meters, groups] = [await dump('dump-meters'), await dump('dump-groups')];
+    const flows = await dump('--no-stats', 'dump-flows');
+    const folder = `${work}/${socket.replace(/\.mgmt$/, '')}`;
+    await mkdir(folder);
+    for (const [name, text] of Object.entries({ options, meters, groups, flows }))
+      await writeFile(`${folder}/${name}`, `${text}\n`);
+  }
+  await rename(work, savedFlows);
+}
+
+/** The saved texts of one bridge. */
+export type SavedBridge = Readonly<Record<'options' | 'meters' | 'groups' | 'flows', string>>;
+
+/** The same as ovs-ofctl takes it: for `add-tlv-map`, for each `add-meter`, and for `bundle`. */
+export function restorationOf(saved: SavedBridge) {
+  const options = [...saved.options.matchAll(/^\s*(0x\S+)\s+(\S+)\s+(\S+)\s+(\S+)/gm)].map(
+    ([, group, type, length, field]) => `{class=${group},type=${type},len=${length}}->${field}`,
+  );
+  const meters = saved.meters.match(/^meter=.*(\n+type=.*)*/gm) ?? [];
+  const groups = saved.groups.match(/group_id=.*/g) ?? [];
+  const flows = saved.flows.split('\n').filter((line) => line.includes('actions='));
+  return {
+    options: options.join(','),
+    meters: meters.map((meter) => meter.replace(/\n+/g, ' ')),
+    bundle: [...groups.map((line) => `group add_or_mod ${line}\n`), ...flows.map((line) => `flow add ${line}\n`)].join(
+      '',
+    ),
+  };
+}
+
+/** In the order in which they refer to each other. */
+async function restoreBridge(bridge: string): Promise<void> {
+  const read = (name: keyof SavedBridge) => readFile(`${savedFlows}/${bridge}/${name}`, 'utf8');
+  const { options, meters, bundle } = restorationOf({
+    options: await read('options'),
+    meters: await read('meters'),
+    groups: await read('groups'),
+    flows: await read('flows'),
+  });
+  // Each of these fails if ovn-controller was faster.
+  if (options !== '') await succeeds(ofctl(['add-tlv-map', bridge, options]));
+  for (const meter of meters) await succeeds(ofctl(['add-meter', bridge, meter]));
+  await ofctl(['bundle', bridge, '-'], bundle);
+}
+
+/** Makes the next ovs-vswitchd leave the datapath alone. */
+export const holdDatapath = (): Promise<string> =>
+  vsctl('--no-wait', 'set', 'Open_vSwitch', '.', 'other_config:flow-restore-wait=true');
+
+export const hasFlows = async (): Promise<boolean> =>
+  (await ofctl(['dump-flows', 'br-int', 'table=0']).catch(() => '')).includes('cookie');
+
+/** Whether the kernel forwards for an ovs-vswitchd that has exited, and the next one has not taken over yet. */
+export const isBeingReplaced = async (): Promise<boolean> =>
+  kernelForwards() &&
+  (!(await answers(controls.switch)) || (await setting('Open_vSwitch', '.', 'other_config:flow-restore-wait')) !== '');
+
+/** Fills the tables of the new ovs-vswitchd, and then gives it the datapath. */
+export async function takeOver(): Promise<void> {
+  // Waits until the bridges exist: only a change makes ovs-vsctl wait for ovs-vswitchd.
+  await vsctl('set', 'Open_vSwitch', '.', `external_ids:subnetes-takeover=${randomUUID()}`);
+  const restored: string[] = [];
+  for (const bridge of await readdir(savedFlows).catch(() => []))
+    await restoreBridge(bridge).then(
+      () => restored.push(bridge),
+      (error: Error) => console.error(`the flows of ${bridge} could not be restored: ${error.message}`),
+    );
+  // The last ovs-vswitchd crashed, or was of a release that saved nothing. ovn-controller connects again within 8 s, and a new one waits 8 s more.
+  await until(hasFlows, 25);
+  await vsctl(
+    ...['remove', 'Open_vSwitch', '.', 'other_config', 'flow-restore-wait'],
+    ...['--', 'remove', 'Open_vSwitch', '.', 'external_ids', 'subnetes-takeover'],
+  );
+  await rm(savedFlows, { recursive: true, force: true });
+  // If ovn-controller was faster, older flows now lie over its own. It replaces all flows when it connects again.
+  if (restored.length > 0) await appctl(controls.switch, 'bridge/reconnect', 'br-int');
+  console.log(`took the datapath over; restored the flows of: ${restored.join(' ') || 'no bridge'}`);
+}

@@ -1,0 +1,26 @@
+/** What the start scripts of the OVN image do before, beside and after their daemons: `steps.js NAME`. A step exits when it is done, so no node pays for its memory. */
+import { awaitController, prepareController } from './controller.ts';
+import { removeAll } from './removal.ts';
+import { configureSwitch, prepareSwitch, stopSwitch } from './switch.ts';
+import { configureDatabase, outliveSwitch, prepareDatabase } from './switch-database.ts';
+
+const steps: Readonly<Record<string, () => Promise<unknown>>> = {
+  'prepare-database': prepareDatabase,
+  'configure-database': configureDatabase,
+  'outlive-switch': outliveSwitch,
+  'prepare-switch': prepareSwitch,
+  'configure-switch': configureSwitch,
+  'stop-switch': stopSwitch,
+  'prepare-controller': prepareController,
+  'await-controller': awaitController,
+  remove: removeAll,
+};
+
+const name = process.argv[2] ?? '';
+const unknown = () =>
+  Promise.reject(new Error(`there is no step "${name}": write one of ${Object.keys(steps).join(', ')}`));
+(steps[name] ?? unknown)().catch((error: Error) => {
+  // The pod's status quotes the last line.
+  console.error(error.message);
+  process.exit(1);
+});

@@ -1,0 +1,87 @@
+/** The node's NIC in the userspace datapath, whose tunnels need the node's address on a bridge that has the NIC as a port. */
+import { existsSync } from 'node:fs';
+import { readFile, rm, writeFile } from 'node:fs/promises';
+import { bootFolder, run, succeeds, vsctl } from './programs.ts';
+
+export const nicBridge = 'br-phy';
+
+/** Holds the name of the NIC while the bridge has its addresses. */
+const taken = `${bootFolder}/card`;
+const table = 'netdev subnetes-openvswitch';
+
+/** Runs `ip` and returns what it printed. */
+type Ip = (args: readonly string[], input?: string) => Promise<string>;
+
+const ownIp: Ip = (args, input) => run('ip', args, input);
+
+const linesOf = (text: string): readonly string[] => text.split('\n').filter((line) => line.trim() !== '');
+
+/** Moves the addresses and routes of one interface to another in one batch, and sets that one up. */
+export async function moveAddresses(from: string, to: string, ip: Ip = ownIp): Promise<void> {
+  const addresses = linesOf(await ip(['-o', 'address', 'show', 'dev', from, 'scope', 'global'])).map(addressOf);
+  const commands = [
+    `link set dev ${to} up`,
+    // Deleting a primary address deletes the secondary ones, which are listed after it.
+    ...addresses.map(({ address }) => `address delete ${address} dev ${from}`).reverse(),
+    ...addresses.map(({ address, options }) => `address replace ${address} dev ${to} ${options}`),
+  ];
+  for (const [family, everything] of Object.entries({ '-4': '0.0.0.0/0', '-6': '::/0' })) {
+    const routes = linesOf(await ip([family, 'route', 'show', 'table', 'all', 'dev', from]))
+      .filter((line) => !/table local|proto kernel|^fe80/.test(line))
+      .map((line) => line.replace(/ (linkdown|dead|offload|rt_offload|(nhid|expires) \S+)(?= |$)/g, ''))
+      .map((line) => `route replace ${line.replace(/^default/, everything)} dev ${to}`);
+    // The kernel takes a next hop only after the route that leads to it.
+    commands.push(
+      ...routes.filter((line) => !line.includes(' via ')),
+      ...routes.filter((line) => line.includes(' via ')),
+    );
+  }
+  await ip(['-force', '-batch', '-'], `${commands.join('\n')}\n`);
+}
+
+/** A line of `ip -o address`, as `ip address` takes it. */
+function addressOf(line: string): { readonly address: string; readonly options: string } {
+  const [, family, address = ''] = / (inet6?) (\S+(?: peer \S+)?)/.exec(line) ?? [];
+  const options = line.match(/(?<= )((brd|metric) \S+|noprefixroute)(?= )/g) ?? [];
+  return { address, options: [...(family === 'inet6' ? ['nodad'] : []), ...options].join(' ') };
+}
+
+/** Makes the NIC that has the node's address a port of the bridge. */
+export async function takeNic(nodeAddress: string): Promise<void> {
+  const nic = linesOf(await ownIp(['-o', 'address', 'show', 'scope', 'global']))
+    .map((line) => line.split(/\s+/))
+    .find(([, , , address]) => address?.startsWith(`${nodeAddress}/`))?.[1];
+  if (nic === undefined || nic === nicBridge) return;
+  const mac = (await readFile(`/sys/class/net/${nic}/address`, 'utf8')).trim();
+  // The userspace datapath passes on unfinished checksums, and can't cut packets that the NIC has put together.
+  for (const offload of ['tx', 'rx', 'gro', 'lro']) await succeeds(run('ethtool', ['-K', nic, offload, 'off']));
+  await vsctl(
+    ...['--may-exist', 'add-br', nicBridge],
+    ...[
+      '--',
+      'set',
+      'Bridge',
+      nicBridge,
+      'datapath_type=netdev',
+      'fail_mode=standalone',
+      `other_config:hwaddr="${mac}"`,
+    ],
+    ...['--', '--may-exist', 'add-port', nicBridge, nic],
+  );
+  await writeFile(taken, `${nic}\n`);
+  await moveAddresses(nic, nicBridge);
+  // The kernel gets a copy of each packet of the NIC, and would answer it a second time.
+  const chain = `chain card { type filter hook ingress device "${nic}" priority -500; policy drop; }`;
+  await run('nft', [`table ${table}\ndelete table ${table}\ntable ${table} {\n${chain}\n}\n`]);
+  console.log(`the addresses of ${nic} are on ${nicBridge}`);
+}
+
+/** Gives the NIC its addresses back. The database may have exited already. */
+export async function returnNic(): Promise<void> {
+  if (!existsSync(taken)) return;
+  await succeeds(run('nft', [`delete table ${table}`]));
+  const nic = (await readFile(taken, 'utf8')).trim();
+  await moveAddresses(nicBridge, nic);
+  await rm(taken, { force: true });
+  console.log(`the addresses of ${nicBridge} are on ${nic}`);
+}

@@ -1,0 +1,97 @@
+/** What the steps share: the tools of the image, the sockets of the daemons, and waiting. */
+import { execFile } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { setTimeout as delay } from 'node:timers/promises';
+
+/** Control sockets of the daemons, as the start scripts name them. */
+export const controls = {
+  switch: '/run/openvswitch/ovs-vswitchd.ctl',
+  database: '/run/openvswitch/ovsdb-server.ctl',
+  controller: '/run/ovn/ovn-controller.ctl',
+} as const;
+
+export const databaseSocket = '/run/openvswitch/db.sock';
+
+/** A folder of the node that a reboot empties. */
+export const bootFolder = '/run/subnetes-openvswitch';
+
+/** Runs a program without a shell, and returns what it printed. @throws Error with the program's message */
+export function run(program: string, args: readonly string[], input = ''): Promise<string> {
+  return new Promise((resolve, reject) => {
+    const child = execFile(program, args, { maxBuffer: Number.POSITIVE_INFINITY }, (error, stdout, stderr) => {
+      if (error) reject(new Error(`${program} ${args.join(' ')}: ${stderr.trim() || error.message}`));
+      else resolve(stdout.trim());
+    });
+    // A program that exits without reading says why by its status.
+    child.stdin?.on('error', () => {}).end(input);
+  });
+}
+
+export const succeeds = (work: Promise<unknown>): Promise<boolean> =>
+  work.then(
+    () => true,
+    () => false,
+  );
+
+/** ovs-vsctl, which waits for the database and, unless `--no-wait` is given, for ovs-vswitchd. */
+export const vsctl = (...args: readonly string[]): Promise<string> =>
+  run('ovs-vsctl', ['--retry', '--timeout=60', ...args]);
+
+/** A value of the node's database; empty if it is not set or nobody answers. */
+export const setting = (table: string, row: string, column: string): Promise<string> =>
+  run('ovs-vsctl', ['--timeout=5', '--if-exists', 'get', table, row, column]).catch(() => '');
+
+export const appctl = (control: string, ...args: readonly string[]): Promise<string> =>
+  run('ovs-appctl', ['--timeout=10', '-t', control, ...args]);
+
+/** Whether a daemon runs behind a control socket. */
+export const answers = (control: string): Promise<boolean> => succeeds(appctl(control, 'version'));
+
+/** Waits until something holds. @returns false if the time is over first */
+export async function until(holds: () => boolean | Promise<boolean>, seconds = Number.POSITIVE_INFINITY) {
+  const deadline = performance.now() + seconds * 1000;
+  while (!(await holds())) {
+    if (performance.now() > deadline) return false;
+    await delay(200);
+  }
+  return true;
+}
+
+/** Waits for a file that another process creates. */
+export const appears = (path: string): Promise<boolean> => until(() => existsSync(path));
+
+/** Waits until nothing is in the way. It logs what is, again and again, because `subnetes install` quotes the last lines of a pod that is not ready. */
+export async function outlast(trouble: () => Promise<string | undefined>): Promise<void> {
+  const started = performance.now();
+  for (let logged = started; ; await delay(performance.now() - started < 20_000 ? 500 : 2_000)) {
+    const found = await trouble();
+    if (found === undefined) return;
+    if (performance.now() - logged < 15_000) continue;
+    logged = performance.now();
+    console.error(`not ready: ${found}`);
+  }
+}
+
+/** Whether the node runs an Open vSwitch that is not the bundled one. The kernel has only one datapath for both. */
+export const hasForeignSwitch = (): Promise<boolean> =>
+  run('ovs-vsctl', ['--timeout=5', 'get', 'Open_vSwitch', '.', 'system_type']).then(
+    (type) => type !== 'subnetes',
+    () => false,
+  );
+
+export async function refuseForeignSwitch(): Promise<void> {
+  if (await hasForeignSwitch())
+    throw new Error(
+      'This node runs an Open vSwitch of its own, whose bridges the bundled one would delete. Stop and disable it, or install Subnetes with --northbound and --southbound to use it.',
+    );
+}
+
+/** `Bridge.datapath_type` for the variable DATAPATH. */
+export const datapathType = (): 'netdev' | 'system' => (process.env.DATAPATH === 'userspace' ? 'netdev' : 'system');
+
+/** Whether the kernel has a datapath, which outlives ovs-vswitchd. */
+export const kernelForwards = (): boolean => existsSync('/sys/class/net/ovs-system');
+
+/** Whether the agent has named the southbound database. Before that the node has nothing to forward. */
+export const isConfigured = async (): Promise<boolean> =>
+  (await setting('Open_vSwitch', '.', 'external_ids:ovn-remote')) !== '';

@@ -1,0 +1,83 @@
+/** The steps around the database server of a node's Open vSwitch. */
+import { existsSync } from 'node:fs';
+import { rm, writeFile } from 'node:fs/promises';
+import {
+  answers,
+  appears,
+  bootFolder,
+  controls,
+  databaseSocket,
+  datapathType,
+  refuseForeignSwitch,
+  run,
+  succeeds,
+  until,
+  vsctl,
+} from './programs.ts';
+
+const file = '/var/lib/openvswitch/conf.db';
+const schema = '/usr/share/openvswitch/vswitch.ovsschema';
+
+/** Exists once the database is fit for this boot of the node. */
+export const booted = `${bootFolder}/booted`;
+
+/** Before the server starts: the module, and a database file of this version. */
+export async function prepareDatabase(): Promise<void> {
+  await refuseForeignSwitch();
+  if (datapathType() === 'system') await loadModule();
+  if (!existsSync(file)) await run('ovsdb-tool', ['create', file, schema]);
+  else if ((await run('ovsdb-tool', ['needs-conversion', file, schema])) === 'yes')
+    await run('ovsdb-tool', ['convert', file, schema]);
+  const [found] = await transact({ op: 'select', where: [], columns: ['external_ids'] });
+  const [root] = found?.rows ?? [];
+  const ids = new Map(root?.external_ids[1]);
+  // Before anybody can read the database: the agent takes the datapath from here.
+  ids.set('ovn-bridge-datapath-type', datapathType());
+  // The machine has joined under another name. Its certificate is good only for the chassis of that name.
+  if (ids.has('hostname') && process.env.NODE_NAME && ids.get('hostname') !== process.env.NODE_NAME)
+    for (const key of ['system-id', 'hostname', 'ovn-remote']) ids.delete(key);
+  const row = { system_type: 'subnetes', external_ids: ['map', [...ids]] };
+  await transact(root ? { op: 'update', where: [], row } : { op: 'insert', row });
+  await rm(databaseSocket, { force: true });
+}
+
+async function loadModule(): Promise<void> {
+  // Asked for its datapaths, the kernel loads the module with the node's own modprobe, which knows where and how modules are packed.
+  await succeeds(run('ovs-dpctl', ['dump-dps']));
+  if (existsSync('/sys/module/openvswitch') || (await succeeds(run('modprobe', ['openvswitch'])))) return;
+  throw new Error(
+    'The kernel of this node cannot load the module openvswitch. Install it (on Ubuntu: linux-modules-extra), or choose the userspace datapath.',
+  );
+}
+
+interface Result {
+  readonly rows?: readonly { readonly external_ids: readonly ['map', readonly (readonly [string, string])[]] }[];
+  readonly error?: string;
+}
+
+/** One operation on the root table of the file. */
+async function transact(operation: object): Promise<readonly Result[]> {
+  const request = JSON.stringify(['Open_vSwitch', { table: 'Open_vSwitch', ...operation }]);
+  const answer = await run('ovsdb-tool', ['transact', file, request]);
+  const results = JSON.parse(answer) as readonly Result[];
+  if (results.some(({ error }) => error !== undefined)) throw new Error(`${file} refused ${request}: ${answer}`);
+  return results;
+}
+
+/** What a node's boot asks for, before ovs-vswitchd sees the database. */
+export async function configureDatabase(): Promise<void> {
+  await appears(databaseSocket);
+  if (existsSync(booted)) return;
+  // Ports of pods that ended with the node.
+  const ports = await vsctl('--bare', '--columns=name', 'find', 'Port', 'other_config:transient=true');
+  await vsctl(
+    '--no-wait',
+    // ovn-controller or an interrupted takeover left it behind. With it ovs-vswitchd forwards nothing, also not to OVN's databases.
+    ...['remove', 'Open_vSwitch', '.', 'other_config', 'flow-restore-wait'],
+    ...(ports.match(/\S+/g) ?? []).flatMap((port) => ['--', '--if-exists', 'del-port', port]),
+  );
+  await writeFile(booted, '');
+}
+
+/** Without its database ovs-vswitchd answers no OpenFlow request, so it could not save its flows. */
+export const outliveSwitch = (): Promise<boolean> => until(async () => !(await answers(controls.switch)), 20);

@@ -1,0 +1,88 @@
+/** The steps around ovs-vswitchd. */
+import { existsSync } from 'node:fs';
+import { rm, writeFile } from 'node:fs/promises';
+import { hasFlows, holdDatapath, saveFlows, takeOver } from './flows.ts';
+import { returnNic, takeNic } from './nic.ts';
+import {
+  appctl,
+  appears,
+  bootFolder,
+  controls,
+  databaseSocket,
+  datapathType,
+  isConfigured,
+  kernelForwards,
+  outlast,
+  refuseForeignSwitch,
+  run,
+  vsctl,
+} from './programs.ts';
+import { booted } from './switch-database.ts';
+
+/** Exists once this ovs-vswitchd forwards; the readiness probe asks for it. */
+const forwards = `${bootFolder}/forwards`;
+
+/** Exists while a new ovs-vswitchd has to take over the datapath of an earlier one. */
+const held = `${bootFolder}/held`;
+
+/** Before the daemon starts. */
+export async function prepareSwitch(): Promise<void> {
+  for (const file of [forwards, held]) await rm(file, { force: true });
+  await appears(booted);
+  await appears(databaseSocket);
+  await refuseForeignSwitch();
+  const [version] = /\S+$/m.exec(await run('ovs-vswitchd', ['--version'])) ?? [];
+  await vsctl('--no-wait', 'set', 'Open_vSwitch', '.', `ovs_version=${version}`);
+  // The datapath of an earlier ovs-vswitchd still forwards the connections that it knows.
+  if (datapathType() === 'system' && kernelForwards()) {
+    await holdDatapath();
+    await writeFile(held, '');
+  }
+  await rm(controls.switch, { force: true });
+}
+
+/** While the daemon starts, until it forwards. */
+export async function configureSwitch(): Promise<void> {
+  await appears(controls.switch);
+  // An ovn-controller that finds no br-int creates it, and answers no packets for seconds.
+  const bridge = ['set', 'Bridge', 'br-int', `datapath_type=${datapathType()}`, 'fail_mode=secure'];
+  await vsctl('--may-exist', 'add-br', 'br-int', '--', ...bridge);
+  if (datapathType() === 'netdev') {
+    // This connection tracker, unlike the kernel's, drops the acknowledgement with which a server answers a reused port.
+    await appctl(controls.switch, 'dpctl/ct-disable-tcp-seq-chk');
+    await takeNic(process.env.NODE_ADDRESS ?? '');
+  } else if (existsSync(held)) await takeOver();
+  await outlast(trouble);
+  await writeFile(forwards, '');
+}
+
+/** Why the switch does not forward. */
+async function trouble(): Promise<string | undefined> {
+  const interfaces = await vsctl('--format=json', '--columns=name,type,ofport,error', 'list', 'Interface');
+  const failed = portTrouble((JSON.parse(interfaces) as { readonly data: readonly PortRow[] }).data);
+  if (failed !== undefined || !(await isConfigured()) || (await hasFlows())) return failed;
+  return 'br-int has no flows: see the log of ovn-controller on this node';
+}
+
+/** An interface as `ovs-vsctl --format=json` lists it. An empty column is a list. */
+export type PortRow = readonly [name: string, type: string, ofport: unknown, error: unknown];
+
+/** Why the datapath lacks a port without which nothing is forwarded. One tunnel may fail for a reason of its other end, but not all. */
+export function portTrouble(rows: readonly PortRow[]): string | undefined {
+  const isOpen = ([, , ofport]: PortRow): boolean => typeof ofport === 'number' && ofport > 0;
+  const own = rows.filter(([name]) => name === 'br-int');
+  const tunnels = rows.filter(([, type]) => type === 'geneve' || type === 'vxlan');
+  const [failed] = [own, tunnels].flatMap((group) => (group.some(isOpen) ? [] : group));
+  if (failed === undefined) return undefined;
+  const [name, , , error] = failed;
+  return `the datapath has no port ${name}${typeof error === 'string' ? `: ${error}` : ''}`;
+}
+
+/** Ends the daemon. */
+export async function stopSwitch(): Promise<void> {
+  // The node must go on talking with the API server, or it never hears of the pod that replaces this one.
+  if (datapathType() === 'netdev') await returnNic();
+  else await saveFlows().catch((error: Error) => console.error(`the flows could not be saved: ${error.message}`));
+  // Without --cleanup: the kernel's datapath goes on forwarding.
+  await appctl(controls.switch, 'exit');
+}
