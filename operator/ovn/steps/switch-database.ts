@@ -43,7 +43,8 @@ export async function prepareDatabase(): Promise<void> {
 
 async function loadModule(): Promise<void> {
   // Asked for its datapaths, the kernel loads the module with the node's own modprobe, which knows where and how modules are packed.
-  await succeeds(run('ovs-dpctl', ['dump-dps']));
+  // A kernel that has it built in answers too, and has nothing in /sys/module.
+  if (await succeeds(run('ovs-dpctl', ['dump-dps']))) return;
   if (existsSync('/sys/module/openvswitch') || (await succeeds(run('modprobe', ['openvswitch'])))) return;
   throw new Error(
     'The kernel of this node cannot load the module openvswitch. Install it (on Ubuntu: linux-modules-extra), or choose the userspace datapath.',
