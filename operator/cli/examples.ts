@@ -12,7 +12,7 @@ const examples: Readonly<Record<string, readonly string[]>> = {
   status: ['status --wait --timeout 2m'],
   lint: ['lint manifests/ --strict'],
   plan: ['plan subnet.yaml', 'plan new/ --against old/'],
-  migrate: ['migrate kube-ovn exported.yaml > subnetes.yaml'],
+  migrate: ['migrate kube-ovn exported.yaml > subnetes.yaml', 'migrate calico policies/ -o json'],
   why: ['why pod web-0 -n shop', 'why deploy/web', 'why vsub/web'],
   ipam: ['ipam', 'ipam 10.244.0.7'],
   decisions: ['decisions -n shop'],

@@ -16,7 +16,7 @@ import { addExamples } from './examples.ts';
 import type { InstallFlags } from './install/install.ts';
 import type { UninstallFlags } from './install/uninstall.ts';
 import type { LintFlags } from './manifests/lint.ts';
-import type { MigrateFlags, Plugin } from './manifests/migrate.ts';
+import type { MigrateFlags, PluginName } from './manifests/migrate.ts';
 import type { PlanFlags } from './manifests/plan.ts';
 import { endWaiting, type Format, formats, print, printable, startWaiting } from './report.ts';
 import type { TopologyFlags } from './topology/topology.ts';
@@ -199,11 +199,14 @@ program
     new Argument('<plugin>', 'the plugin that the resources belong to').choices([
       'kube-ovn',
       'ovn-kubernetes',
-    ] satisfies readonly Plugin[]),
+      'calico',
+      'cilium',
+      'metallb',
+    ] satisfies readonly PluginName[]),
   )
   .argument('<path...>', 'files, folders, or - for standard input')
   .addOption(new Option('-o, --output <format>', 'format of the result').choices(formats).default('text'))
-  .action(async (plugin: Plugin, paths: readonly string[], flags: MigrateFlags) =>
+  .action(async (plugin: PluginName, paths: readonly string[], flags: MigrateFlags) =>
     run<MigrateFlags>(async (all) => (await import('./manifests/migrate.ts')).migrate(plugin, paths, all))(flags),
   );
 

@@ -1,14 +1,12 @@
 // Objects of Kube-OVN and OVN-Kubernetes, as clusters have them, become objects that `lint` accepts; what has no counterpart is told.
 // It is long because the manifests to migrate and the expected objects are written out inline.
 import assert from 'node:assert/strict';
-import { stringify } from 'yaml';
-import { readManifest } from '../../src/preview/documents.ts';
-import { lint } from '../../src/preview/lint.ts';
-import { migrateKubeOvn } from '../../src/preview/migration/kube-ovn.ts';
-import { listOf, type Migrated } from '../../src/preview/migration/migration.ts';
-import { migrateOvnKubernetes } from '../../src/preview/migration/ovn-kubernetes.ts';
+import type { ManifestObject } from '../../src/preview/documents.ts';
+import { migrate } from '../../src/preview/migration/index.ts';
+import { faults, left, read, spec } from './migration/outcome.ts';
 
-const read = (yaml: string) => readManifest('old.yaml', yaml).documents.map(({ object }) => object);
+const migrateKubeOvn = (objects: readonly ManifestObject[]) => migrate('kube-ovn', objects);
+const migrateOvnKubernetes = (objects: readonly ManifestObject[]) => migrate('ovn-kubernetes', objects);
 
 const kubeOvn = `
 apiVersion: v1
@@ -31,6 +29,7 @@ items:
   kind: Subnet
   metadata: {name: ovn-default}
   spec: {cidrBlock: "10.16.0.0/16,fd00:10:16::/112", default: true, provider: ovn, gatewayType: distributed, natOutgoing: true, private: false, gatewayNode: ""}
+- {apiVersion: kubeovn.io/v1, kind: Subnet, metadata: {name: lab}, spec: {vpc: lab, cidrBlock: 10.8.0.0/24, namespaces: [lab]}}
 - {apiVersion: kubeovn.io/v1, kind: Subnet, metadata: {name: join}, spec: {cidrBlock: 100.64.0.0/16}}
 - apiVersion: kubeovn.io/v1
   kind: Subnet
@@ -127,27 +126,15 @@ metadata: {name: out}
 spec: {egressIPs: [192.0.2.30], namespaceSelector: {}}
 `;
 
-/** A spec of the outcome, by kind and name. */
-const spec = ({ objects }: Migrated, kind: string, name: string) =>
-  objects.find((object) => object.kind === kind && object.metadata.name === name)?.spec;
-const left = ({ remainders }: Migrated) => remainders.map(({ object, field = '' }) => `${object} ${field}`.trim());
-
-/** The Vpc that an installation has. */
-const installed = { apiVersion: 'subnetes.io/v1alpha1', kind: 'Vpc', metadata: { name: 'default' }, spec: {} };
-/** What `lint` says about the printed objects. */
-const faults = ({ objects }: Migrated) =>
-  lint([readManifest('new.yaml', [installed, ...objects].map((object) => stringify(object)).join('---\n'))]).map(
-    ({ object, message }) => `${object}: ${message}`,
-  );
-
 describe('a migration', () => {
   it('from Kube-OVN keeps ranges, routes, gateways and pinned addresses', () => {
     const migrated = migrateKubeOvn(read(kubeOvn));
     assert.deepEqual(faults(migrated), []);
     assert.deepEqual(spec(migrated, 'Vpc', 'shop'), {
       staticRoutes: [{ name: 'route-1', destination: '172.16.0.0/12', nextHops: ['10.2.0.9', '10.2.0.10'] }],
+      clusterServices: [],
     });
-    assert.deepEqual(spec(migrated, 'VpcPeering', 'lab-shop'), { vpc: 'lab', peer: 'shop' });
+    assert.deepEqual(spec(migrated, 'VpcPeering', 'lab-shop'), { vpc: 'lab', peer: 'shop', cidrs: ['10.8.0.0/24'] });
     assert.deepEqual(spec(migrated, 'Subnet', 'shop-web'), {
       vpc: 'shop',
       cidrs: ['10.2.0.0/24', 'fd00:10:2::/64'],
@@ -163,7 +150,11 @@ describe('a migration', () => {
     assert.deepEqual(spec(migrated, 'IP', 'db-1')?.addresses, ['10.2.0.41']);
     assert.deepEqual(spec(migrated, 'QoSPolicy', 'db')?.egress, { rate: '20M' });
     assert.deepEqual(spec(migrated, 'NetworkAttachment', 'copy-net1')?.subnet, 'disks');
-    assert.deepEqual(left(migrated), ['Subnet/ovn-default', 'Subnet/shop-web spec.acls']);
+    assert.deepEqual(left(migrated), [
+      'Vpc/lab spec.vpcPeerings[0]',
+      'Subnet/ovn-default',
+      'Subnet/shop-web spec.acls',
+    ]);
   });
 
   it('from Kube-OVN keeps pools, for their namespaces or for the workload that names them', () => {
@@ -251,10 +242,10 @@ items:
     });
     assert.deepEqual(second?.spec?.podSelector, { matchLabels: { app: 'web' } });
     assert.deepEqual(left(migrated), [
-      'StatefulSet/shop/db ovn.kubernetes.io/security_groups',
       'SecurityGroup/web.old spec.ingressRules[0]',
       'SecurityGroup/web.old spec.ingressRules[2]',
       'SecurityGroup/unused',
+      'StatefulSet/shop/db ovn.kubernetes.io/security_groups',
     ]);
   });
 
@@ -331,7 +322,7 @@ items:
     annotations: {k8s.v1.cni.cncf.io/networks: shop/disks, disks.shop.ovn.kubernetes.io/ip_address: 10.9.0.8, disks.shop.ovn.kubernetes.io/mac_address: "0A:00:00:00:00:08", disks.shop.ovn.kubernetes.io/default_route: "true"}
 - apiVersion: v1
   kind: Pod
-  metadata: {name: db-0, namespace: shop, labels: {app: db, statefulset.kubernetes.io/pod-name: db-0}, annotations: {k8s.v1.cni.cncf.io/networks: "disks@disk0"}}
+  metadata: {name: db-0, namespace: shop, labels: {app: db, statefulset.kubernetes.io/pod-name: db-0}, annotations: {k8s.v1.cni.cncf.io/networks: "disks@disk0,street"}}
 `),
     );
     assert.deepEqual(faults(migrated), []);
@@ -353,7 +344,7 @@ items:
       ['db-disk0', 'db-net2', 'copy-net1'],
     );
     assert.equal(spec(migrated, 'Subnet', 'street')?.vpc, 'default');
-    assert.deepEqual(left(migrated), ['Pod/shop/copy default_route of network shop/disks']);
+    assert.deepEqual(left(migrated), ['Pod/shop/copy disks.shop.ovn.kubernetes.io/default_route']);
   });
 
   it('from OVN-Kubernetes makes a Vpc of each primary network', () => {
@@ -367,10 +358,12 @@ items:
       ['Pass', 'Pass', 'Accept', 'Deny'],
     );
     assert.deepEqual(left(migrated), [
-      'ClusterUserDefinedNetwork/lab spec.layer2.ipam',
+      'UserDefinedNetwork/shop/main',
+      'ClusterUserDefinedNetwork/lab spec.network.layer2.reservedSubnets',
+      'ClusterUserDefinedNetwork/lab',
+      'Deployment/shop/db k8s.v1.cni.cncf.io/networks',
       'EgressFirewall/shop/default',
       'EgressIP/out',
-      'Deployment/shop/db k8s.v1.cni.cncf.io/networks',
     ]);
     assert.deepEqual(spec(migrated, 'NetworkAttachment', 'db-disk0'), {
       podSelector: { matchLabels: { app: 'db' } },
@@ -399,7 +392,7 @@ items:
     ]);
     assert.deepEqual(faults(migrated), []);
     assert.deepEqual(
-      migrated.objects.map((object) => [object.spec?.priority, listOf(object.spec?.egress).length]),
+      migrated.objects.map((object) => [object.spec?.priority, [object.spec?.egress].flat().length]),
       [
         [500, 25],
         [501, 8],
@@ -450,7 +443,12 @@ items:
       peerings.map((object) => object.spec),
       [{ vpc: 'lab', peer: 'shop-main' }],
     );
-    assert.deepEqual(left(migrated), []);
+    // Each network says that nodes reach it now.
+    assert.deepEqual(left(migrated), [
+      'UserDefinedNetwork/shop/main',
+      'ClusterUserDefinedNetwork/lab',
+      'ClusterUserDefinedNetwork/alone',
+    ]);
   });
 
   it('writes AdminNetworkPolicies in the API that replaced them', () => {
@@ -463,8 +461,8 @@ items:
       ),
       old('BaselineAdminNetworkPolicy', 'ingress: [{action: Deny, from: [{namespaces: {}}]}]'),
     ].join('---\n');
-    for (const migrate of [migrateKubeOvn, migrateOvnKubernetes]) {
-      const { objects, remainders } = migrate(read(yaml));
+    for (const plugin of ['kube-ovn', 'ovn-kubernetes', 'calico', 'cilium'] as const) {
+      const { objects, remainders } = migrate(plugin, read(yaml));
       assert.deepEqual(remainders, []);
       assert.deepEqual(
         objects.map(({ metadata, spec }) => [metadata.name, spec]),

@@ -2,8 +2,9 @@
  * Additional interfaces: pods name NetworkAttachmentDefinitions in an annotation of Multus', as text (`namespace/name@interface`, separated by
  * commas) or as JSON. Source: Kubernetes Network Custom Resource Definition De-facto Standard, version 1.3, section 4.1.
  */
-import type { ManifestObject } from '../documents.ts';
-import { type Fields, fieldsOf, listOf, type Migration, podLabels, podMetadata, textOf, textsOf } from './migration.ts';
+import { type Field, type Source, wordsOf } from './field.ts';
+import type { Migration } from './migration.ts';
+import { needsLabel, type Workload, type Workloads } from './workloads.ts';
 
 const annotation = 'k8s.v1.cni.cncf.io/networks';
 
@@ -12,32 +13,31 @@ export interface Request {
   /** The NetworkAttachmentDefinition, `namespace/name`. */
   readonly definition: string;
   readonly interface: string;
+  /** The entry of the JSON, or the whole text. */
+  readonly field: Field;
 }
 
-/** The networks that the pods of an object ask for, besides the cluster's own. */
-export function networksOf(object: ManifestObject): readonly Request[] {
-  const { namespace = 'default' } = object.metadata;
-  return parsed(textOf(fieldsOf(podMetadata(object).annotations)[annotation])).map(
-    ({ name, namespace: of, interface: chosen }, index) => ({
-      definition: `${textOf(of) || namespace}/${textOf(name)}`,
-      interface: textOf(chosen) || `net${index + 1}`,
-    }),
-  );
+/** The networks that the pods of a workload ask for, besides the cluster's own. It takes nothing. */
+export function networksOf({ annotations, namespace }: Workload): readonly Request[] {
+  const whole = annotations.at(annotation);
+  const entries = whole.peek.trim().startsWith('[')
+    ? whole
+        .json()
+        .items()
+        .map((field) => ({ field, parts: ['namespace', 'name', 'interface'].map((key) => field.at(key).peek) }))
+    : wordsOf(whole.peek).map((each) => ({
+        field: whole,
+        parts: /^(?:([^/]*)\/)?([^@]*)(?:@(.*))?$/s.exec(each)!.slice(1),
+      }));
+  return entries.map(({ field, parts: [of, name = '', chosen] }, index) => ({
+    definition: `${of || namespace}/${name}`,
+    interface: chosen || `net${index + 1}`,
+    field,
+  }));
 }
 
-function parsed(text: string): readonly Fields[] {
-  if (!text.trim().startsWith('[')) {
-    return textsOf(text).map((each) => {
-      const [, namespace = '', name = '', chosen = ''] = /^(?:([^/]*)\/)?([^@]*)(?:@(.*))?$/.exec(each) ?? [];
-      return { namespace, name, interface: chosen };
-    });
-  }
-  try {
-    return listOf(JSON.parse(text)).map(fieldsOf);
-  } catch {
-    return [];
-  }
-}
+export const definitionsOf = (migration: Migration): readonly Source[] =>
+  migration.of('NetworkAttachmentDefinition', /^k8s\.cni\.cncf\.io$/);
 
 /**
  * Writes a NetworkAttachment for each network that pods and templates ask for.
@@ -45,29 +45,34 @@ function parsed(text: string): readonly Fields[] {
  */
 export function migrateAttachments(
   migration: Migration,
-  objects: readonly ManifestObject[],
-  subnetOf: (definition: string) => string | undefined,
+  workloads: Workloads,
+  subnetOf: (definition: string, workload: Workload) => string | undefined,
 ): void {
-  const written = new Set<string>();
-  for (const object of objects) {
-    const { name, namespace = 'default' } = object.metadata;
-    const matchLabels = podLabels(object);
-    for (const request of networksOf(object)) {
-      const subnet = subnetOf(request.definition);
-      const leave = (reason: string): void => migration.leave(object, reason, annotation);
+  const done = new Set<string>();
+  for (const workload of workloads.all) {
+    const { source, namespace } = workload;
+    for (const { definition, interface: name, field } of networksOf(workload)) {
+      const subnet = subnetOf(definition, workload);
+      const podSelector = workloads.selectorFor([workload], (other) =>
+        networksOf(other).some((each) => each.definition === definition && each.interface === name),
+      );
       if (subnet === undefined)
-        leave(
-          `These files make no Subnet of network ${request.definition}. Keep Multus if it is of another plugin. Otherwise write a NetworkAttachment.`,
+        field.leave(
+          `These files make no Subnet of network ${definition}. Keep Multus if it is of another plugin. Otherwise write a NetworkAttachment.`,
         );
-      else if (Object.keys(matchLabels).length === 0)
-        leave(`Give these pods a label, and write a NetworkAttachment that selects it, with subnet: ${subnet}.`);
+      else if (!podSelector) field.leave(needsLabel(`a NetworkAttachment with subnet: ${subnet}`));
       else {
-        const spec = { podSelector: { matchLabels }, interface: request.interface, subnet };
+        for (const each of [field, field.at('namespace'), field.at('name'), field.at('interface')]) each.text();
+        const fixed = `Create an IP with it, with interface: ${name} and the pod as its target.`;
+        field.explain({ ips: fixed, mac: fixed, 'default-route': defaultRoute });
+        const spec = { podSelector, interface: name, subnet };
         // Files may have a workload and its pods.
         const id = JSON.stringify([namespace, spec]);
-        if (!written.has(id)) migration.add('NetworkAttachment', `${name}-${request.interface}`, spec, namespace);
-        written.add(id);
+        if (!done.has(id)) migration.add('NetworkAttachment', `${source.name}-${name}`, spec, { namespace });
+        done.add(id);
       }
     }
   }
 }
+
+export const defaultRoute = 'Write 0.0.0.0/0 and ::/0 into spec.routes of the NetworkAttachment that leads outside.';

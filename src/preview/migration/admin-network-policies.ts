@@ -1,31 +1,124 @@
-/** AdminNetworkPolicy and BaselineAdminNetworkPolicy, which both plugins know, in the API that took their place: ClusterNetworkPolicy. */
-import type { ManifestObject } from '../documents.ts';
-import { type Fields, fieldsOf, listOf, type Migration, textOf, written } from './migration.ts';
+/** AdminNetworkPolicy and BaselineAdminNetworkPolicy, in the API that took their place: ClusterNetworkPolicy. */
+import {
+  type ClusterPolicy,
+  type ClusterRule,
+  type Direction,
+  directions,
+  leaveRule,
+  type Port,
+  peersField,
+  writeClusterPolicies,
+} from './cluster-policies.ts';
+import type { Field, Fields, Source } from './field.ts';
+import type { Migration } from './migration.ts';
+import { cidrsOf } from './values.ts';
 
-const tiers: Readonly<Record<string, string>> = { AdminNetworkPolicy: 'Admin', BaselineAdminNetworkPolicy: 'Baseline' };
+const group = /^policy\.networking\.k8s\.io$/;
 
-/** Translates the policies among some objects. */
-export function migrateAdminPolicies(migration: Migration, objects: readonly ManifestObject[]): void {
-  for (const { kind, apiVersion, metadata, spec = {} } of objects) {
-    if (!Object.hasOwn(tiers, kind) || !String(apiVersion).startsWith('policy.networking.k8s.io/')) continue;
-    const rules = (direction: string) => listOf(spec[direction]).map((rule) => ruleOf(fieldsOf(rule)));
-    // There is one policy of tier Baseline, which had no priority.
-    const { priority = 500, subject } = spec;
-    migration.objects.push({
-      apiVersion: 'policy.networking.k8s.io/v1alpha2',
-      kind: 'ClusterNetworkPolicy',
-      metadata: { name: kind === 'AdminNetworkPolicy' ? metadata.name : `baseline-${metadata.name}` },
-      spec: written({ tier: tiers[kind], priority, subject, ingress: rules('ingress'), egress: rules('egress') }),
-    });
-  }
+/** ClusterNetworkPolicies that stand for a plugin's own policies. */
+export interface OwnPolicies {
+  /** They follow the AdminNetworkPolicies. */
+  readonly admin?: readonly ClusterPolicy[];
+  /** They come before the BaselineAdminNetworkPolicy. */
+  readonly baseline?: readonly ClusterPolicy[];
 }
 
-const ruleOf = ({ action, ports, ...rule }: Fields): Fields =>
-  written({ ...rule, action: action === 'Allow' ? 'Accept' : action, protocols: listOf(ports).map(portOf) });
+/** Converts them, and writes the plugin's own policies between the two tiers. */
+export function migrateAdminPolicies(migration: Migration, { admin = [], baseline = [] }: OwnPolicies = {}): void {
+  const first = migration
+    .of('AdminNetworkPolicy', group)
+    .flatMap((source) => policyOf(source, source.name, source.spec.at('priority').number()))
+    .sort((a, b) => (a.priority ?? 0) - (b.priority ?? 0));
+  const last = migration
+    .of('BaselineAdminNetworkPolicy', group)
+    .flatMap((source) => policyOf(source, `baseline-${source.name}`, undefined));
+  const present = migration.of('ClusterNetworkPolicy', group);
+  const isAdmin = ({ spec }: Source): boolean => spec.at('tier').value === 'Admin';
+  for (const { spec } of [...first.map(({ from }) => from), ...present.filter(isAdmin)])
+    for (const direction of directions)
+      for (const rule of spec.at(direction).items())
+        if (
+          rule.at('action').value === 'Pass' &&
+          admin.some((each) => each[direction]?.some(({ action }) => action === 'Deny'))
+        )
+          rule.note(
+            "Pass now also skips the plugin's own policies, which are in tier Admin too. Move those that must deny before it.",
+            true,
+          );
+  for (const { spec } of baseline.length > 0 ? present.filter((each) => !isAdmin(each)) : [])
+    spec
+      .at('priority')
+      .note('Give it a larger priority than the new policies of tier Baseline, which denied first.', true);
+  const taken = present.filter(isAdmin).map(({ spec }) => Number(spec.at('priority').value) || 0);
+  const next = writeClusterPolicies(migration, 'Admin', first, 0);
+  writeClusterPolicies(migration, 'Admin', admin, Math.max(next, ...taken.map((priority) => priority + 1)));
+  writeClusterPolicies(migration, 'Baseline', [...baseline, ...last], 0);
+}
 
-function portOf(port: unknown): Fields {
-  const { namedPort, portNumber, portRange } = fieldsOf(port);
-  if (namedPort !== undefined) return { destinationNamedPort: namedPort };
-  const { protocol = 'TCP', port: number, start, end } = fieldsOf(portNumber ?? portRange);
-  return { [textOf(protocol).toLowerCase()]: { destinationPort: portRange ? { range: { start, end } } : { number } } };
+function policyOf(source: Source, name: string, priority: number | undefined): readonly ClusterPolicy[] {
+  const { spec } = source;
+  const subject = podsOf(spec.at('subject'));
+  if (!subject || spec.at('subject').rest.length > 0) {
+    source.leave('Its subject is neither namespaces nor pods. Write a ClusterNetworkPolicy.', true);
+    return [];
+  }
+  const rules = (direction: Direction) =>
+    spec
+      .at(direction)
+      .items()
+      .flatMap((rule) => ruleOf(rule, direction));
+  return [{ name, from: source, priority, subject, ingress: rules('ingress'), egress: rules('egress') }];
+}
+
+/** In the first form of the API, `namespaces` of a peer held the selector in `namespaceSelector`, and `pods` had such `namespaces`. */
+function podsOf(peer: Field): Fields | undefined {
+  const namespacesIn = (field: Field) =>
+    field.at('namespaceSelector').exists ? field.at('namespaceSelector').selector() : field.selector();
+  const namespaces = namespacesIn(peer.at('namespaces'));
+  if (namespaces) return { namespaces };
+  const pods = peer.at('pods');
+  const podSelector = pods.at('podSelector').selector();
+  const namespaceSelector = pods.at('namespaceSelector').selector() ?? namespacesIn(pods.at('namespaces'));
+  return podSelector && namespaceSelector && { pods: { namespaceSelector, podSelector } };
+}
+
+function peerOf(peer: Field): Fields | undefined {
+  if (peer.at('nodes').exists) return { nodes: peer.at('nodes').selector() };
+  if (peer.at('networks').exists) return { networks: cidrsOf(peer.at('networks')) };
+  return peer.at('domainNames').exists ? { domainNames: peer.at('domainNames').texts() } : podsOf(peer);
+}
+
+function ruleOf(rule: Field, direction: Direction): readonly ClusterRule[] {
+  const name = rule.at('name').text();
+  const action = rule.at('action').oneOf('Allow', 'Deny', 'Pass');
+  const opens = action !== 'Allow';
+  const ports = rule.at('ports').items().map(portOf);
+  const peers = rule
+    .at(peersField[direction])
+    .items()
+    .flatMap((field) => {
+      const peer = peerOf(field);
+      if (peer && field.rest.length === 0) return [peer];
+      field.leave(
+        'A ClusterNetworkPolicy has no such peer. For sameLabels, write one policy for each value of the label.',
+        opens,
+      );
+      return [];
+    });
+  if (action !== undefined && rule.rest.length === 0 && peers.length > 0)
+    return [{ name, action: action === 'Allow' ? 'Accept' : action, peers, ports }];
+  leaveRule(rule, opens, 'A ClusterNetworkPolicy needs an action and a peer.');
+  return [];
+}
+
+function portOf(port: Field): Port {
+  const name = port.at('namedPort').text();
+  if (name !== '') return { protocol: 'TCP', port: name };
+  const numbers = port.at(port.at('portRange').exists ? 'portRange' : 'portNumber');
+  return {
+    protocol: numbers.at('protocol').oneOf('TCP', 'UDP', 'SCTP') ?? 'TCP',
+    // 0 is no port, so the check of the output refuses a rule that names none.
+    port: numbers.at('port').number() ?? numbers.at('start').number() ?? 0,
+    endPort: numbers.at('end').number(),
+  };
 }

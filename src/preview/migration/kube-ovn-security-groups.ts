@@ -2,189 +2,159 @@
  * Kube-OVN's SecurityGroups, which pods name in an annotation. Ours select pods by labels, in one namespace: each namespace with such pods gets a
  * group of the same name.
  */
-import { apiVersion } from '../../api/index.ts';
-import { overlaps, parseCidr } from '../../net/cidr.ts';
-import type { ManifestObject } from '../documents.ts';
-import {
-  cidrsOf,
-  type Fields,
-  fieldsOf,
-  listOf,
-  type Migration,
-  podLabels,
-  podMetadata,
-  textOf,
-  textsOf,
-  written,
-} from './migration.ts';
+import { isIPv6Text } from '../../net/text.ts';
+import { getOrCreate } from '../../store/get-or-create.ts';
+import { type Direction, directions, leaveRule } from './cluster-policies.ts';
+import type { Field, Fields, Source } from './field.ts';
+import { cidrsOfSubnet, prefix } from './kube-ovn-networks.ts';
+import type { Migration } from './migration.ts';
+import { anyOverlap, cidrsOf, partsOf, peekCidrs, withoutDots, written } from './values.ts';
+import type { Workload, Workloads } from './workloads.ts';
 
-/** The annotation of pods that lists their groups. */
-export const groupsAnnotation = 'ovn.kubernetes.io/security_groups';
+const annotation = `${prefix}security_groups`;
 /** What a SecurityGroup can have: rules in one direction, and peers of a rule. */
 const mostRules = 32;
 const mostPeers = 16;
 
-/** Pods, and the groups that they name. */
-interface Member {
-  readonly object: ManifestObject;
-  readonly namespace: string;
-  readonly labels: Readonly<Record<string, string>>;
-  readonly groups: readonly string[];
-}
-
-const groupNamed = (name: string): string => name.replaceAll('.', '-').slice(0, 63);
+const groupNamed = (name: string): string => withoutDots(name).slice(0, 63);
+const groupsOf = ({ annotations }: Workload): readonly string[] => annotations.at(annotation).peekAll;
 
 /** Writes a SecurityGroup for each group and namespace whose pods name it. */
-export function migrateSecurityGroups(
-  migration: Migration,
-  objects: readonly ManifestObject[],
-  groups: readonly ManifestObject[],
-): void {
-  const members = objects.flatMap(memberOf);
+export function migrateSecurityGroups(migration: Migration, workloads: Workloads): void {
+  const members = new Map<string, Workload[]>();
+  for (const workload of workloads.all) {
+    const field = workload.annotations.at(annotation);
+    for (const name of field.texts()) {
+      if (migration.named('SecurityGroup', name)) getOrCreate(members, name, () => []).push(workload);
+      else field.leave(`These files do not have SecurityGroup ${name}.`, true);
+    }
+  }
   const namespacesOf = (group: string): readonly string[] => [
-    ...new Set(members.filter((each) => each.groups.includes(group)).map(({ namespace }) => namespace)),
+    ...new Set(members.get(group)?.map(({ namespace }) => namespace)),
   ];
-  for (const { object, groups: named } of members)
-    for (const name of named)
-      if (!groups.some(({ metadata }) => metadata.name === name))
-        migration.leave(object, `These files do not have SecurityGroup ${name}.`, groupsAnnotation);
-  for (const group of groups) {
-    const { name } = group.metadata;
-    const namespaces = namespacesOf(name);
-    if (namespaces.length === 0) {
-      migration.leave(group, `These files have no pods or workloads with it in their annotation ${groupsAnnotation}.`);
+  const withPolicies = new Set(
+    migration.of('NetworkPolicy', /^networking\.k8s\.io$/).map(({ namespace }) => namespace),
+  );
+  for (const group of migration.of('SecurityGroup')) {
+    const { name, spec } = group;
+    const own = members.get(name) ?? [];
+    if (own.length === 0) {
+      group.leave(`These files have no pods or workloads with it in their annotation ${annotation}.`, true);
       continue;
     }
-    const [ingress, egress] = (['ingress', 'egress'] as const).map((direction) =>
-      rulesOf(migration, group, direction, namespacesOf),
+    // The rules of all groups of a pod are in one order.
+    const beside = [...new Set(own.flatMap(groupsOf))].flatMap(
+      (other) => migration.named('SecurityGroup', other) ?? [],
     );
-    migration.leaveRest(group, {
-      ingressRules: true,
-      egressRules: true,
-      allowSameGroupTraffic: true,
-      tier: 'A pod accepts what any of its SecurityGroups allows.',
-    });
-    for (const namespace of namespaces) {
-      const podSelector = selectorOf(
-        members.filter((each) => each.namespace === namespace),
-        name,
-      );
-      if (podSelector)
-        migration.objects.push({
-          apiVersion,
-          kind: 'SecurityGroup',
-          metadata: { name: groupNamed(name), namespace },
-          // An empty list of egress rules allows nothing.
-          spec: { podSelector, ingress, egress },
-        });
-      else
-        migration.leave(
-          group,
+    const [ingress, egress] = directions.map((direction) => rulesOf(migration, group, direction, beside, namespacesOf));
+    spec.explain({ tier: 'A pod accepts what any of its SecurityGroups allows.' }, true);
+    for (const namespace of namespacesOf(name)) {
+      const podSelector = workloads.selectorFor(own.filter((each) => each.namespace === namespace));
+      if (!podSelector) {
+        group.leave(
           `No label tells its pods in namespace ${namespace} from others: give them one, and write a SecurityGroup that selects it.`,
+          true,
+        );
+        continue;
+      }
+      const actual = migration.add(
+        'SecurityGroup',
+        groupNamed(name),
+        { podSelector, ingress, egress },
+        { namespace, from: group },
+      );
+      if (actual !== groupNamed(name))
+        group.note(`It is called ${actual} in namespace ${namespace}. Correct the rules that name it.`, true);
+      if (withPolicies.has(namespace))
+        group.note(
+          `Its pods in namespace ${namespace} now also accept what a NetworkPolicy allows: groups and policies add up.`,
+          true,
         );
     }
   }
 }
 
-function memberOf(object: ManifestObject): readonly Member[] {
-  const metadata = podMetadata(object);
-  if (Object.keys(metadata).length === 0) return [];
-  const groups = textsOf(fieldsOf(metadata.annotations)[groupsAnnotation]);
-  return [{ object, namespace: object.metadata.namespace ?? 'default', labels: podLabels(object), groups }];
-}
-
-/** A selector of the pods in a group, and of no others: by the labels that all have, or by different values of one label. */
-function selectorOf(members: readonly Member[], group: string): Fields | undefined {
-  const inside = members
-    .filter(({ groups }) => groups.includes(group))
-    .map(({ labels }) => new Map(Object.entries(labels)));
-  const outside = members
-    .filter(({ groups }) => !groups.includes(group))
-    .map(({ labels }) => new Map(Object.entries(labels)));
-  const keys = [...inside[0]!.keys()].filter((key) => inside.every((labels) => labels.has(key)));
-  const values = (key: string): readonly string[] => [...new Set(inside.map((labels) => labels.get(key)!))].sort();
-  const common = keys.filter((key) => values(key).length === 1);
-  const isOnly = (chosen: readonly string[]): boolean =>
-    chosen.length > 0 && !outside.some((labels) => chosen.every((key) => values(key).includes(labels.get(key) ?? '')));
-  if (isOnly(common)) return { matchLabels: Object.fromEntries(common.map((key) => [key, values(key)[0]])) };
-  const key = keys.find((each) => isOnly([each]));
-  return key === undefined ? undefined : { matchExpressions: [{ key, operator: 'In', values: values(key) }] };
-}
-
 /** The rules of one direction, joined by their ports. Kube-OVN drops what no rule allows, and so does Subnetes. */
 function rulesOf(
   migration: Migration,
-  group: ManifestObject,
-  direction: 'ingress' | 'egress',
+  group: Source,
+  direction: Direction,
+  beside: readonly Source[],
   namespacesOf: (group: string) => readonly string[],
 ): readonly Fields[] {
-  const field = `${direction}Rules`;
+  const list = ({ spec }: Source): Field => spec.at(`${direction}Rules`);
   const members = (name: string): readonly Fields[] =>
     namespacesOf(name).map((namespace) => ({ group: groupNamed(name), namespace }));
-  const byPorts = new Map<string, Fields[]>();
+  const byPorts = new Map<string, Map<string, Fields>>();
   const allow = (ports: string, peers: readonly Fields[]): void => {
-    const known = byPorts.get(ports) ?? [];
-    byPorts.set(ports, [
-      ...known,
-      ...peers.filter((peer) => !known.some((each) => JSON.stringify(each) === JSON.stringify(peer))),
-    ]);
+    for (const peer of peers) getOrCreate(byPorts, ports, () => new Map()).set(JSON.stringify(peer), peer);
   };
-  if (group.spec?.allowSameGroupTraffic === true) allow('all', members(group.metadata.name));
-  const rules = listOf(group.spec?.[field]).map(fieldsOf);
-  for (const [index, rule] of rules.entries()) {
-    const leave = (reason: string): void => migration.leave(group, reason, `spec.${field}[${index}]`);
-    const remote = textOf(rule.remoteSecurityGroup);
-    const peers =
-      rule.remoteType === 'securityGroup' ? members(remote) : cidrsOf(rule.remoteAddress).map((cidr) => ({ cidr }));
-    if (rule.policy !== 'allow') {
-      const isDropped = rule.policy !== 'pass' && group.spec?.allowSameGroupTraffic !== true;
-      if (
-        !isDropped ||
-        rules.some((other) => other.policy === 'allow' && isBefore(rule, other) && mayMeet(rule, other))
-      )
-        leave('Rules of a SecurityGroup only allow. Write a ClusterNetworkPolicy that denies this.');
-    } else if (textOf(rule.localAddress) !== '' || Number(rule.sourcePortRangeMin) > 0)
-      leave('Rules have no source ports and no addresses of members, so this stays closed.');
+  if (group.spec.at('allowSameGroupTraffic').flag()) allow('all', members(group.name));
+  const allowing = beside.flatMap((each) => list(each).items()).filter((each) => each.at('policy').value === 'allow');
+  const amongThemselves = beside.some(({ spec }) => spec.at('allowSameGroupTraffic').value === true);
+  const hasIPv6 = migration.of('Subnet').some((subnet) => cidrsOfSubnet(subnet).some((cidr) => isIPv6Text(cidr)));
+  for (const rule of list(group).items()) {
+    if (rule.at('policy').oneOf('allow') === undefined) {
+      const isDropped = ['drop', 'deny'].includes(rule.at('policy').peek) && !amongThemselves;
+      if (isDropped && !allowing.some((other) => isBefore(rule, other) && mayMeet(rule, other)))
+        rule.unneeded('What no rule allows is dropped.');
+      else rule.leave('Rules of a SecurityGroup only allow. Write a ClusterNetworkPolicy that denies this.', true);
+      continue;
+    }
+    const isGroup = rule.at('remoteType').oneOf('securityGroup', 'address') === 'securityGroup';
+    const remote = isGroup ? rule.at('remoteSecurityGroup').text() : '';
+    const peers = isGroup ? members(remote) : cidrsOf(rule.at('remoteAddress')).map((cidr) => ({ cidr }));
+    rule.without('remoteType names the other one.', isGroup ? 'remoteAddress' : 'remoteSecurityGroup');
+    rule.without('Rules that allow have no order.', 'priority');
+    if (isGroup && hasIPv6 && rule.at('ipVersion').isSet)
+      rule.at('ipVersion').leave('A rule about a group applies to both families.', true);
+    else rule.without('The addresses show it.', 'ipVersion');
+    for (const key of ['sourcePortRangeMin', 'sourcePortRangeMax']) rule.at(key).oneOf(0);
+    const ports = portsOf(rule);
+    if (ports === undefined || rule.rest.length > 0) leaveRule(rule, false, 'It has no ports.');
     else if (peers.length === 0)
-      leave(remote === '' ? 'It has no address.' : `These files have no pods of SecurityGroup ${remote}.`);
-    else allow(portsOf(rule), peers);
+      rule.leave(isGroup ? `These files have no pods of SecurityGroup ${remote}.` : 'It has no address.');
+    else allow(ports, peers);
   }
-  const found = [...byPorts].flatMap(([ports, peers]) =>
-    Array.from({ length: Math.ceil(peers.length / mostPeers) }, (_, part) =>
+  const found = [...byPorts].flatMap(([ports, all]) =>
+    partsOf([...all.values()], mostPeers).map((peers, part) =>
       written({
         name: `${ports}${part === 0 ? '' : `-part-${part + 1}`}`,
-        peers: peers.slice(part * mostPeers, (part + 1) * mostPeers),
+        peers,
         ports: ports === 'all' ? undefined : [portNamed(ports)],
       }),
     ),
   );
   if (found.length > mostRules)
-    migration.leave(
-      group,
+    list(group).leave(
       `A SecurityGroup has at most ${mostRules} rules in one direction. Write the others into a second one: groups add up.`,
-      `spec.${field}`,
     );
   return found.slice(0, mostRules);
 }
 
 /** The smaller number wins. What comes after all that is allowed is dropped anyway. */
-const isBefore = (rule: Fields, other: Fields): boolean => Number(rule.priority) <= Number(other.priority);
+const isBefore = (rule: Field, other: Field): boolean =>
+  !(Number(rule.at('priority').value) > Number(other.at('priority').value));
 
 /** Whether two rules may be about one packet. */
-function mayMeet(rule: Fields, other: Fields): boolean {
-  const [ranges, others] = [rule, other].map((each) =>
-    cidrsOf(each.remoteAddress).flatMap((cidr) => parseCidr(cidr) ?? []),
+function mayMeet(rule: Field, other: Field): boolean {
+  const [left, right] = [rule, other].map((each) =>
+    each.at('remoteType').value === 'securityGroup' ? [] : peekCidrs(each.at('remoteAddress')),
   );
-  if (ranges!.length === 0 || others!.length === 0) return true;
-  return ranges!.some((range) => others!.some((each) => range.family === each.family && overlaps(range, each)));
+  return left!.length === 0 || right!.length === 0 || anyOverlap(left!, right!);
 }
 
 /** The ports of a rule, as the name of ours: `all`, `icmp`, `tcp-443` or `tcp-8000-8100`. */
-function portsOf({ protocol, portRangeMin, portRangeMax }: Fields): string {
-  const [first, last] = [Number(portRangeMin ?? 0), Number(portRangeMax ?? 0)];
-  const name = textOf(protocol) || 'all';
-  if (!['tcp', 'udp'].includes(name) || first === 0 || (first === 1 && last === 65535)) return name;
-  return last > first ? `${name}-${first}-${last}` : `${name}-${first}`;
+function portsOf(rule: Field): string | undefined {
+  const name = rule.at('protocol').oneOf('all', 'icmp', 'tcp', 'udp') ?? 'all';
+  if (name === 'all' || name === 'icmp') {
+    rule.without('This protocol has no ports.', 'portRangeMin', 'portRangeMax');
+    return name;
+  }
+  const first = Math.max(rule.at('portRangeMin').number() ?? 0, 1);
+  const last = rule.at('portRangeMax').number() ?? 0;
+  if (last < first) return undefined;
+  return first === 1 && last === 65_535 ? name : last > first ? `${name}-${first}-${last}` : `${name}-${first}`;
 }
 
 function portNamed(name: string): Fields {

@@ -1,235 +1,126 @@
 /** Kube-OVN's objects and annotations as objects of Subnetes. Facts about its API are those of its version 1.16 and earlier. */
-
-import { parseAddress } from '../../net/address.ts';
-import { contains, parseCidr, parseRange } from '../../net/cidr.ts';
-import { canonicalAddress } from '../../net/loose.ts';
-import { isIPv6Text } from '../../net/text.ts';
-import type { ManifestObject } from '../documents.ts';
-import { migrateAttachments } from './additional-networks.ts';
+import { defaultRoute, definitionsOf, migrateAttachments } from './additional-networks.ts';
 import { migrateAdminPolicies } from './admin-network-policies.ts';
-import { migrateGateways, waysOut } from './kube-ovn-gateways.ts';
-import { ownSubnet, ownVpc, vpcNamed } from './kube-ovn-names.ts';
-import {
-  allowedNamespaces,
-  migratePhysicalSubnet,
-  migrateProviderNetwork,
-  type Physical,
-  servedNamespaces,
-  usersOfSubnets,
-} from './kube-ovn-physical.ts';
+import { migrateGateways } from './kube-ovn-gateways.ts';
+import { definitionOf, Networks, prefix } from './kube-ovn-networks.ts';
 import { migratePods } from './kube-ovn-pods.ts';
-import { poolsOf } from './kube-ovn-pools.ts';
 import { migrateSecurityGroups } from './kube-ovn-security-groups.ts';
-import {
-  cidrsOf,
-  type Fields,
-  fieldsOf,
-  listOf,
-  type Migrated,
-  Migration,
-  textOf,
-  textsOf,
-  written,
-} from './migration.ts';
+import { migrateProviderNetwork, migrateSubnets } from './kube-ovn-subnets.ts';
+import { migrateVpcs } from './kube-ovn-vpcs.ts';
+import type { Migration, Plugin } from './migration.ts';
+import { noBgp } from './values.ts';
+import { migrateLimits, Workloads } from './workloads.ts';
 
-/** Kinds without a counterpart. */
-const foreign: Readonly<Record<string, string>> = {
-  BgpConf: 'Subnetes announces no routes. Let the routers outside have static routes to the Gateways.',
-  DNSNameResolver: 'Not needed: write the names into domainNames of a ClusterNetworkPolicy.',
-  EvpnConf: 'Subnetes has no EVPN.',
-  IptablesDnatRule: 'Single ports are not forwarded. Use a Service of type LoadBalancer with a LoadBalancerIPPool.',
-  OvnDnatRule: 'Single ports are not forwarded. Use a Service of type LoadBalancer with a LoadBalancerIPPool.',
-  QoSPolicy: 'It limits gateways. A QoSPolicy of Subnetes limits pods.',
-  RouterLBRule: 'Use a Service of type LoadBalancer with a LoadBalancerIPPool.',
-  SwitchLBRule: 'Use a Service: it works in every Vpc.',
-  VpcDns: 'List the DNS Service in spec.clusterServices of the Vpc.',
+const noPorts = 'Single ports are not forwarded. Use a Service of type LoadBalancer with a LoadBalancerIPPool.';
+const noGatewayPods = 'Gateways need no pods, no image and no switch.';
+const noFaults = 'Subnetes delays and drops no packets on purpose.';
+const unusedAddress =
+  'No rule that was converted uses it. To reserve the address, create an IP in the External Subnet.';
+const dns = 'List the DNS Service in spec.clusterServices of the Vpc.';
+const dhcp = 'Write the options into spec.dhcp of the Subnet.';
+const logs = 'Create a FlowExport with content: PolicyDecisions.';
+const burst = 'Write burst into the QoSPolicy.';
+
+/** What Kube-OVN writes on pods, whatever their network. */
+const ofPods =
+  /\/(allocated|routed|cidr|gateway|logical_router|pod_nic_type|vlan_id|provider_network|virtualmachine|network_types?|vf|vf_representor)$/;
+
+export const kubeOvn: Plugin = {
+  groups: /^kubeovn\.io$/,
+  // The keys for networks of other plugins begin with the name of the network.
+  keys: /(^|\.)(ovn|provider-network)\.kubernetes\.io\/|\.kubernetes\.io\/(ip_\w+|mac_address|logical_\w+|default_route|routes|allocated|cidr|gateway)(\.|$)|^kubeovn\.io\//,
+  guards: /\/(security_groups|logical_switch|network_policy_for)$/,
+  configMaps: {
+    'ovn-external-gw-config': 'Create a Gateway on an External Subnet.',
+    'ovn-ic-config': 'Subnetes does not connect clusters.',
+    'ovn-vpc-nat-config': noGatewayPods,
+    'ovn-vpc-nat-gw-config': noGatewayPods,
+    'vpc-dns-config': dns,
+    'vpc-dns-corefile': dns,
+  },
+  kinds: {
+    BgpConf: noBgp,
+    DNSNameResolver: 'Write the names into domainNames of a ClusterNetworkPolicy.',
+    EvpnConf: 'Subnetes has no EVPN.',
+    IPPool: 'These files make no Subnet of it. Add it to spec.pools of its Subnet.',
+    IptablesDnatRule: noPorts,
+    IptablesEIP: unusedAddress,
+    OvnDnatRule: noPorts,
+    OvnEip: unusedAddress,
+    OvnSnatRule:
+      'Create a Gateway with this address on the External Subnet, and name it in egress.gateways of the Subnet.',
+    QoSPolicy: 'It limits gateways. A QoSPolicy of Subnetes limits pods.',
+    RouterLBRule: 'Use a Service of type LoadBalancer with a LoadBalancerIPPool.',
+    SwitchLBRule: 'Use a Service: it works in every Vpc.',
+    Vlan: 'No Subnet of these files is in it. A Subnet has its VLAN in spec.physical.',
+    VpcDns: dns,
+  },
+  isWritten(key, { kind, group }, { path, value }) {
+    if (group === 'kubeovn.io') return path.at(-2) === 'labels' || /\/vpc_(eip|nat)$/.test(key);
+    if (kind === 'Node')
+      return !/\/(tunnel_interface|node_networks|(in|e)gress_\w+|external-gw|ic-gw|node-ext-gw)$/.test(key);
+    if (kind === 'Namespace') return /\/(cidr|exclude_ips|ip_pool)$/.test(key);
+    if (kind === 'Service') return /\/(vpc|logical_router)$/.test(key);
+    // Subnetes always checks the addresses of a pod.
+    return ofPods.test(key) || (key.endsWith('/port_security') && value === 'true');
+  },
+  advice: {
+    aaps: 'Select the pod in spec.virtual of the IP that was its Vip.',
+    bgp: noBgp,
+    default_route: defaultRoute,
+    'dhcp-v4-options': dhcp,
+    'dhcp-v6-options': dhcp,
+    egress_burst: burst,
+    eip: 'Create an IP with floating: true on an External Subnet.',
+    enable_log: logs,
+    ingress_burst: burst,
+    ip_address: 'Create an IP with this address and the pod as its target.',
+    ip_pool: 'Create an IP for each pod, or write spec.pools of the Subnet.',
+    jitter: noFaults,
+    latency: noFaults,
+    layer2_forward: 'A pod sends from its own address only.',
+    log_acl_actions: logs,
+    loss: noFaults,
+    mirror: 'Create a MirrorSession, which ends by itself.',
+    north_gateway: 'Write spec.policyRoutes of the Vpc.',
+    port_security: 'A pod sends from its own address only.',
+    port_vips: 'Create an IP with spec.virtual that selects the pod.',
+    routes: 'Write spec.staticRoutes of the Vpc, or spec.routes of the NetworkAttachment.',
+    security_groups: 'Write a SecurityGroup with this interface in spec.interfaces.',
+    snat: 'Write an Egress with this address in spec.snatAddresses.',
+    vip: 'Create an IP with this address and the pod as its target.',
+  },
+  convert,
 };
 
-/** Translates the objects of some manifests together. */
-export function migrateKubeOvn(objects: readonly ManifestObject[]): Migrated {
-  const migration = new Migration();
-  const ours = objects.filter(({ apiVersion }) => String(apiVersion).startsWith('kubeovn.io/'));
-  const of = (kind: string) => ours.filter((object) => object.kind === kind);
-  const gatewayPods = of('VpcNatGateway').map(({ spec }) => `${textOf(spec?.vpc)} ${textOf(spec?.lanIp)}`);
-  for (const vpc of of('Vpc')) migrateVpc(migration, vpc, gatewayPods);
-  migratePeerings(migration, of('Vpc'));
-  for (const network of of('ProviderNetwork')) migrateProviderNetwork(migration, network);
-  const external = migrateGateways(migration, of);
-  const ways = waysOut(migration, of);
-  const floating = of('IptablesFIPRule').length + of('OvnFip').length > 0;
-  const pools = (name: string, cidrs: readonly string[]) => poolsOf(migration, { name, cidrs }, of('IPPool'), objects);
-  const users = usersOfSubnets(objects, of('IP'));
-  for (const subnet of of('Subnet'))
-    migrateSubnet(migration, subnet, { external, ways, vlans: of('Vlan'), floating, pools, users });
-  migratePods(migration, objects, of);
-  migrateSecurityGroups(migration, objects, of('SecurityGroup'));
-  migrateAdminPolicies(migration, objects);
-  migrateAttachments(migration, objects, (definition) => {
-    const [namespace, name] = definition.split('/');
-    const provider = `${name}.${namespace}.ovn`;
-    return of('Subnet').find(({ spec }) => spec?.provider === provider)?.metadata.name;
+function convert(migration: Migration): void {
+  const networks = new Networks(migration);
+  const workloads = new Workloads(migration);
+  migrateVpcs(migration);
+  for (const network of migration.of('ProviderNetwork')) migrateProviderNetwork(migration, network);
+  const gateways = migrateGateways(migration, networks);
+  const choices = migratePods(migration, networks, workloads);
+  const converted = migrateSubnets(migration, { networks, workloads, gateways, choices });
+  migrateSecurityGroups(migration, workloads);
+  migrateLimits(migration, workloads, { ingress: `${prefix}ingress_rate`, egress: `${prefix}egress_rate` }, 1e6);
+  migrateLimits(migration, workloads);
+  migrateAdminPolicies(migration);
+  const subnetOf = (definition: string, chosen = ''): string | undefined => {
+    const own = converted.filter((each) => definitionOf(each) === definition);
+    const subnet = chosen === '' ? own[0] : own.find(({ name }) => name === chosen);
+    return subnet && networks.nameOf(subnet.name);
+  };
+  migrateAttachments(migration, workloads, (definition, { annotations }) => {
+    const chosen = annotations.at(`${definition.split('/').reverse().join('.')}.${prefix}logical_switch`);
+    const subnet = subnetOf(definition, chosen.peek);
+    if (subnet !== undefined) chosen.text();
+    return subnet;
   });
-  for (const object of ours) if (Object.hasOwn(foreign, object.kind)) migration.leave(object, foreign[object.kind]!);
-  return migration;
-}
-
-/** @param gatewayPods Vpc and address of the pods that were gateways: Gateways need no route to them */
-function migrateVpc(migration: Migration, vpc: ManifestObject, gatewayPods: readonly string[]): void {
-  const spec = vpc.spec ?? {};
-  // A VpcPeering brings its own routes.
-  const links = peeringsOf(vpc).map(({ localConnectIP }) => textOf(localConnectIP));
-  const routes = new Map<string, { name: string; nextHops: string[]; [match: string]: unknown }>();
-  for (const route of listOf(spec.staticRoutes).map(fieldsOf)) {
-    const match = route.policy === 'policySrc' ? 'source' : 'destination';
-    const [cidr = ''] = cidrsOf(route.cidr);
-    if (links.some((link) => isWithin(link, textOf(route.nextHopIP)))) continue;
-    if (gatewayPods.includes(`${vpc.metadata.name} ${textOf(route.nextHopIP)}`)) continue;
-    const id = `${match} ${cidr}`;
-    const entry = routes.get(id) ?? { name: `route-${routes.size + 1}`, [match]: cidr, nextHops: [] };
-    entry.nextHops.push(canonicalAddress(textOf(route.nextHopIP)));
-    routes.set(id, entry);
-    migration.leaveRest(
-      vpc,
-      { policy: true, cidr: true, nextHopIP: true, ecmpMode: true, routeTable: 'A router has one table of routes.' },
-      route,
-      'spec.staticRoutes',
-    );
-  }
-  migration.leaveRest(vpc, {
-    namespaces: true,
-    staticRoutes: true,
-    vpcPeerings: true,
-    defaultSubnet: 'Subnets choose pods by selectors; set spec.priority of the Subnets.',
-    policyRoutes: 'Their match is an OVN expression. Write spec.policyRoutes with sources, destinations and ports.',
-    enableExternal: 'Create a Gateway on an External Subnet.',
-    extraExternalSubnets: 'Create a Gateway on each External Subnet.',
-    enableBfd: 'Gateways are watched without it.',
-    bfdPort: 'Gateways are watched without it.',
-  });
-  if (vpc.metadata.name === ownVpc) {
-    if (routes.size > 0)
-      migration.leave(vpc, 'Add them to the Vpc "default" that subnetes install makes.', 'spec.staticRoutes');
-    return;
-  }
-  migration.add('Vpc', vpc.metadata.name, { staticRoutes: [...routes.values()] });
-}
-
-const peeringsOf = (vpc: ManifestObject): readonly Fields[] => listOf(vpc.spec?.vpcPeerings).map(fieldsOf);
-
-/** Whether an address is in the network of an address such as `169.254.0.1/30`; there may be one of each family. */
-const isWithin = (links: string, text: string): boolean => {
-  const address = parseAddress(text);
-  const networks = textsOf(links).flatMap((link) => parseCidr(link) ?? []);
-  return address !== undefined && networks.some((network) => contains(network, address));
-};
-
-/** Both Vpcs of a peering list it. */
-function migratePeerings(migration: Migration, vpcs: readonly ManifestObject[]): void {
-  const pairs = vpcs.flatMap((vpc) =>
-    peeringsOf(vpc).map(({ remoteVpc }) => [vpcNamed(vpc.metadata.name), vpcNamed(remoteVpc)].sort().join(' ')),
-  );
-  for (const pair of new Set(pairs)) {
-    const [vpc, peer] = pair.split(' ');
-    migration.add('VpcPeering', `${vpc}-${peer}`, { vpc, peer });
+  for (const definition of definitionsOf(migration)) {
+    const config = definition.spec.at('config').json();
+    if (config.at('type').peek !== 'kube-ovn' || subnetOf(`${definition.namespace}/${definition.name}`) === undefined)
+      continue;
+    config.at('type').take();
+    config.without('NetworkAttachments take its place.', 'cniVersion', 'name', 'provider', 'server_socket');
   }
 }
-
-interface Around extends Physical {
-  /** How Subnets leave through Gateways, by Subnet or range. */
-  readonly ways: ReadonlyMap<string, Fields>;
-}
-
-function migrateSubnet(migration: Migration, subnet: ManifestObject, around: Around): void {
-  const { ways, pools, users, external } = around;
-  const spec = subnet.spec ?? {};
-  const { name } = subnet.metadata;
-  const provider = textOf(spec.provider);
-  if (name === 'join') return;
-  if (name === ownSubnet) {
-    const ranges = cidrsOf(spec.cidrBlock).join(',');
-    migration.leave(subnet, `subnetes install makes the default Subnet: give it --pod-cidrs ${ranges}`);
-    for (const pool of pools(name, cidrsOf(spec.cidrBlock)))
-      migration.leave(subnet, `Add this to spec.pools of the default Subnet: ${JSON.stringify(pool)}`, 'IPPool');
-    return;
-  }
-  const isAdditional = provider !== '' && provider !== 'ovn';
-  if (isAdditional && !provider.endsWith('.ovn')) {
-    migration.leave(
-      subnet,
-      external.has(name)
-        ? `Gateways leave through it. Write a ProviderNetwork with their NIC, and a Subnet ${name} of type External.`
-        : 'It gives addresses to interfaces of another plugin.',
-    );
-    return;
-  }
-  const cidrs = cidrsOf(spec.cidrBlock);
-  if (cidrs.length === 0) {
-    migration.leave(subnet, 'It has no range. Every Subnet of Subnetes has one.');
-    return;
-  }
-  const gateways = textsOf(spec.gateway).map(canonicalAddress);
-  const common = { cidrs, gateways, excludes: excludesOf(spec.excludeIps, gateways) };
-  if (textOf(spec.vlan) !== '') {
-    migratePhysicalSubnet(migration, subnet, common, around);
-    return;
-  }
-  const namespaceSelector = servedNamespaces(migration, subnet);
-  const isPrivate = spec.private === true;
-  const allowed = cidrsOf(spec.allowSubnets);
-  const inDefault = vpcNamed(spec.vpc) === 'default';
-  const way = ways.get(name) ?? cidrs.map((cidr) => ways.get(`${vpcNamed(spec.vpc)} ${cidr}`)).find(Boolean);
-  const ownNode = inDefault && spec.natOutgoing !== true ? { mode: 'Distributed', snat: 'Disabled' } : undefined;
-  migration.add('Subnet', name, {
-    vpc: vpcNamed(spec.vpc),
-    ...common,
-    pools: pools(name, cidrs),
-    mtu: spec.mtu || undefined,
-    namespaceSelector,
-    allowedNamespaces: isAdditional ? { from: 'All' } : allowedNamespaces(subnet, users.get(name)),
-    egress: way ?? ownNode,
-    isolation: isPrivate ? written({ mode: 'Private', allowFrom: allowed.map((cidr) => ({ cidr })) }) : undefined,
-    dhcp: spec.enableDHCP === true ? { mode: 'Enabled' } : undefined,
-    routerAdvertisements:
-      spec.enableIPv6RA === true && cidrs.some((cidr) => isIPv6Text(cidr)) ? { mode: 'Stateful' } : undefined,
-  });
-  const centralized = inDefault && spec.gatewayType === 'centralized' && !way;
-  migration.leaveRest(subnet, {
-    vpc: true,
-    cidrBlock: true,
-    gateway: true,
-    excludeIps: true,
-    namespaces: true,
-    mtu: true,
-    protocol: true,
-    provider: true,
-    private: true,
-    allowSubnets: true,
-    enableDHCP: true,
-    enableIPv6RA: true,
-    natOutgoing: true,
-    enableLb: true,
-    enableEcmp: true,
-    gatewayNodeSelectors: true,
-    disableGatewayCheck: true,
-    u2oFeatures: true,
-    namespaceSelectors: true,
-    gatewayType: centralized
-      ? 'Leaving by chosen nodes needs a Gateway on an External Subnet, and egress.mode: Centralized.'
-      : true,
-    gatewayNode: true,
-    acls: 'Their match is an OVN expression. Write a NetworkPolicy or a ClusterNetworkPolicy.',
-    dhcpV4Options: 'Write the options into spec.dhcp.',
-    dhcpV6Options: 'Write the options into spec.dhcp.',
-    ipv6RAConfigs: 'Write spec.routerAdvertisements.',
-    natOutgoingPolicyRules: 'Write destinations that keep the pod’s address into spec.egress.snatExceptions.',
-    externalEgressGateway: 'Create a Gateway, or a static route of the Vpc.',
-    allowEWTraffic: 'Write the Subnets that may connect into spec.isolation.allowFrom.',
-    default: 'A cluster has one default Subnet, which subnetes install makes.',
-  });
-}
-
-/** `10.0.0.1..10.0.0.9` → `10.0.0.1-10.0.0.9`. Kube-OVN lists the router there too, which Subnetes never gives away. */
-const excludesOf = (value: unknown, gateways: readonly string[]): readonly string[] =>
-  textsOf(value)
-    .map((text) => text.split('..').map(canonicalAddress).join('-'))
-    .filter((text) => !gateways.includes(text) && parseRange(text) !== undefined);

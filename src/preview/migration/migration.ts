@@ -1,119 +1,134 @@
-/** What both migrations share: the objects that they write, and the list of what has no counterpart. */
-
+/** A migration under way: the objects that it reads, and those that it writes. */
 import { apiVersion, type KindName } from '../../api/index.ts';
-import { canonicalCidr, parseLooseAddress } from '../../net/loose.ts';
-import { asNetwork } from '../../net/text.ts';
-import { idOf } from '../complete.ts';
+import { equal } from '../../store/equal.ts';
+import { getOrCreate } from '../../store/get-or-create.ts';
 import type { ManifestObject } from '../documents.ts';
+import { type Field, type Fields, Source } from './field.ts';
+import { nameLabel, numbered, written } from './values.ts';
 
-/** Something of the other network that these objects do not say. */
-export interface Remainder {
-  readonly object: string;
-  /** For example `spec.acls`, or an annotation. */
-  readonly field?: string;
-  /** Why there is no counterpart, and what to do instead. */
-  readonly reason: string;
+/** A network plugin whose objects can be read. */
+export interface Plugin {
+  /** The API groups of its objects. */
+  readonly groups: RegExp;
+  /** The keys of its annotations and labels. */
+  readonly keys: RegExp;
+  /** ConfigMaps that hold its settings, by `name` or `namespace/name`, with the advice for each. */
+  readonly configMaps?: Readonly<Record<string, string>>;
+  /** The advice for an object of which nothing was converted, by its kind. */
+  readonly kinds: Readonly<Record<string, string>>;
+  /** Kinds in which the plugin keeps its own state. */
+  readonly records?: RegExp;
+  /** Whether the plugin writes an annotation or label itself. */
+  isWritten(key: string, source: Source, field: Field): boolean;
+  /** The keys of annotations that deny connections. */
+  readonly guards?: RegExp;
+  /** The advice for annotations and labels that were not converted, by what follows the slash in their keys. */
+  readonly advice: Readonly<Record<string, string>>;
+  convert(migration: Migration): void;
 }
 
-/** The outcome of a migration. */
-export interface Migrated {
-  readonly objects: readonly ManifestObject[];
-  readonly remainders: readonly Remainder[];
+/** Where an object is written. */
+export interface Place {
+  readonly namespace?: string;
+  /** The object that it replaces, whose labels and annotations it gets. */
+  readonly from?: Source | undefined;
 }
 
-/** Values of other kinds' objects have any shape: what does not fit counts as absent. */
-export type Fields = Readonly<Record<string, unknown>>;
-export const fieldsOf = (value: unknown): Fields =>
-  typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Fields) : {};
-export const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
-export const textOf = (value: unknown): string => (typeof value === 'string' ? value : '');
-/** A comma-separated text or a list of texts. */
-export const textsOf = (value: unknown): readonly string[] =>
-  (typeof value === 'string' ? value.split(/[,;]/) : listOf(value).map(textOf))
-    .map((each) => each.trim())
-    .filter(Boolean);
+/** The group of Kubernetes' core. */
+export const coreGroup = /^$/;
 
-/** Networks, at most one of each family, in canonical form. */
-export const cidrsOf = (value: unknown): readonly string[] =>
-  textsOf(value).map((text) => canonicalCidr(asNetwork(text)));
+const versions: Readonly<Record<string, string>> = {
+  NetworkPolicy: 'networking.k8s.io/v1',
+  ClusterNetworkPolicy: 'policy.networking.k8s.io/v1alpha2',
+};
 
-export const isAddress = (text: string): boolean => parseLooseAddress(text) !== undefined;
+/** Keys by which tools know the objects that they manage. On another object they would make a tool adopt or prune it. */
+export const ofTools =
+  /^(kubectl\.kubernetes\.io|(meta\.)?helm\.sh|argocd\.argoproj\.io|\w+\.toolkit\.fluxcd\.io)\/|^app\.kubernetes\.io\/(managed-by|instance)$/;
 
-/** The label that every namespace has. */
-export const nameLabel = 'kubernetes.io/metadata.name';
+/** The kinds that a migration writes. */
+export type WrittenKind = KindName | 'NetworkPolicy' | 'ClusterNetworkPolicy';
 
-/** A selector for namespaces by their names. */
-export const namespacesNamed = (names: readonly string[]): Fields =>
-  names.length === 1
-    ? { matchLabels: { [nameLabel]: names[0] } }
-    : { matchExpressions: [{ key: nameLabel, operator: 'In', values: names }] };
-
-/** Metadata of the pods of an object: its own, or that of its template. */
-export const podMetadata = (object: ManifestObject): Fields =>
-  fieldsOf(object.kind === 'Pod' ? object.metadata : fieldsOf(fieldsOf(object.spec).template).metadata);
-
-/** Labels that controllers of Kubernetes give their pods: they change, or differ from pod to pod. */
-const passing = new Set([
-  ...['pod-template-hash', 'controller-revision-hash', 'pod-template-generation'],
-  ...['statefulset.kubernetes.io/pod-name', 'apps.kubernetes.io/pod-index'],
-]);
-
-/** The labels by which the pods of an object can be selected. */
-export const podLabels = (object: ManifestObject): Readonly<Record<string, string>> =>
-  Object.fromEntries(
-    Object.entries(fieldsOf(podMetadata(object).labels)).flatMap(([key, value]) =>
-      passing.has(key) || typeof value !== 'string' ? [] : [[key, value]],
-    ),
-  );
-
-/** Without absent and empty values, which would only be noise. */
-export const written = (spec: Fields): Fields =>
-  Object.fromEntries(
-    Object.entries(spec).filter(
-      ([, value]) => value !== undefined && value !== '' && !(Array.isArray(value) && value.length === 0),
-    ),
-  );
-
-/** Fields without a counterpart: a reason, or `true` for those that were translated or mean nothing here. */
-export type Reasons = Readonly<Record<string, string | true>>;
-
-/** A migration under way. */
-export class Migration implements Migrated {
+export class Migration {
+  readonly sources: readonly Source[];
   readonly objects: ManifestObject[] = [];
-  readonly remainders: Remainder[] = [];
+  readonly #plugin: Plugin;
+  readonly #byKind = new Map<string, Source[]>();
+  readonly #byName = new Map<string, Source[]>();
+  readonly #written = new Set<string>();
 
-  add(kind: KindName, name: string, spec: Fields, namespace?: string): void {
-    const metadata = { name, ...(namespace === undefined ? {} : { namespace }) };
-    this.objects.push({ apiVersion, kind, metadata, spec: written(spec) });
-  }
-
-  /** Writes the limits of an object's pods. A QoSPolicy without a label would limit the whole namespace. */
-  limit(object: ManifestObject, ingress: Fields | undefined, egress: Fields | undefined): void {
-    if (!ingress && !egress) return;
-    const { name, namespace = 'default' } = object.metadata;
-    const matchLabels = podLabels(object);
-    if (Object.keys(matchLabels).length > 0)
-      this.add('QoSPolicy', name, { podSelector: { matchLabels }, ingress, egress }, namespace);
-    else this.leave(object, 'To limit these pods, give them a label, and write a QoSPolicy that selects it.');
-  }
-
-  /** Tells what is left over of an object. */
-  leave(object: ManifestObject, reason: string, field?: string): void {
-    this.remainders.push({ object: idOf(object), ...(field === undefined ? {} : { field }), reason });
-  }
-
-  /** Tells the fields that say something and were not translated. Nothing is left out in silence, new fields of later versions included. */
-  leaveRest(object: ManifestObject, reasons: Reasons, fields: Fields = object.spec ?? {}, at = 'spec'): void {
-    for (const [field, value] of Object.entries(fields)) {
-      const reason = Object.hasOwn(reasons, field) ? reasons[field] : 'Subnetes has no such setting.';
-      const says = !(
-        value === false ||
-        value === '' ||
-        value === 0 ||
-        value === null ||
-        (listOf(value).length === 0 && Array.isArray(value))
-      );
-      if (reason !== true && says) this.leave(object, reason!, `${at}.${field}`);
+  constructor(plugin: Plugin, objects: readonly ManifestObject[]) {
+    this.#plugin = plugin;
+    this.sources = objects.map((object) => new Source(object));
+    const last = new Map<string, Source>();
+    for (const source of this.sources) {
+      // Calico serves each object in two groups.
+      const group = source.group.replace(/^crd\./, '');
+      const id = JSON.stringify([group, source.kind, source.namespace, source.name]);
+      const earlier = last.get(id);
+      if (equal(earlier?.value, source.value)) earlier?.unneeded('These files have it twice.');
+      else earlier?.leave('These files have it again with another content, and the last one counts.');
+      last.set(id, source);
     }
+    for (const source of last.values()) {
+      getOrCreate(this.#byKind, source.kind, () => []).push(source);
+      getOrCreate(this.#byName, `${source.kind} ${source.name}`, () => []).push(source);
+    }
+  }
+
+  /** The objects, without those that the files have again. */
+  get current(): readonly Source[] {
+    const current = new Set([...this.#byKind.values()].flat());
+    return this.sources.filter((source) => current.has(source));
+  }
+
+  /** The objects of a kind of the plugin, or of other groups. */
+  of(kind: string, groups: RegExp = this.#plugin.groups): readonly Source[] {
+    return (this.#byKind.get(kind) ?? []).filter(({ group }) => groups.test(group));
+  }
+
+  named(kind: string, name: string, groups: RegExp = this.#plugin.groups): Source | undefined {
+    return this.#byName.get(`${kind} ${name}`)?.find(({ group }) => groups.test(group));
+  }
+
+  get namespaces(): readonly Source[] {
+    return this.of('Namespace', coreGroup);
+  }
+
+  /** The labels of a namespace, as far as the files have them. */
+  labelsOfNamespace(name: string): Readonly<Record<string, string>> {
+    return { ...this.named('Namespace', name, coreGroup)?.labels, [nameLabel]: name };
+  }
+
+  /** Writes an object. If another one has its name, it gets a number. @returns its name */
+  add(kind: WrittenKind, wanted: string, spec: Fields, { namespace, from }: Place = {}): string {
+    let name = wanted;
+    for (let index = 1; this.#written.has(`${kind} ${namespace} ${name}`); index++) name = numbered(wanted, index);
+    this.#written.add(`${kind} ${namespace} ${name}`);
+    if (name !== wanted && ['Vpc', 'Subnet', 'ProviderNetwork'].includes(kind))
+      from?.note(`Another ${kind} is called ${wanted}, so this one is ${name}. Check the objects that name it.`);
+    const metadata = {
+      name,
+      ...(namespace === undefined ? {} : { namespace }),
+      ...(from ? this.#metadataOf(from) : {}),
+    };
+    // In these kinds an empty list allows nothing, unlike an absent one.
+    const own = written(spec, kind === 'SecurityGroup' ? ['ingress', 'egress'] : ['clusterServices']);
+    this.objects.push({ apiVersion: versions[kind] ?? apiVersion, kind, metadata, spec: own });
+    return name;
+  }
+
+  #metadataOf(source: Source): Fields {
+    source.at('kind').take();
+    return Object.fromEntries(
+      ['labels', 'annotations'].flatMap((map) => {
+        const own = source
+          .at('metadata', map)
+          .entries()
+          .filter(([key, { value }]) => typeof value === 'string' && !this.#plugin.keys.test(key) && !ofTools.test(key))
+          .map(([key, field]) => [key, field.take()]);
+        return own.length === 0 ? [] : [[map, Object.fromEntries(own)]];
+      }),
+    );
   }
 }
