@@ -235,9 +235,8 @@ export class Time {
       hasRef = (): boolean => true;
     }
 
-    const clear = (timer: unknown): void => {
-      if (timer instanceof Timer) timer.close();
-    };
+    // Not instanceof: each batch has its own class, and a timer outlives its batch.
+    const clear = (timer: Timer | undefined): void => timer?.close();
     const delay = (ms: number, value: unknown, options: { readonly signal?: AbortSignal } = {}): Promise<unknown> =>
       new Promise((resolve, reject) => {
         const { signal } = options;
