@@ -26,6 +26,12 @@ spec:
         - name: MTU
           type: integer
           jsonPath: .spec.mtu
+        - name: Encryption
+          type: string
+          jsonPath: .status.encryption.phase
+        - name: Pairs
+          type: string
+          jsonPath: .status.encryption.pairs
         - name: Schema
           type: string
           jsonPath: .status.databaseSchema
@@ -88,6 +94,12 @@ spec:
                   enum:
                     - Geneve
                     - VXLAN
+                encryption:
+                  type: string
+                  description: "Enabled: WireGuard encrypts the tunnels between the nodes; absent means Disabled."
+                  enum:
+                    - Enabled
+                    - Disabled
                 mtu:
                   type: integer
                   description: The MTU of the network between the nodes, tunnel headers included; absent means it is found on the nodes.
@@ -506,6 +518,78 @@ spec:
                   type: string
                   description: The schema version of OVN_Northbound.
                   maxLength: 63
+                encryption:
+                  type: object
+                  description: The state of encryption between the nodes; absent while it is off.
+                  properties:
+                    phase:
+                      type: string
+                      description: "Starting: nodes encrypt where they can; Enforced: they drop clear tunnel packets; Opening and Stopping: the two steps of switching it off."
+                      enum:
+                        - Starting
+                        - Enforced
+                        - Opening
+                        - Stopping
+                    revision:
+                      type: integer
+                      description: A number that grows with each change of the phase or the generations, and that nodes confirm.
+                      minimum: 0
+                    generations:
+                      type: array
+                      description: The generation of keys in use, followed by the next one while keys are replaced.
+                      minItems: 1
+                      maxItems: 2
+                      items:
+                        type: integer
+                        minimum: 0
+                        maximum: 9999
+                      x-kubernetes-list-type: atomic
+                    rotatedAt:
+                      type: string
+                      description: When the keys in use were complete.
+                      format: date-time
+                      maxLength: 32
+                    rotation:
+                      type: string
+                      description: The value of the annotation subnetes.io/rotate-keys for which keys were last replaced.
+                      maxLength: 253
+                    mtu:
+                      type: integer
+                      description: The largest packet of a pod that passes the encrypted tunnels without fragments.
+                      minimum: 0
+                    pairs:
+                      type: string
+                      description: How many pairs of Ready nodes are encrypted, of how many.
+                      maxLength: 32
+                    failing:
+                      type: array
+                      description: The first pairs of Ready nodes that are not encrypted.
+                      maxItems: 16
+                      items:
+                        type: object
+                        description: One pair of nodes.
+                        properties:
+                          nodes:
+                            type: array
+                            description: The two nodes.
+                            maxItems: 2
+                            items:
+                              type: string
+                              maxLength: 253
+                            x-kubernetes-list-type: atomic
+                          reason:
+                            type: string
+                            description: The likely cause.
+                            maxLength: 1024
+                        required:
+                          - nodes
+                          - reason
+                      x-kubernetes-list-type: atomic
+                  required:
+                    - phase
+                    - revision
+                    - generations
+                    - rotatedAt
                 defaultsCreated:
                   type: boolean
                   description: Whether the controller has created the Vpc and the Subnet named default, which it does once.

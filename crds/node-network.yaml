@@ -225,6 +225,63 @@ spec:
                       type: integer
                       description: The MTU of the interface that has the address.
                       minimum: 0
+                encryption:
+                  type: object
+                  description: The node's part in encryption; absent while that is off.
+                  properties:
+                    phase:
+                      type: string
+                      description: The phase that the node has applied.
+                      enum:
+                        - Starting
+                        - Enforced
+                        - Opening
+                        - Stopping
+                    revision:
+                      type: integer
+                      description: The revision in the status of the NetworkConfig that the node has applied.
+                      minimum: 0
+                    keys:
+                      type: array
+                      description: The node's public keys, the oldest first.
+                      maxItems: 2
+                      items:
+                        type: object
+                        description: One public key.
+                        properties:
+                          generation:
+                            type: integer
+                            description: The generation that the key belongs to.
+                            minimum: 0
+                            maximum: 9999
+                          publicKey:
+                            type: string
+                            description: The public key of WireGuard, in Base64.
+                            maxLength: 44
+                        required:
+                          - generation
+                          - publicKey
+                      x-kubernetes-list-type: atomic
+                    confirmed:
+                      type: string
+                      description: A digest of the newest keys of all Ready nodes, once the node encrypts to all of them; only while encryption starts or keys are replaced.
+                      maxLength: 64
+                    unreached:
+                      type: array
+                      description: The first Ready nodes to which this node has no working encrypted path.
+                      maxItems: 16
+                      items:
+                        type: string
+                        maxLength: 253
+                      x-kubernetes-list-type: atomic
+                    unreachedCount:
+                      type: integer
+                      description: How many such nodes there are.
+                      minimum: 0
+                    problem:
+                      type: string
+                      description: Why the node cannot encrypt, or what failed.
+                      maxLength: 1024
                 versions:
                   type: object
                   description: The versions of what runs on the node.

@@ -23,6 +23,9 @@ export const agentPrograms = {
   procps: ['sysctl'],
   'util-linux': ['nsenter', 'setpriv', 'unshare'],
   mount: ['mount', 'umount'],
+  'wireguard-tools': ['wg'],
+  // Pipes a private key from one wg to another.
+  dash: ['dash'],
 } as const;
 
 /** Those that it calls only on nodes that have rules of iptables or IPVS. Tests unpack them, because a kubelet that finds iptables adds rules. */

@@ -39,7 +39,9 @@ export class Readiness {
     if (!this.report) return 'the Subnetes agent is starting: it has not looked at Open vSwitch yet';
     const { ResolvedRefs, Ready } = this.report.verdicts;
     if (ResolvedRefs.status === 'False') return ResolvedRefs.message;
-    return Ready.reason === 'ChassisNotRegistered' ? Ready.message : undefined;
+    return Ready.reason === 'ChassisNotRegistered' || Ready.reason === 'EncryptionUnsupported'
+      ? Ready.message
+      : undefined;
   }
 
   /** Whether the node can run its first pods. */

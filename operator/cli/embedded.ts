@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 export const embeddedPrograms = {
   'page.js': { entry: 'topology/page/main.ts', platform: 'browser' },
   'probe.js': { entry: 'check/probe.ts', platform: 'node' },
+  'eavesdropper.js': { entry: 'check/eavesdropper.ts', platform: 'node' },
   'collector.js': { entry: 'commands/collector.ts', platform: 'node' },
 } as const;
 

@@ -96,6 +96,8 @@ command('install', 'install or upgrade Subnetes; settings that you omit keep the
     list,
   )
   .option('--service-cidrs <ranges>', 'address ranges of Services (default: detected)', list)
+  .option('--encryption', 'encrypt the tunnels between the nodes with WireGuard')
+  .option('--no-encryption', 'switch that off again')
   .option('--api-server <host:port>', 'direct address of the API server (default: detected)')
   .option('--registry <host/path>', 'registry from which nodes pull both images')
   .option('--image <name>', 'image of controller and agent; overrides --registry for it')

@@ -42,6 +42,8 @@ export const controllerRules: readonly PolicyRule[] = [
     ['patch', 'update'],
   ),
   ours([kinds.IP.plural], ['create', 'delete', 'patch', 'update']),
+  // The public keys of nodes, while encryption is on.
+  ours([kinds.NodeKey.plural], ['create', 'delete', 'patch']),
   // Questions that were answered ten minutes ago.
   ours([kinds.Inspection.plural], ['delete']),
   // Vpc and Subnet default, once.

@@ -34,6 +34,7 @@ rules:
       - flowexports
       - nodenetworks
       - nodenames
+      - nodekeys
       - networkconfigs
       - inspections
     verbs:

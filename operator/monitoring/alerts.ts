@@ -94,6 +94,30 @@ export const alerts: readonly Alert[] = [
       'Status 0 means that no answer came: check that nodes reach the address in ConfigMap `subnetes-system/api-server`.',
     ],
   },
+  {
+    name: 'SubnetesEncryptionIncomplete',
+    severity: 'critical',
+    query: 'subnetes_encryption_enforced == 0 or subnetes_encryption_pairs_encrypted < subnetes_encryption_pairs',
+    for: '10m',
+    summary: 'Not all pairs of nodes are encrypted',
+    effect: 'Before encryption is enforced, these pairs send clear. Afterwards their pods cannot reach each other.',
+    steps: [
+      '`subnetes status` names the first pairs, and the likely cause.',
+      'Check that UDP 51880 and 51881 are open between these nodes, and that their agents run.',
+    ],
+  },
+  {
+    name: 'SubnetesKeysNotReplaced',
+    severity: 'warning',
+    query: 'subnetes_encryption_key_age_seconds > 32 * 86400',
+    for: '1h',
+    summary: 'The keys of encryption were not replaced after 30 days',
+    effect: 'Traffic stays encrypted with the old keys.',
+    steps: [
+      '`kubectl get vconf -o wide` names the nodes for which the new keys wait, and their UDP port.',
+      'Open that port between all nodes, and check that the agents of these nodes run.',
+    ],
+  },
 ];
 
 /** Rule groups as Prometheus reads them, from a file or from a PrometheusRule. */

@@ -56,3 +56,21 @@ groups:
           summary: More than a tenth of the requests of the {{ $labels.program }} to the API server fail
           description: "Everything that needs the API server is slow: new pods, changes of networks. Packets flow."
           runbook: operator/monitoring/README.md#subnetesapierrors
+      - alert: SubnetesEncryptionIncomplete
+        expr: subnetes_encryption_enforced == 0 or subnetes_encryption_pairs_encrypted < subnetes_encryption_pairs
+        for: 10m
+        labels:
+          severity: critical
+        annotations:
+          summary: Not all pairs of nodes are encrypted
+          description: Before encryption is enforced, these pairs send clear. Afterwards their pods cannot reach each other.
+          runbook: operator/monitoring/README.md#subnetesencryptionincomplete
+      - alert: SubnetesKeysNotReplaced
+        expr: subnetes_encryption_key_age_seconds > 32 * 86400
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: The keys of encryption were not replaced after 30 days
+          description: Traffic stays encrypted with the old keys.
+          runbook: operator/monitoring/README.md#subneteskeysnotreplaced

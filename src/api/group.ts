@@ -23,6 +23,9 @@ export const labels = {
 /** The annotation of the controller's Lease in which the leader says how far OVN is behind, in milliseconds: `{"northd": 12, "nodes": 45}`. */
 export const databaseLagAnnotation = 'subnetes.io/database-lag';
 
+/** The annotation of the NetworkConfig that asks for new keys of encryption: each new value does so once. */
+export const rotateKeysAnnotation = 'subnetes.io/rotate-keys';
+
 /** Field managers (metadata.managedFields) of the programs. */
 export const fieldManagers = {
   controller: 'subnetes-controller',

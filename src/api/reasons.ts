@@ -877,6 +877,33 @@ export const reasonEntries = [
     cure: 'Remove the cause that the message names, for example a route of another program or a missing kernel module.',
   },
   {
+    reason: 'EncryptionPending',
+    type: 'Ready',
+    status: 'False',
+    kinds: ['NetworkConfig'],
+    endedBy: 'time',
+    meaning: 'Encryption is being switched on or off, and some traffic between nodes may be clear.',
+    cure: 'If it lasts, check the nodes that the message names, and that UDP 51880 and 51881 are open between them.',
+  },
+  {
+    reason: 'PairsDown',
+    type: 'Ready',
+    status: 'True',
+    kinds: ['NetworkConfig'],
+    meaning:
+      'Encryption is enforced, and some Ready nodes have no encrypted path between them: their traffic is dropped.',
+    cure: 'Open UDP 51880 and 51881 between the nodes in status.encryption.failing, and check that their agents run.',
+  },
+  {
+    reason: 'EncryptionUnsupported',
+    type: 'Ready',
+    status: 'False',
+    kinds: ['NodeNetwork'],
+    endedBy: 'person',
+    meaning: 'Encryption is enforced, and the node cannot encrypt. It gets no pods and no Gateway.',
+    cure: "Give the node the module wireguard and the kernel's datapath without hardware offload, or remove it from the cluster.",
+  },
+  {
     reason: 'MTUTooSmall',
     type: 'Ready',
     status: 'False',

@@ -58,5 +58,5 @@ export interface KindDescriptor<Kind extends string = string> {
   readonly namespaced: boolean;
   readonly shortNames: readonly string[];
   /** Who writes the spec: decides which of the shipped roles grants the kind. */
-  readonly owner: 'network-admin' | 'tenant' | 'agent';
+  readonly owner: 'network-admin' | 'tenant' | 'agent' | 'controller';
 }

@@ -14,6 +14,10 @@ export interface NetworkConfigSpecProps {
    */
   readonly encapsulation?: 'Geneve' | 'VXLAN';
   /**
+   * Enabled: WireGuard encrypts the tunnels between the nodes; absent means Disabled.
+   */
+  readonly encryption?: 'Enabled' | 'Disabled';
+  /**
    * The MTU of the network between the nodes, tunnel headers included; absent means it is found on the nodes.
    */
   readonly mtu?: number;

@@ -31,7 +31,7 @@ export interface KindSettings {
   readonly shortNames: readonly string[];
   readonly scope: 'Cluster' | 'Namespaced';
   /** Who writes the spec: decides which shipped ClusterRole grants the kind. */
-  readonly owner: 'network-admin' | 'tenant' | 'agent';
+  readonly owner: 'network-admin' | 'tenant' | 'agent' | 'controller';
   readonly columns: readonly PrinterColumn[];
   readonly selectableFields?: readonly string[];
   /** The condition types of a fresh object's status; absent means all four. */

@@ -1,6 +1,14 @@
 /** Compares the wanted links and routes of one network namespace with what it has, and returns commands of `ip` in an order that works. */
 import { formatCidr, parseCidr } from '../net/cidr.ts';
-import { agentProtocol, interfaceTables, isLinkDevice, isOurRoutingTable, isUplinkDevice } from './marks.ts';
+import {
+  agentProtocol,
+  generationOfDevice,
+  interfaceTables,
+  isEncryptionTable,
+  isLinkDevice,
+  isOurRoutingTable,
+  isUplinkDevice,
+} from './marks.ts';
 import { canonicalAddress, type KernelObject, type Link, type PodRoutes, type Route } from './objects.ts';
 
 /** An interface as the kernel has it. */
@@ -25,6 +33,8 @@ export interface SeenRoute {
   readonly table?: string;
   readonly metric?: number;
   readonly mtu?: number;
+  /** The preferred source address; only in `encryptionTables`. */
+  readonly source?: string;
   /** Whether it has the agent's protocol. */
   readonly ours: boolean;
 }
@@ -58,7 +68,11 @@ export function diffLinks(wanted: readonly (Link | Route)[], seen: SeenNetwork):
     ...seen.routes.filter((route) => isOurs(route) && !kept.has(route)).map((route) => ({ ip: deletionOf(route) })),
     ...[...seen.links]
       .filter(
-        ([name, { peer }]) => ((isLinkDevice(name) && peer !== undefined) || isUplinkDevice(name)) && !names.has(name),
+        ([name, { peer }]) =>
+          ((isLinkDevice(name) && peer !== undefined) ||
+            isUplinkDevice(name) ||
+            generationOfDevice(name) !== undefined) &&
+          !names.has(name),
       )
       .map(([name]) => ({ ip: ['link', 'delete', 'dev', name] })),
     ...links.flatMap((link) => linkSteps(link, seen)),
@@ -71,7 +85,8 @@ export function diffLinks(wanted: readonly (Link | Route)[], seen: SeenNetwork):
 
 const slotOf = (destination: string, table: string | number | undefined): string => `${destination} ${table ?? ''}`;
 
-const isOurs = ({ ours, table }: SeenRoute): boolean => ours || isOurRoutingTable(table);
+/** The routes of encryption have a driver of their own. */
+const isOurs = ({ ours, table }: SeenRoute): boolean => (ours && !isEncryptionTable(table)) || isOurRoutingTable(table);
 
 const matches = ({ via, device }: Route, seen: SeenRoute): boolean =>
   seen.interface === device && seen.gateways.length === 1 && seen.gateways[0] === via;

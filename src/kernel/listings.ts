@@ -2,7 +2,7 @@
 import type { Family } from '../net/address.ts';
 import { formatCidr, parseCidr } from '../net/cidr.ts';
 import type { SeenLink, SeenNetwork, SeenRoute } from './link-diff.ts';
-import { agentProtocol } from './marks.ts';
+import { agentProtocol, isEncryptionTable } from './marks.ts';
 import { canonicalAddress } from './objects.ts';
 
 /** The parts of `ip -j address show` that are read (iproute2 6.1, 6.15). */
@@ -136,6 +136,7 @@ export function routesOfAllTables(routes: readonly RouteJson[]): readonly SeenRo
       ...(table === undefined ? {} : { table }),
       ...(metric === undefined ? {} : { metric }),
       ...(mtu === undefined ? {} : { mtu }),
+      ...(route.prefsrc !== undefined && isEncryptionTable(table) ? { source: route.prefsrc } : {}),
     };
   });
 }

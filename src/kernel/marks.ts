@@ -30,3 +30,22 @@ export const namesTable = 'inet subnetes-names';
 
 /** Routing tables in a pod with several interfaces: each has one of these. */
 export const interfaceTables = { first: 1000, last: 1999 } as const;
+
+/** Routing tables of encryption: the routes to peers, and what drops the tunnel packets for all others. Their rules are the agent's, too. */
+export const encryptionTables = { peers: 8310, closed: 8311 } as const;
+
+/** Whether a routing table, as `ip` shows it, is one of them. */
+export const isEncryptionTable = (table: string | number | undefined): boolean =>
+  Object.values<number>(encryptionTables).includes(Number(table));
+
+/** How the names of WireGuard devices begin; the generation of the key follows. */
+export const wireGuardPrefix = 'subnetes-wg';
+
+/** The generation of one of these devices; `undefined` for any other interface. */
+export function generationOfDevice(name: string): number | undefined {
+  const [, number] = /^subnetes-wg([0-9]+)$/.exec(name) ?? [];
+  return number === undefined ? undefined : Number(number);
+}
+
+/** The table that drops clear tunnel packets. operator/ovn/image/encryption-guard.sh writes it, too. */
+export const guardTable = 'subnetes-encryption';

@@ -151,13 +151,15 @@ export interface Flows {
   readonly in?: never;
 }
 
-/** A routing rule of the node for all packets of a family. */
+/** A routing rule of the node, for all packets of a family unless it has a port. */
 export interface Rule {
   readonly kind: 'Rule';
   readonly family: Family;
   readonly priority: number;
-  /** One of `ourRoutingTables`. */
+  /** One of `ourRoutingTables` or `encryptionTables`. */
   readonly table: number;
+  /** Only for what the node itself sends to this UDP port. */
+  readonly udpPort?: number;
   readonly in?: never;
 }
 
@@ -211,6 +213,46 @@ export interface ZoneLimits {
   readonly in?: never;
 }
 
+/** A WireGuard device with a private key of its own, which only the kernel has. It needs a {@link Link}, too. */
+export interface WireGuard {
+  readonly kind: 'WireGuard';
+  readonly name: string;
+  readonly port: number;
+  readonly in?: never;
+}
+
+/** All peers of such a device. Each listens at its address, on the same port, and may send from that address alone. */
+export interface WireGuardPeers {
+  readonly kind: 'WireGuardPeers';
+  readonly device: string;
+  readonly port: number;
+  readonly peers: readonly { readonly publicKey: string; readonly address: string }[];
+  readonly in?: never;
+}
+
+/** All routes in `encryptionTables`. */
+export interface TunnelRoutes {
+  readonly kind: 'TunnelRoutes';
+  readonly family: Family;
+  /** The node's own address. */
+  readonly source: string;
+  readonly routes: readonly { readonly address: string; readonly device: string }[];
+  /** Whether packets for other addresses are dropped. */
+  readonly isClosed: boolean;
+  readonly in?: never;
+}
+
+/** A limit for the size of packets on all routes through an interface, whoever added them. The interface still takes larger packets. */
+export interface RouteMtu extends Placed {
+  readonly kind: 'RouteMtu';
+  readonly device: string;
+  /** As in {@link PodRoutes}. */
+  readonly peer?: string;
+  readonly mtu: number;
+  /** Whether the routes with this limit lose it again. Without such an object they keep it. */
+  readonly isLifted: boolean;
+}
+
 /** Any of them. */
 export type KernelObject =
   | Firewall
@@ -230,6 +272,10 @@ export type KernelObject =
   | Qdisc
   | Flows
   | Rule
+  | WireGuard
+  | WireGuardPeers
+  | TunnelRoutes
+  | RouteMtu
   | Redirect;
 
 /** What all features want. */
@@ -327,6 +373,14 @@ export function nameOf(object: KernelObject): string {
       return `the flows of ${object.bridge} that drop router advertisements`;
     case 'Rule':
       return `the ${object.family} routing rule ${object.priority}`;
+    case 'WireGuard':
+      return `the WireGuard device ${object.name}`;
+    case 'WireGuardPeers':
+      return `the peers of ${object.device}`;
+    case 'TunnelRoutes':
+      return 'the routes through WireGuard';
+    case 'RouteMtu':
+      return `the MTU of the routes through ${object.device}`;
     case 'Firewall':
       return "the node's firewall";
     case 'UntrackedPorts':

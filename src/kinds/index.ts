@@ -12,6 +12,7 @@ import { mirrorSession } from './mirror-session/index.ts';
 import { networkAttachment } from './network-attachment/index.ts';
 import { networkConfig } from './network-config/index.ts';
 import { networkPolicy } from './network-policy/index.ts';
+import { nodeKey } from './node-key/index.ts';
 import { nodeNames } from './node-names/index.ts';
 import { nodeNetwork } from './node-network/index.ts';
 import { podSet } from './pod-set/index.ts';
@@ -40,6 +41,7 @@ export const kinds = {
   FlowExport: flowExport,
   NodeNetwork: nodeNetwork,
   NodeNames: nodeNames,
+  NodeKey: nodeKey,
   NetworkConfig: networkConfig,
   Inspection: inspection,
 } satisfies Record<KindName, Kind>;

@@ -28,3 +28,6 @@ export const linkEnds = {
   ipv4: { router: '169.254.128.1', node: '169.254.128.2' },
   ipv6: { router: 'fdc7:9b1e:5ad2:1::1', node: 'fdc7:9b1e:5ad2:1::2' },
 } as const;
+
+/** The address of a node's WireGuard devices. Nothing uses it, but a device without an address fails even the loose check of `rp_filter`. */
+export const wireGuardAddress = '169.254.129.1';

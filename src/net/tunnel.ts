@@ -9,3 +9,9 @@ export const tunnelOverhead: Readonly<Record<'Geneve' | 'VXLAN', Readonly<Record
   Geneve: { ipv4: 58, ipv6: 78 },
   VXLAN: { ipv4: 50, ipv6: 70 },
 };
+
+/** The UDP port of each encapsulation. */
+export const tunnelPorts = { Geneve: 6081, VXLAN: 4789 } as const;
+
+/** UDP port of the copies of mirrors between nodes: not 4789, where OVN's own VXLAN tunnels may be. */
+export const relayUdpPort = 4790;

@@ -1,9 +1,13 @@
 /** What the agent wants of its node's kernel: one line for each feature. */
+
 import { type KernelObject, type WantedKernel, withoutIPv6 } from '../kernel/objects.ts';
 import type { Derivation, World } from '../store/store.ts';
 import { attachmentsKernel, mirrorsKernel } from './attachments/kernel.ts';
 import { egressKernel } from './egress/kernel.ts';
 import { podRoutesKernel } from './egress/pod-routes-kernel.ts';
+import { encryptedRoutesKernel, guardKernel, routesOwner, wireGuardKernel } from './encryption/kernel.ts';
+import { encryptedMtuKernel } from './encryption/mtu.ts';
+import { encryptionNote } from './encryption/report.ts';
 import { type AgentInputs, leftovers, local } from './facts.ts';
 import { conntrackKernel, untrackedTunnelsKernel } from './firewall/conntrack.ts';
 import { firewallKernel, kubeProxyKernel } from './firewall/firewall.ts';
@@ -56,6 +60,10 @@ export const kernelFeatures: readonly KernelFeature[] = [
   { name: 'advertisements', kernel: advertisementsKernel, note: String },
   { name: 'ceilings', kernel: ceilingsKernel, note: ceilingsNote },
   { name: 'pod-routes', kernel: podRoutesKernel, note: String },
+  { name: 'encryption-guard', kernel: guardKernel, note: String, isLocal: true },
+  { name: 'encryption', kernel: wireGuardKernel, note: encryptionNote },
+  { name: routesOwner, kernel: encryptedRoutesKernel, note: String },
+  { name: 'encrypted-mtu', kernel: encryptedMtuKernel, note: String },
 ];
 
 /** The objects of one feature, by owner. */

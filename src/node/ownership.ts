@@ -16,6 +16,12 @@ export const nodeInstallation = 'node';
 /** Key of `Open_vSwitch.external_ids` with the MAC addresses of routers on physical networks; entries of others are kept in it. */
 export const chassisMacsKey = 'ovn-chassis-mac-mappings';
 
+/**
+ * Key of `Open_vSwitch.external_ids` with the UDP ports on which the node must not send or accept clear packets, separated by commas. It outlives a
+ * reboot, so they can be closed before ovs-vswitchd starts.
+ */
+export const guardedPortsKey = 'subnetes-encrypted-ports';
+
 /** Keys of `Open_vSwitch.external_ids` that the agent owns (ovn-controller(8), "Configuration"; system-id: ovs-vswitchd.conf.db(5)). */
 export const chassisKeys = [
   'system-id',
@@ -25,6 +31,7 @@ export const chassisKeys = [
   'ovn-encap-ip',
   'ovn-bridge-datapath-type',
   chassisMacsKey,
+  guardedPortsKey,
 ] as const;
 
 /**

@@ -247,7 +247,7 @@ function others(cluster: Cluster): readonly OtherEntry[] {
 
 /** Reasons with which an object works, though not as well as it should. */
 const risks: ReadonlySet<string> = new Set([
-  ...['Exhausted', 'ReducedRedundancy', 'Contested', 'NodesFailing', 'Shadowed', 'PartlyReachable'],
+  ...['Exhausted', 'ReducedRedundancy', 'Contested', 'NodesFailing', 'Shadowed', 'PartlyReachable', 'PairsDown'],
 ]);
 
 function problemIn(object: StoredObject | undefined, partial = false): { readonly problem?: Problem } {

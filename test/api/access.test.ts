@@ -109,6 +109,11 @@ describe('access', function () {
       await remove('NodeNames', 'n1');
     });
 
+    it('writes no NodeKey, not even that of its own node', async () => {
+      const spec = { address: '192.0.2.11', keys: [] };
+      refused(await create('NodeKey', 'n1', spec, { user: agentOfN1, dryRun: true }), 'cannot create resource');
+    });
+
     it('is refused everywhere when its token is bound to no node', async () => {
       const answer = await patch(
         'NodeNetwork',

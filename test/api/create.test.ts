@@ -1496,6 +1496,10 @@ const cases: Readonly<Record<KindName, readonly Case[]>> = {
       says: ['supported values: "Geneve", "VXLAN"'],
     },
   ],
+  NodeKey: [
+    { title: 'one key', spec: { address: '192.0.2.11', keys: [{ generation: 1, publicKey: `${'B'.repeat(42)}A=` }] } },
+    { title: 'keys without an address', spec: { keys: [] }, says: ['spec.address: Required value'] },
+  ],
   NodeNames: [
     { title: 'nothing, while the node does not forward DNS queries', spec: {} },
     {

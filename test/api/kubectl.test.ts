@@ -171,7 +171,10 @@ describe('kubectl', function () {
   it('prints the columns of the other kinds', async () => {
     assert.match((await get('vpc'))[0] ?? '', /^NAME +SUBNETS +NODES +READY +REASON +AGE$/);
     assert.match((await get('vnode'))[0] ?? '', /^NAME +TUNNEL +PORTS +OVS +OVN +READY +REASON +AGE$/);
-    assert.match((await get('vconf'))[0] ?? '', /^NAME +ENCAPSULATION +MTU +SCHEMA +READY +REASON +AGE$/);
+    assert.match(
+      (await get('vconf'))[0] ?? '',
+      /^NAME +ENCAPSULATION +MTU +ENCRYPTION +PAIRS +SCHEMA +READY +REASON +AGE$/,
+    );
   });
 
   it('prints of the ways out, limits and mirrors what people ask for', async () => {

@@ -27,8 +27,12 @@ async function started(): Promise<ApiServer> {
   const manifests: readonly Manifest[] = installation(await loadKindSchemas(sources));
   await api.kubectl(['apply', '--server-side', '-f', '-'], toYaml(manifests));
   await api.kubectl(['wait', '--for=condition=Established', '--timeout=30s', 'customresourcedefinitions', '--all']);
-  // People create objects of every kind but this one: it is a record of a node's agent.
-  await api.kubectl(['apply', '-f', '-'], toYaml([objectOf('NodeNames', 'recorded', { names: {} }) as never]));
+  // People create objects of every kind but these: they are records of agents and controller.
+  const records = [
+    objectOf('NodeNames', 'recorded', { names: {} }),
+    objectOf('NodeKey', 'recorded', { address: '192.0.2.11', keys: [] }),
+  ];
+  await api.kubectl(['apply', '-f', '-'], toYaml(records as never));
   return api;
 }
 

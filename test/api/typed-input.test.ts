@@ -284,9 +284,11 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
   NodeNames: [
     { names: { '*.example.org': ['198.51.100.7', '2001:db8::7'] }, expired: { '*.example.org': ['198.51.100.8'] } },
   ],
+  NodeKey: [{ address: '192.0.2.11', keys: [{ generation: 1, publicKey: `${'B'.repeat(42)}A=` }] }],
   NetworkConfig: [
     {
       encapsulation: 'Geneve',
+      encryption: 'Enabled',
       mtu: 1500,
       podCidrs: ['10.244.0.0/16'],
       joinCidrs: ['100.64.0.0/16'],

@@ -68,8 +68,8 @@ export class Scene {
     this.cluster = cluster;
   }
 
-  static async up(): Promise<Scene> {
-    const networkConfig = { ...defaultNetworkConfig, mirroring: { nodeInterfaces: 'Allowed' } };
+  static async up(settings: object = {}): Promise<Scene> {
+    const networkConfig = { ...defaultNetworkConfig, ...settings, mirroring: { nodeInterfaces: 'Allowed' } };
     return new Scene(await Cluster.up({ external: true, networkConfig, definitions: [clusterNetworkPolicyCrd] }));
   }
 

@@ -323,6 +323,9 @@ export const vpcSettings: Readonly<Record<string, string>> = {
     'multicast: Joined, policyRoutes: [{name: tcp, priority: 10, action: Allow, ports: [{protocol: TCP}]}]',
 };
 
+/** Fields of the NetworkConfig that change no path. They need the kernel's datapath: test/kernel sends the packets. */
+export const clusterSettings = { encryption: { encryption: 'Enabled' } } as const;
+
 const groupOf = ({ place, group }: Feature): string | undefined => (place ? 'place' : group);
 
 /** Every two features that a pod can have together. */

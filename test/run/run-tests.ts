@@ -13,7 +13,7 @@ import { prepareGuests } from './kernel-lane.ts';
 import { runPool } from './pool.ts';
 import { prepare } from './prepare.ts';
 import { recordedTimes, recordTimes } from './recorded-times.ts';
-import { isEndToEnd, type Job, needsServers, schedule, timeKey } from './schedule.ts';
+import { isEndToEnd, isOnlyForKernelRun, type Job, schedule, timeKey } from './schedule.ts';
 import { Slowness } from './slowness.ts';
 import { type FinishedJob, nameOf, summary, totals } from './summary.ts';
 
@@ -120,7 +120,7 @@ function chooseFiles(): readonly { readonly path: string; readonly text: string 
   }
   return found
     .map((path) => ({ path, text: readFileSync(path, 'utf8') }))
-    .filter((file) => options.kernel || !needsServers(file));
+    .filter((file) => options.kernel || !isOnlyForKernelRun(file));
 }
 
 /** OVN versions whose packages can be had. Only the chosen version is required. */

@@ -83,6 +83,10 @@ export const needsKernel = (path: string): boolean => path.startsWith('test/kern
 /** Whether a file boots machines of its own. Only "make test-kernel" runs it. */
 export const needsServers = ({ text }: TestFile): boolean => text.startsWith('// Needs servers: ');
 
+/** Whether a file takes too long for "make test", or needs servers. */
+export const isOnlyForKernelRun = (file: TestFile): boolean =>
+  needsServers(file) || /^\/\/ Only in make test-kernel: /m.test(file.text);
+
 /** Name under which the duration of a file is recorded, for all its tests or a selection. */
 export const timeKey = (path: string, only?: string): string => (only === undefined ? path : `${path} ${only}`);
 

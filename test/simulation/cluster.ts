@@ -62,6 +62,7 @@ export class Cluster {
     this.northbound = new OvsdbServer(time, new Process('nb'), northboundSchema);
     const node = (name: string, address: string): Node => new Node(this, name, address, vswitchSchema);
     this.nodes = [node('n1', '192.0.2.11'), node('n2', '192.0.2.12')];
+    for (const { host } of this.nodes) host.wireGuard.others = this.nodes.map((each) => each.host);
     this.statefulSets = new StatefulSets(this);
     this.programs = [
       ...['controller-1', 'controller-2'].map((name) => this.#program(name, (program) => this.#control(program))),

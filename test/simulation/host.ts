@@ -3,13 +3,14 @@
 import { EventEmitter } from 'node:events';
 import { type Duplex, PassThrough } from 'node:stream';
 import type { Process, Time } from './time.ts';
+import { WireGuard } from './wireguard.ts';
 
 interface Link {
   readonly name: string;
   mac: string;
   mtu: number;
   up: boolean;
-  readonly type: 'physical' | 'internal' | 'veth';
+  readonly type: 'physical' | 'internal' | 'veth' | 'wireguard';
   readonly cidrs: Set<string>;
   /** The other end of a veth pair: its namespace and name. */
   peer?: readonly [namespace: string, name: string];
@@ -22,6 +23,16 @@ export interface Route {
   readonly protocol: string;
   /** Absent: the main table. */
   readonly table?: string | undefined;
+  readonly source?: string | undefined;
+  readonly mtu?: number | undefined;
+}
+
+interface Rule {
+  readonly family: string | undefined;
+  readonly priority: number;
+  readonly table: string | undefined;
+  readonly protocol: string | undefined;
+  readonly dport: number | undefined;
 }
 
 interface Namespace {
@@ -37,6 +48,12 @@ const familyOf = (text: string): '-4' | '-6' => (text.includes(':') ? '-6' : '-4
 export class Host {
   readonly namespaces = new Map<string, Namespace>([['', { links: new Map(), routes: [] }]]);
   readonly tables = new Map<string, string>();
+  readonly wireGuard = new WireGuard(this);
+  /** The routing rules of the node's own namespace. */
+  rules: readonly Rule[] = [];
+  /** Called after each program that the agent has run. */
+  onCommand: () => void = () => {};
+  readonly address: string;
   readonly files = new Map<string, string>();
   readonly listeners = new Map<string, (socket: Duplex) => void>();
   readonly #time: Time;
@@ -51,6 +68,7 @@ export class Host {
 
   constructor(time: Time, address: string) {
     this.#time = time;
+    this.address = address;
     const eth0 = {
       name: 'eth0',
       mac: '02:00:00:00:00:01',
@@ -79,6 +97,8 @@ export class Host {
     for (const { name, type } of [...this.root.links.values()]) if (type !== 'physical') this.removeDevice(name);
     for (const path of [...this.files.keys()]) if (path.startsWith('/run/')) this.files.delete(path);
     this.tables.clear();
+    this.rules = [];
+    this.root.routes = this.root.routes.filter(({ device }) => device !== 'blackhole');
   }
 
   /** Creates the device of an internal port, as ovs-vswitchd does. */
@@ -93,6 +113,7 @@ export class Host {
     const link = at?.links.get(name);
     if (!at || !link) return;
     at.links.delete(name);
+    this.wireGuard.devices.delete(name);
     at.routes = at.routes.filter(({ device }) => device !== name);
     if (namespace === '') this.#tell('0', `[LINK]Deleted 7: ${name}: <BROADCAST>`);
     if (link.peer) this.removeDevice(link.peer[1], link.peer[0]);
@@ -141,6 +162,7 @@ export class Host {
             status = 1;
             child.stderr.emit('data', Buffer.from(`${error.message}\n`));
           }
+          this.onCommand();
           if (output !== '') child.stdout.emit('data', Buffer.from(output));
           end(status, null);
         },
@@ -170,6 +192,11 @@ export class Host {
   #other(file: string, args: readonly string[], input: string): string {
     if (file === 'ovn-controller') return 'ovn-controller 25.03.0\n';
     if (file === 'genl' && !this.hasDatapath) throw new Failure('Cannot talk to rtnetlink');
+    if (file === 'wg' || file === 'dash') {
+      const output = this.wireGuard.execute(file, args);
+      if (output === undefined) throw new Failure('Unable to access interface: No such device');
+      return output;
+    }
     if (file === 'tc') return args.includes('-j') ? '[]' : '';
     if (file !== 'nft') return '';
     if (args[0] === '-f') {
@@ -207,7 +234,7 @@ export class Host {
         throw new Failure(verb === 'show' ? `Device "${name}" does not exist.` : `Cannot find device "${name}"`);
       return link;
     };
-    if (object === 'rule') return '[]';
+    if (object === 'rule') return namespace === '' ? this.#rule(family, verb, after) : '[]';
     if (object === 'neigh')
       return verb === 'show'
         ? JSON.stringify([...at.links].flatMap(() => this.#neighbours(name ?? '')))
@@ -223,12 +250,14 @@ export class Host {
         );
         if (name !== undefined) find();
         return JSON.stringify(
-          routes.map(({ destination, gateway, device, protocol, table }) => ({
+          routes.map(({ destination, gateway, device, protocol, table, source, mtu }) => ({
             dst: destination,
             gateway,
             dev: device,
             protocol,
             table,
+            prefsrc: source,
+            metrics: mtu && [{ mtu }],
             pref: familyOf(gateway ?? destination) === '-6' ? 'medium' : undefined,
           })),
         );
@@ -259,6 +288,16 @@ export class Host {
     return '';
   }
 
+  #rule(family: string | undefined, verb: string, after: (word: string) => string | undefined): string {
+    const priority = Number(after('priority'));
+    const dport = Number(after('dport')) || undefined;
+    if (verb === 'add')
+      this.rules = [...this.rules, { family, priority, table: after('table'), protocol: after('protocol'), dport }];
+    if (verb === 'delete')
+      this.rules = this.rules.filter((rule) => rule.family !== family || rule.priority !== priority);
+    return JSON.stringify(this.rules.filter((rule) => rule.family === family));
+  }
+
   readonly #neighboursAsked = new Set<string>();
   #neighbours(device: string): readonly object[] {
     return [...this.#neighboursAsked].flatMap((entry) => {
@@ -282,6 +321,11 @@ export class Host {
   ): void {
     if (verb === 'delete') {
       this.removeDevice(find().name, namespace);
+    } else if (verb === 'add' && after('type') === 'wireguard') {
+      if (!this.wireGuard.hasModule) throw new Failure('Error: Unknown device type.');
+      const name = after('name')!;
+      at.links.set(name, { name, mac: '', mtu: 1420, up: false, type: 'wireguard', cidrs: new Set() });
+      this.wireGuard.devices.set(name, { port: 0, peers: new Map() });
     } else if (verb === 'add') {
       const name = words[2]!;
       const host = words[words.indexOf('peer') + 2]!;
@@ -322,20 +366,26 @@ export class Host {
     after: (word: string) => string | undefined,
     find: () => Link,
   ): void {
-    const text = words[2]!;
+    const isBlackhole = words[2] === 'blackhole';
+    const text = words[isBlackhole ? 3 : 2]!;
+    const isAnyDevice = verb === 'delete' && after('dev') === undefined;
     const destination = text === '0.0.0.0/0' || text === '::/0' ? 'default' : text;
     const route: Route = {
       destination,
       gateway: after('via'),
-      device: find().name,
+      device: isBlackhole || isAnyDevice ? 'blackhole' : find().name,
       protocol: after('proto') ?? 'boot',
-      table: after('table'),
+      table: after('table') === 'main' ? undefined : after('table'),
+      source: after('src'),
+      mtu: Number(after('mtu')) || undefined,
     };
     const isSame = (other: Route): boolean =>
       other.table === route.table &&
       other.destination === destination &&
       familyOf(other.gateway ?? other.destination) === familyOf(text);
-    const present = at.routes.find((other) => isSame(other) && (verb !== 'delete' || other.device === route.device));
+    const present = at.routes.find(
+      (other) => isSame(other) && (verb !== 'delete' || isAnyDevice || other.device === route.device),
+    );
     if (verb === 'delete') {
       if (!present || (after('proto') !== undefined && present.protocol !== after('proto')))
         throw new Failure('RTNETLINK answers: No such process');

@@ -1,7 +1,9 @@
 // A node of a simulated cluster: its host, its Open vSwitch, and what kubelet, ovs-vswitchd and ovn-controller do as far as the agent and the
 // controller can see it.
 import { conflistName } from '../../operator/agent/pods/conflist.ts';
+import { guardTable } from '../../src/kernel/marks.ts';
 import { sources } from '../../src/model/sources.ts';
+import { guardedPortsKey } from '../../src/node/ownership.ts';
 import type { ApiServer, Stored } from './api-server.ts';
 import { Host } from './host.ts';
 import { ask } from './host-modules.ts';
@@ -95,6 +97,8 @@ export class Node {
     time.kill(this.#kubelet);
     this.sandboxes.clear();
     this.host.reboot();
+    // As encryption-guard.sh does.
+    if (this.setting(guardedPortsKey)) this.host.tables.set(`inet ${guardTable}`, 'from the boot');
     configureNic(this.host);
     this.stopOvn();
     const start = (): void => {
@@ -103,6 +107,12 @@ export class Node {
       time.every(500, this.#kubelet, () => this.#sync());
     };
     time.after(ms, start, time.world);
+  }
+
+  /** An entry of `Open_vSwitch.external_ids`. */
+  setting(key: string): string | undefined {
+    const [root] = this.ovs.rows('Open_vSwitch').values();
+    return (root?.external_ids as ReadonlyMap<string, string> | undefined)?.get(key);
   }
 
   /** Sandboxes whose pod runs. */

@@ -213,3 +213,9 @@ export const scripts = fc.array(
     .map(([after, action]) => new Step(after, action)),
   { minLength: 4, maxLength: 20, size: 'max' },
 );
+
+/** Scripts whose faults hit only controllers and agents. */
+export const harmlessToPackets = fc.array(
+  fc.tuple(pause, fc.oneof(...crashes.slice(0, 2), ...delays)).map(([after, action]) => new Step(after, action)),
+  { maxLength: 10 },
+);

@@ -6339,6 +6339,63 @@ spec:
                       type: integer
                       description: The MTU of the interface that has the address.
                       minimum: 0
+                encryption:
+                  type: object
+                  description: The node's part in encryption; absent while that is off.
+                  properties:
+                    phase:
+                      type: string
+                      description: The phase that the node has applied.
+                      enum:
+                        - Starting
+                        - Enforced
+                        - Opening
+                        - Stopping
+                    revision:
+                      type: integer
+                      description: The revision in the status of the NetworkConfig that the node has applied.
+                      minimum: 0
+                    keys:
+                      type: array
+                      description: The node's public keys, the oldest first.
+                      maxItems: 2
+                      items:
+                        type: object
+                        description: One public key.
+                        properties:
+                          generation:
+                            type: integer
+                            description: The generation that the key belongs to.
+                            minimum: 0
+                            maximum: 9999
+                          publicKey:
+                            type: string
+                            description: The public key of WireGuard, in Base64.
+                            maxLength: 44
+                        required:
+                          - generation
+                          - publicKey
+                      x-kubernetes-list-type: atomic
+                    confirmed:
+                      type: string
+                      description: A digest of the newest keys of all Ready nodes, once the node encrypts to all of them; only while encryption starts or keys are replaced.
+                      maxLength: 64
+                    unreached:
+                      type: array
+                      description: The first Ready nodes to which this node has no working encrypted path.
+                      maxItems: 16
+                      items:
+                        type: string
+                        maxLength: 253
+                      x-kubernetes-list-type: atomic
+                    unreachedCount:
+                      type: integer
+                      description: How many such nodes there are.
+                      minimum: 0
+                    problem:
+                      type: string
+                      description: Why the node cannot encrypt, or what failed.
+                      maxLength: 1024
                 versions:
                   type: object
                   description: The versions of what runs on the node.
@@ -6763,6 +6820,147 @@ spec:
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
+  name: nodekeys.subnetes.io
+  labels:
+    app.kubernetes.io/part-of: subnetes
+  annotations:
+    helm.sh/resource-policy: keep
+spec:
+  group: subnetes.io
+  names:
+    kind: NodeKey
+    listKind: NodeKeyList
+    plural: nodekeys
+    singular: nodekey
+    shortNames:
+      - vkey
+    categories:
+      - subnetes
+  scope: Cluster
+  versions:
+    - name: v1alpha1
+      served: true
+      storage: true
+      additionalPrinterColumns:
+        - name: Address
+          type: string
+          jsonPath: .spec.address
+        - name: Age
+          type: date
+          jsonPath: .metadata.creationTimestamp
+      subresources:
+        status: {}
+      schema:
+        openAPIV3Schema:
+          type: object
+          description: The public keys with which other nodes encrypt to one node, written by the controller.
+          properties:
+            apiVersion:
+              type: string
+              description: subnetes.io/v1alpha1.
+            kind:
+              type: string
+              description: NodeKey.
+            metadata:
+              type: object
+            spec:
+              type: object
+              description: What the node's agent reported and the controller accepted.
+              properties:
+                address:
+                  type: string
+                  description: The address of the node's tunnels.
+                  maxLength: 39
+                keys:
+                  type: array
+                  description: The node's public keys, the oldest first.
+                  maxItems: 2
+                  items:
+                    type: object
+                    description: One public key.
+                    properties:
+                      generation:
+                        type: integer
+                        description: The generation that the key belongs to.
+                        minimum: 0
+                        maximum: 9999
+                      publicKey:
+                        type: string
+                        description: The public key of WireGuard, in Base64.
+                        maxLength: 44
+                    required:
+                      - generation
+                      - publicKey
+                  x-kubernetes-list-type: atomic
+              required:
+                - address
+                - keys
+            status:
+              type: object
+              description: Not used.
+              properties:
+                conditions:
+                  type: array
+                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  maxItems: 8
+                  items:
+                    type: object
+                    description: One observation about the resource.
+                    properties:
+                      type:
+                        type: string
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        pattern: ^[A-Z][A-Za-z]*$
+                        minLength: 1
+                        maxLength: 63
+                      status:
+                        type: string
+                        description: True, False or Unknown.
+                        enum:
+                          - "True"
+                          - "False"
+                          - Unknown
+                      observedGeneration:
+                        type: integer
+                        description: The metadata.generation that this speaks of.
+                        format: int64
+                        minimum: 0
+                      lastTransitionTime:
+                        type: string
+                        description: When status last changed.
+                        format: date-time
+                      reason:
+                        type: string
+                        description: A documented CamelCase word for the cause.
+                        pattern: ^[A-Z][A-Za-z]*$
+                        minLength: 1
+                        maxLength: 63
+                      message:
+                        type: string
+                        description: "A sentence for people: what is wrong, because of which object, and what to do."
+                        maxLength: 1024
+                    required:
+                      - type
+                      - status
+                      - lastTransitionTime
+                      - reason
+                      - message
+                  x-kubernetes-list-type: map
+                  x-kubernetes-list-map-keys:
+                    - type
+                observedGeneration:
+                  type: integer
+                  description: The metadata.generation that the status speaks of.
+                  format: int64
+                  minimum: 0
+              default:
+                conditions: []
+          required:
+            - spec
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
   name: networkconfigs.subnetes.io
   labels:
     app.kubernetes.io/part-of: subnetes
@@ -6791,6 +6989,12 @@ spec:
         - name: MTU
           type: integer
           jsonPath: .spec.mtu
+        - name: Encryption
+          type: string
+          jsonPath: .status.encryption.phase
+        - name: Pairs
+          type: string
+          jsonPath: .status.encryption.pairs
         - name: Schema
           type: string
           jsonPath: .status.databaseSchema
@@ -6853,6 +7057,12 @@ spec:
                   enum:
                     - Geneve
                     - VXLAN
+                encryption:
+                  type: string
+                  description: "Enabled: WireGuard encrypts the tunnels between the nodes; absent means Disabled."
+                  enum:
+                    - Enabled
+                    - Disabled
                 mtu:
                   type: integer
                   description: The MTU of the network between the nodes, tunnel headers included; absent means it is found on the nodes.
@@ -7271,6 +7481,78 @@ spec:
                   type: string
                   description: The schema version of OVN_Northbound.
                   maxLength: 63
+                encryption:
+                  type: object
+                  description: The state of encryption between the nodes; absent while it is off.
+                  properties:
+                    phase:
+                      type: string
+                      description: "Starting: nodes encrypt where they can; Enforced: they drop clear tunnel packets; Opening and Stopping: the two steps of switching it off."
+                      enum:
+                        - Starting
+                        - Enforced
+                        - Opening
+                        - Stopping
+                    revision:
+                      type: integer
+                      description: A number that grows with each change of the phase or the generations, and that nodes confirm.
+                      minimum: 0
+                    generations:
+                      type: array
+                      description: The generation of keys in use, followed by the next one while keys are replaced.
+                      minItems: 1
+                      maxItems: 2
+                      items:
+                        type: integer
+                        minimum: 0
+                        maximum: 9999
+                      x-kubernetes-list-type: atomic
+                    rotatedAt:
+                      type: string
+                      description: When the keys in use were complete.
+                      format: date-time
+                      maxLength: 32
+                    rotation:
+                      type: string
+                      description: The value of the annotation subnetes.io/rotate-keys for which keys were last replaced.
+                      maxLength: 253
+                    mtu:
+                      type: integer
+                      description: The largest packet of a pod that passes the encrypted tunnels without fragments.
+                      minimum: 0
+                    pairs:
+                      type: string
+                      description: How many pairs of Ready nodes are encrypted, of how many.
+                      maxLength: 32
+                    failing:
+                      type: array
+                      description: The first pairs of Ready nodes that are not encrypted.
+                      maxItems: 16
+                      items:
+                        type: object
+                        description: One pair of nodes.
+                        properties:
+                          nodes:
+                            type: array
+                            description: The two nodes.
+                            maxItems: 2
+                            items:
+                              type: string
+                              maxLength: 253
+                            x-kubernetes-list-type: atomic
+                          reason:
+                            type: string
+                            description: The likely cause.
+                            maxLength: 1024
+                        required:
+                          - nodes
+                          - reason
+                      x-kubernetes-list-type: atomic
+                  required:
+                    - phase
+                    - revision
+                    - generations
+                    - rotatedAt
                 defaultsCreated:
                   type: boolean
                   description: Whether the controller has created the Vpc and the Subnet named default, which it does once.

@@ -46,6 +46,7 @@ rules:
       - flowexports
       - nodenetworks
       - nodenames
+      - nodekeys
       - networkconfigs
       - inspections
     verbs:
@@ -70,6 +71,7 @@ rules:
       - flowexports/status
       - nodenetworks/status
       - nodenames/status
+      - nodekeys/status
       - networkconfigs/status
       - inspections/status
     verbs:
@@ -84,6 +86,14 @@ rules:
       - delete
       - patch
       - update
+  - apiGroups:
+      - subnetes.io
+    resources:
+      - nodekeys
+    verbs:
+      - create
+      - delete
+      - patch
   - apiGroups:
       - subnetes.io
     resources:
@@ -268,6 +278,7 @@ rules:
       - flowexports
       - nodenetworks
       - nodenames
+      - nodekeys
       - networkconfigs
       - inspections
     verbs:

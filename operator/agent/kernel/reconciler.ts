@@ -163,7 +163,9 @@ export class KernelReconciler {
       if (!driver.creates || changed.length === 0) continue;
       // Later drivers configure what was created: a namespace, or a pair with an end on the node.
       const created = new Set(changed.flatMap((each) => (each.kind === 'Netns' ? each.name : (each.in ?? []))));
-      const devices = changed.flatMap((each) => (each.kind === 'Veth' ? [each.name, each.peer] : []));
+      const devices = changed.flatMap((each) =>
+        each.kind === 'Veth' ? [each.name, each.peer] : each.kind === 'WireGuard' ? [each.name] : [],
+      );
       node.forget();
       for (const name of created) {
         const place = await placeOf(name);

@@ -1,7 +1,9 @@
 /** All tasks of the agent. */
+
 import type { Core, Task } from '../task.ts';
 import { databaseFacts } from './database-facts.ts';
 import { domainNames } from './domain-names.ts';
+import { encryption } from './encryption.ts';
 import { gateways } from './gateways.ts';
 import { hostWatch, ovnPrograms } from './host.ts';
 import { pods } from './pods.ts';
@@ -19,6 +21,7 @@ export const tasks: readonly ((core: Core) => Task)[] = [
   gateways,
   services,
   domainNames,
+  encryption,
   uplinks,
   routeRescue,
   pods,

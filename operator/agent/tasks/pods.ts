@@ -104,7 +104,10 @@ function addressChecks({ store, facts, followed, database, log }: Core): Address
 async function prepare({ store, ports, kernel }: Core, sandbox: Sandbox): Promise<void> {
   // ovs-vswitchd has just removed the qdisc, and the pod's other interfaces may have got a routing table of their own only now.
   const all = ports.list().filter(({ containerId }) => containerId === sandbox.containerId);
-  const owners = [`ceilings/${sandboxKey(sandbox)}`, ...all.map((each) => `pod-routes/${sandboxKey(each)}`)];
+  const owners = [
+    `ceilings/${sandboxKey(sandbox)}`,
+    ...all.flatMap((each) => ['pod-routes', 'encrypted-mtu'].map((feature) => `${feature}/${sandboxKey(each)}`)),
+  ];
   const problems = await kernel.check(owners).catch(() => {
     throw new CniError(cniCodes.tryAgainLater, 'the Subnetes agent on this node is stopping');
   });

@@ -22,6 +22,7 @@ import { embedded } from '../embedded.ts';
 import { UsageError } from '../errors.ts';
 import { type Format, marked, progress, result } from '../report.ts';
 import { type Check, type Client, checksOf, type Outcome, type Server } from './checks.ts';
+import { startTaps, tapsOn } from './encryption.ts';
 import { junit, type Result } from './junit.ts';
 
 /** Flags of the command. */
@@ -48,7 +49,8 @@ export async function checkConnectivity(flags: CheckFlags, signal: AbortSignal):
     const pod = (name: string, node: string, role: string, args: readonly string[]): Manifest =>
       podObject({ name, namespace, node, script, args, ...image, ...podSettings(role, flags.timeout) });
     progress('ok', `pods on ${chosen.length === 1 ? 'node' : 'nodes'} ${chosen.join(', ')}, in namespace ${namespace}`);
-    for (const object of surroundings(namespace)) await api.apply(object);
+    const taps = await tapsOn(api, chosen);
+    for (const object of surroundings(namespace, taps.length > 0)) await api.apply(object);
     await copyPullSecrets(api, image, namespace);
     const far = chosen.at(-1)!;
     const open = chosen.map((node, index) => pod(`open-${index}`, node, 'open', ['serve']));
@@ -65,13 +67,14 @@ export async function checkConnectivity(flags: CheckFlags, signal: AbortSignal):
       ...(outside ? { outside } : {}),
     });
     progress('ok', `${servers.length} servers are ready; trying ${checks.length} connections`);
+    const captured = await startTaps(api, taps, { ...image, namespace, timeout: flags.timeout }, signal);
     for (const client of clients) {
       const own = JSON.stringify(checks.filter(({ from }) => from === client));
       await api.apply(pod(client, chosen[0]!, client, ['ask', own]));
     }
     const asking = { namespace, labelSelector: `${temporaryLabel}=check,role in (${clients.join(',')})` };
     await waitForPods(api, asking, clients.length, reached.ended, flags.timeout, signal);
-    const results = await resultsOf(api, namespace, checks);
+    const results = [...(await resultsOf(api, namespace, checks)), ...(await captured())];
     if (flags.junit !== undefined) await writeFile(flags.junit, junit(results));
     result(flags.output, results, table(results));
     return results.every(({ expected, measured }) => expected === measured) ? 0 : 1;
@@ -88,7 +91,8 @@ const podSettings = (role: string, lifetime: number): Pick<TemporaryPod, 'labels
 });
 
 /** The namespace, the Service and the policies. The policies come before the pods, so no packet precedes them. */
-function surroundings(namespace: string): readonly Manifest[] {
+function surroundings(namespace: string, hasTaps: boolean): readonly Manifest[] {
+  const admission = hasTaps ? { 'pod-security.kubernetes.io/enforce': 'privileged' } : {};
   const labels = { [temporaryLabel]: 'check' };
   const policy = (name: string, spec: object): Manifest => ({
     apiVersion: 'networking.k8s.io/v1',
@@ -98,7 +102,7 @@ function surroundings(namespace: string): readonly Manifest[] {
   });
   const friends = [{ podSelector: { matchLabels: { role: 'friend' } } }];
   return [
-    { apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace, labels } },
+    { apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace, labels: { ...labels, ...admission } } },
     policy('closed', { policyTypes: ['Ingress'], ingress: [{ from: friends }] }),
     policy('silent', { policyTypes: ['Egress'] }),
     {

@@ -25,6 +25,7 @@ export interface NodeObject {
       readonly kubeletVersion: string;
       readonly containerRuntimeVersion: string;
       readonly architecture?: string;
+      readonly kernelVersion?: string;
       readonly osImage?: string;
     };
     readonly conditions?: readonly Condition[];

@@ -29,6 +29,7 @@ export interface TemporaryPod {
   readonly lifetime: number;
   /** Whether it needs the right to read all packets of its interface. */
   readonly sniffs?: boolean;
+  readonly hostNetwork?: true;
   readonly readyAt?: { readonly path: string; readonly port: number };
 }
 
@@ -88,6 +89,7 @@ export function podObject(pod: TemporaryPod): Manifest {
     metadata: { name: pod.name, namespace: pod.namespace, labels: pod.labels },
     spec: {
       nodeName: pod.node,
+      ...(pod.hostNetwork ? { hostNetwork: true } : {}),
       restartPolicy: 'Never',
       terminationGracePeriodSeconds: 0,
       activeDeadlineSeconds: pod.lifetime,

@@ -6,6 +6,7 @@ import {
   defaultName,
   hasEndedAsPlanned,
   kinds,
+  type NetworkConfig,
   systemNamespace,
   withoutConditions,
 } from '../../../src/api/index.ts';
@@ -18,6 +19,7 @@ import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
 import { UsageError } from '../errors.ts';
 import { type Rollout, rolloutOf } from '../install/apply.ts';
 import { doing, type Format, type Level, marked, result } from '../report.ts';
+import { type EncryptionStatus, encryptionLines, encryptionOf } from './encryption-status.ts';
 import { processesOf } from './processes.ts';
 
 /** The flags of `subnetes status`. */
@@ -50,6 +52,8 @@ export interface Status {
     /** Milliseconds that a change takes until ovn-northd, and until the slowest node, has applied it. */
     readonly lag: DatabaseLag;
   };
+  /** Absent while it is off. */
+  readonly encryption?: EncryptionStatus;
   readonly nodesNotReady: readonly { readonly name: string; readonly message: string }[];
   readonly objects: { readonly total: number; readonly notReady: number; readonly expired: number };
   /** The first objects that are not Ready. */
@@ -117,11 +121,18 @@ export async function readStatus(api: Api): Promise<Status> {
       : [{ name: metadata.name, message: ready?.message ?? 'it has not reported yet' }];
   });
   const holder = (lease?.spec as { readonly holderIdentity?: string } | undefined)?.holderIdentity;
+  const encryption = encryptionOf(config as NetworkConfig | undefined);
   return {
-    ready: programs.every(({ done }) => done) && database.ready && nodesNotReady.length === 0 && notReady === 0,
+    ready:
+      programs.every(({ done }) => done) &&
+      database.ready &&
+      encryption?.ready !== false &&
+      nodesNotReady.length === 0 &&
+      notReady === 0,
     programs,
     leader: holder || undefined,
     database,
+    ...(encryption ? { encryption } : {}),
     nodesNotReady,
     objects: { total, notReady, expired },
     problems,
@@ -137,7 +148,7 @@ function databaseOf(config: Observed | undefined): Omit<Status['database'], 'lag
     };
   const ready = readyOf(config);
   return {
-    ready: ready?.status === 'True',
+    ready: ready?.status === 'True' || ready?.reason === 'EncryptionPending',
     schema: config.status?.databaseSchema,
     message: ready === undefined ? 'the controller has not looked at NetworkConfig default yet' : ready.message,
   };
@@ -194,6 +205,7 @@ export function screen(status: Status): string {
       `databases: ${database.ready ? `connected${schema}${times(database.lag)}` : database.message}`,
     ),
     ...stuck(database.lag).map((text) => line(false, text, 'warning')),
+    ...(status.encryption ? encryptionLines(status.encryption) : []),
     ...nodesNotReady.map(({ name, message }) => line(false, `node ${name} is not Ready: ${message}`)),
     line(
       objects.notReady === 0,

@@ -21,6 +21,7 @@ export interface Targets {
   readonly service: string | undefined;
   readonly apiServer: string | undefined;
   readonly encapsulation: string | undefined;
+  readonly isEncrypted?: boolean;
 }
 
 /** At most three nodes, a worker first. One is of the control plane if there is one, because its firewall often differs. */
@@ -32,7 +33,7 @@ export function testNodes(ready: readonly NodeObject[]): readonly NodeObject[] {
 }
 
 /** The paths; each needs those before it, so the first that fails is nearest to the cause. */
-export function pathsToTest({ servers, service, apiServer, encapsulation }: Targets): readonly Path[] {
+export function pathsToTest({ servers, service, apiServer, encapsulation, isEncrypted }: Targets): readonly Path[] {
   const [near, ...far] = servers;
   if (near === undefined) return [];
   const home = near.node.metadata.name;
@@ -48,7 +49,8 @@ export function pathsToTest({ servers, service, apiServer, encapsulation }: Targ
     { kind: 'http', host: near.address, port: ports.http },
     { nodes: [home], suspect: ovnController },
   );
-  const tunnel = encapsulation === 'VXLAN' ? 'UDP port 4789 (VXLAN)' : 'UDP port 6081 (Geneve)';
+  const clear = encapsulation === 'VXLAN' ? 'UDP port 4789 (VXLAN)' : 'UDP port 6081 (Geneve)';
+  const tunnel = isEncrypted ? 'UDP ports 51880 and 51881 (WireGuard)' : clear;
   for (const { node, address: host } of far) {
     const nodes = [home, node.metadata.name];
     add(

@@ -64,13 +64,14 @@ export async function testPods(
     const addresses = servers.map(({ status }) => status?.podIPs?.[0]?.ip ?? '');
     const ofPodFamily = (all: readonly string[]) => all.find((one) => familyOf(one) === familyOf(addresses[0] ?? ''));
     const config = (await api.find(kinds.NetworkConfig, defaultName))?.spec as
-      | { readonly encapsulation?: string }
+      | { readonly encapsulation?: string; readonly encryption?: string }
       | undefined;
     const paths = pathsToTest({
       servers: nodes.map((node, index) => ({ node, address: addresses[index] ?? '' })),
       service: ofPodFamily(await serviceAddresses(api, name, namespace)),
       apiServer: ofPodFamily(await serviceAddresses(api, 'kubernetes', 'default')),
       encapsulation: config?.encapsulation,
+      isEncrypted: config?.encryption === 'Enabled',
     });
     const args = ['report', JSON.stringify(paths.map(({ check }) => check))];
     const node = nodes[0]?.metadata.name ?? '';

@@ -21,6 +21,7 @@ export interface Finding {
     | 'helm'
     | 'dns'
     | 'metrics'
+    | 'encryption'
     | 'cni-folders'
     | 'other-network'
     | 'kube-proxy'
@@ -78,10 +79,24 @@ export function preflight(facts: ClusterFacts, planned: PlannedNetwork): readonl
   return [...nodeFindings(facts.nodes), ...networkFindings(facts), ...rangeFindings(facts, planned)];
 }
 
+/** What is known of encryption before an agent has tried it. */
+function encryptionFindings(facts: ClusterFacts, { networkConfig, ovn }: InstallSettings): readonly Finding[] {
+  if ((networkConfig?.encryption ?? facts.networkConfig?.encryption) !== 'Enabled') return [];
+  if (ovn?.datapath === 'Userspace')
+    return [error('encryption', 'the userspace datapath cannot encrypt: use --datapath kernel, or --no-encryption')];
+  const old = facts.nodes.filter((node) => {
+    const [, major, minor] = /^(\d+)\.(\d+)/.exec(node.status?.nodeInfo?.kernelVersion ?? '') ?? [];
+    return isLinux(node) && Number(major) * 1000 + Number(minor) < 5010;
+  });
+  return old.length === 0
+    ? []
+    : [warning('encryption', `encryption needs Linux 5.10 or later: upgrade the kernel of ${nodeNames(old)}`)];
+}
+
 /** The checks of settings with which the installation works, but less well than people expect. */
 export function settingsFindings(facts: ClusterFacts, settings: InstallSettings): readonly Finding[] {
   const { apiServer, metrics, networkConfig } = settings;
-  const findings: Finding[] = [];
+  const findings: Finding[] = [...encryptionFindings(facts, settings)];
   const [count, wanted] = [controllerReplicas(facts.nodes, settings), controllerSettings(settings).replicas];
   if (count < wanted)
     findings.push(

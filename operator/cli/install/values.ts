@@ -25,6 +25,7 @@ export interface ValueFlags {
   readonly apiServer?: string;
   readonly podCidrs?: readonly string[];
   readonly serviceCidrs?: readonly string[];
+  readonly encryption?: boolean;
   readonly northbound?: readonly string[];
   readonly southbound?: readonly string[];
   readonly tlsSecret?: string;
@@ -60,6 +61,7 @@ export function settingsOfFlags(flags: ValueFlags): InstallSettings {
   const apiServer = flags.apiServer === undefined ? undefined : apiServerAddress(flags.apiServer);
   const { metricsAddress, prometheusOperator: enabled } = flags;
   const { northbound, southbound, tlsSecret, cniBinDir: binDir, cniConfDir: confDir } = flags;
+  const encryption = flags.encryption === undefined ? undefined : flags.encryption ? 'Enabled' : 'Disabled';
   const settings = present({
     image: image ?? (registry === undefined ? undefined : imageIn(registry)),
     imagePullSecrets: flags.imagePullSecret?.map((name) => ({ name })),
@@ -72,7 +74,7 @@ export function settingsOfFlags(flags: ValueFlags): InstallSettings {
       retryPeriodSeconds: flags.retryPeriod,
     },
     metrics: { address: metricsAddress, podMonitor: { enabled }, prometheusRule: { enabled } },
-    networkConfig: { podCidrs, serviceCidrs, database: { northbound, southbound, tlsSecret } },
+    networkConfig: { podCidrs, serviceCidrs, encryption, database: { northbound, southbound, tlsSecret } },
   }) as InstallSettings;
   refuseWrongValues(settings, (field) => flagOfField[field] ?? field);
   refuseWrongConfig(settings, (field) => flagOfField[field.replace(/\[\d+\]$/, '')] ?? field);

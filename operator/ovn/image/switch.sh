@@ -6,5 +6,6 @@ stop() {
 }
 
 step prepare-switch
+/usr/lib/subnetes/encryption-guard.sh
 beside step configure-switch
 serve stop ovs-vswitchd $logging --monitor --unixctl=/run/openvswitch/ovs-vswitchd.ctl unix:/run/openvswitch/db.sock

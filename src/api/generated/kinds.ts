@@ -19,6 +19,7 @@ export const kindNames = [
   'FlowExport',
   'NodeNetwork',
   'NodeNames',
+  'NodeKey',
   'NetworkConfig',
   'Inspection',
 ] as const;
@@ -163,6 +164,15 @@ export const kinds: { readonly [K in KindName]: KindDescriptor<K> } = {
     shortNames: ['vnames'],
     owner: 'agent',
   },
+  NodeKey: {
+    group: 'subnetes.io',
+    version: 'v1alpha1',
+    plural: 'nodekeys',
+    kind: 'NodeKey',
+    namespaced: false,
+    shortNames: ['vkey'],
+    owner: 'controller',
+  },
   NetworkConfig: {
     group: 'subnetes.io',
     version: 'v1alpha1',
@@ -184,7 +194,7 @@ export const kinds: { readonly [K in KindName]: KindDescriptor<K> } = {
 };
 
 /** Kinds that only tell the controller what an agent knows. They have no conditions, so they can't be Ready. */
-export const withoutConditions: readonly string[] = ['NodeNames'];
+export const withoutConditions: readonly string[] = ['NodeNames', 'NodeKey'];
 
 /** The defaults of each kind's spec, as the schema states them. */
 export const specDefaults: { readonly [K in KindName]: DefaultsTree } = {
@@ -240,6 +250,7 @@ export const specDefaults: { readonly [K in KindName]: DefaultsTree } = {
   FlowExport: {},
   NodeNetwork: { value: {} },
   NodeNames: {},
+  NodeKey: {},
   NetworkConfig: {
     value: {
       encapsulation: 'Geneve',
@@ -298,7 +309,8 @@ export const specFields: { readonly [K in KindName]: string } = {
     'activeTimeoutSeconds address collectors content key matchExpressions matchLabels nodeSelector operator port protocol sampling values vpcs',
   NodeNetwork: 'address encapsulation gateway hardwareOffload interface name providerNetworks shared tunnel',
   NodeNames: 'expired names',
+  NodeKey: 'address generation keys publicKey',
   NetworkConfig:
-    'bfd clusterServices collectors connectionsPerPod database dns encapsulation joinCidrs key matchExpressions matchLabels minRxMilliseconds minTxMilliseconds mirroring mtu multiplier name namespace namespaceSelector nodeInterfaces nodeLocalCidrs northbound operator podCidrs quarantineSeconds retentionSeconds service serviceCidrs southbound tlsSecret values',
+    'bfd clusterServices collectors connectionsPerPod database dns encapsulation encryption joinCidrs key matchExpressions matchLabels minRxMilliseconds minTxMilliseconds mirroring mtu multiplier name namespace namespaceSelector nodeInterfaces nodeLocalCidrs northbound operator podCidrs quarantineSeconds retentionSeconds service serviceCidrs southbound tlsSecret values',
   Inspection: 'from kind name namespace object packet pod port protocol to',
 };

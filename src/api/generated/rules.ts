@@ -1242,6 +1242,7 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
   FlowExport: { fields: { spec: tree107 } },
   NodeNetwork: { fields: { spec: tree111 } },
   NodeNames: { fields: { spec: tree112 } },
+  NodeKey: {},
   NetworkConfig: {
     rules: [
       {

@@ -1916,6 +1916,10 @@ export interface NodeNetworkStatus {
    */
   readonly tunnel?: NodeNetworkTunnelStatus;
   /**
+   * The node's part in encryption; absent while that is off.
+   */
+  readonly encryption?: NodeNetworkEncryption;
+  /**
    * The versions of what runs on the node.
    */
   readonly versions?: NodeNetworkVersions;
@@ -1985,6 +1989,54 @@ export interface NodeNetworkTunnelStatus {
    * The MTU of the interface that has the address.
    */
   readonly mtu?: number;
+}
+
+/**
+ * The node's part in encryption; absent while that is off.
+ */
+export interface NodeNetworkEncryption {
+  /**
+   * The phase that the node has applied.
+   */
+  readonly phase?: 'Starting' | 'Enforced' | 'Opening' | 'Stopping';
+  /**
+   * The revision in the status of the NetworkConfig that the node has applied.
+   */
+  readonly revision?: number;
+  /**
+   * The node's public keys, the oldest first.
+   */
+  readonly keys?: readonly NodeNetworkKey[];
+  /**
+   * A digest of the newest keys of all Ready nodes, once the node encrypts to all of them; only while encryption starts or keys are replaced.
+   */
+  readonly confirmed?: string;
+  /**
+   * The first Ready nodes to which this node has no working encrypted path.
+   */
+  readonly unreached?: readonly string[];
+  /**
+   * How many such nodes there are.
+   */
+  readonly unreachedCount?: number;
+  /**
+   * Why the node cannot encrypt, or what failed.
+   */
+  readonly problem?: string;
+}
+
+/**
+ * One public key.
+ */
+export interface NodeNetworkKey {
+  /**
+   * The generation that the key belongs to.
+   */
+  readonly generation: number;
+  /**
+   * The public key of WireGuard, in Base64.
+   */
+  readonly publicKey: string;
 }
 
 /**
@@ -2180,6 +2232,48 @@ export interface NodeNamesStatus {
 }
 
 /**
+ * What the node's agent reported and the controller accepted.
+ */
+export interface NodeKeySpec {
+  /**
+   * The address of the node's tunnels.
+   */
+  readonly address: string;
+  /**
+   * The node's public keys, the oldest first.
+   */
+  readonly keys: readonly NodePublicKey[];
+}
+
+/**
+ * One public key.
+ */
+export interface NodePublicKey {
+  /**
+   * The generation that the key belongs to.
+   */
+  readonly generation: number;
+  /**
+   * The public key of WireGuard, in Base64.
+   */
+  readonly publicKey: string;
+}
+
+/**
+ * Not used.
+ */
+export interface NodeKeyStatus {
+  /**
+   * Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+   */
+  readonly conditions?: readonly Condition[];
+  /**
+   * The metadata.generation that the status speaks of.
+   */
+  readonly observedGeneration?: number;
+}
+
+/**
  * The settings of the whole cluster, written by the network admin.
  */
 export interface NetworkConfigSpec {
@@ -2187,6 +2281,10 @@ export interface NetworkConfigSpec {
    * The encapsulation of the tunnels between nodes. Default: "Geneve".
    */
   readonly encapsulation: 'Geneve' | 'VXLAN';
+  /**
+   * Enabled: WireGuard encrypts the tunnels between the nodes; absent means Disabled.
+   */
+  readonly encryption?: 'Enabled' | 'Disabled';
   /**
    * The MTU of the network between the nodes, tunnel headers included; absent means it is found on the nodes.
    */
@@ -2322,9 +2420,65 @@ export interface NetworkConfigStatus {
    */
   readonly databaseSchema?: string;
   /**
+   * The state of encryption between the nodes; absent while it is off.
+   */
+  readonly encryption?: NetworkConfigEncryption;
+  /**
    * Whether the controller has created the Vpc and the Subnet named default, which it does once.
    */
   readonly defaultsCreated?: boolean;
+}
+
+/**
+ * The state of encryption between the nodes; absent while it is off.
+ */
+export interface NetworkConfigEncryption {
+  /**
+   * Starting: nodes encrypt where they can; Enforced: they drop clear tunnel packets; Opening and Stopping: the two steps of switching it off.
+   */
+  readonly phase: 'Starting' | 'Enforced' | 'Opening' | 'Stopping';
+  /**
+   * A number that grows with each change of the phase or the generations, and that nodes confirm.
+   */
+  readonly revision: number;
+  /**
+   * The generation of keys in use, followed by the next one while keys are replaced.
+   */
+  readonly generations: readonly number[];
+  /**
+   * When the keys in use were complete.
+   */
+  readonly rotatedAt: string;
+  /**
+   * The value of the annotation subnetes.io/rotate-keys for which keys were last replaced.
+   */
+  readonly rotation?: string;
+  /**
+   * The largest packet of a pod that passes the encrypted tunnels without fragments.
+   */
+  readonly mtu?: number;
+  /**
+   * How many pairs of Ready nodes are encrypted, of how many.
+   */
+  readonly pairs?: string;
+  /**
+   * The first pairs of Ready nodes that are not encrypted.
+   */
+  readonly failing?: readonly NetworkConfigFailingPair[];
+}
+
+/**
+ * One pair of nodes.
+ */
+export interface NetworkConfigFailingPair {
+  /**
+   * The two nodes.
+   */
+  readonly nodes: readonly string[];
+  /**
+   * The likely cause.
+   */
+  readonly reason: string;
 }
 
 /**
@@ -2528,6 +2682,9 @@ export type NodeNetwork = Resource<'NodeNetwork', NodeNetworkSpec, NodeNetworkSt
 /** The addresses that pods of one node received in DNS answers for the domain names in policies, written by the node's agent. */
 export type NodeNames = Resource<'NodeNames', NodeNamesSpec, NodeNamesStatus>;
 
+/** The public keys with which other nodes encrypt to one node, written by the controller. */
+export type NodeKey = Resource<'NodeKey', NodeKeySpec, NodeKeyStatus>;
+
 /** The installation's settings; there is one, named default. */
 export type NetworkConfig = Resource<'NetworkConfig', NetworkConfigSpec, NetworkConfigStatus>;
 
@@ -2551,6 +2708,7 @@ export interface Kinds {
   readonly FlowExport: FlowExport;
   readonly NodeNetwork: NodeNetwork;
   readonly NodeNames: NodeNames;
+  readonly NodeKey: NodeKey;
   readonly NetworkConfig: NetworkConfig;
   readonly Inspection: Inspection;
 }

@@ -23296,8 +23296,454 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
   return errors === 0;
 }
 
-export const validateNetworkConfig = validate25;
+export const validateNodeKey = validate25;
 const schema26 = {
+  $id: 'NodeKey',
+  type: 'object',
+  required: ['spec'],
+  properties: {
+    apiVersion: { const: 'subnetes.io/v1alpha1' },
+    kind: { const: 'NodeKey' },
+    metadata: { type: 'object' },
+    spec: {
+      type: 'object',
+      properties: {
+        address: { type: 'string', maxLength: 39 },
+        keys: {
+          type: 'array',
+          maxItems: 2,
+          items: {
+            type: 'object',
+            properties: {
+              generation: { type: 'integer', minimum: 0, maximum: 9999 },
+              publicKey: { type: 'string', maxLength: 44 },
+            },
+            required: ['generation', 'publicKey'],
+            additionalProperties: false,
+          },
+        },
+      },
+      required: ['address', 'keys'],
+      additionalProperties: false,
+    },
+    status: { type: 'object' },
+  },
+  additionalProperties: false,
+};
+
+function validate25(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+  /*# sourceURL="NodeKey" */
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == 'object' && !Array.isArray(data)) {
+    if (data.spec === undefined) {
+      const err0 = {
+        instancePath,
+        schemaPath: '#/required',
+        keyword: 'required',
+        params: { missingProperty: 'spec' },
+        message: "must have required property '" + 'spec' + "'",
+      };
+      if (vErrors === null) {
+        vErrors = [err0];
+      } else {
+        vErrors.push(err0);
+      }
+      errors++;
+    }
+    for (const key0 in data) {
+      if (!(key0 === 'apiVersion' || key0 === 'kind' || key0 === 'metadata' || key0 === 'spec' || key0 === 'status')) {
+        const err1 = {
+          instancePath,
+          schemaPath: '#/additionalProperties',
+          keyword: 'additionalProperties',
+          params: { additionalProperty: key0 },
+          message: 'must NOT have additional properties',
+        };
+        if (vErrors === null) {
+          vErrors = [err1];
+        } else {
+          vErrors.push(err1);
+        }
+        errors++;
+      }
+    }
+    if (data.apiVersion !== undefined) {
+      if ('subnetes.io/v1alpha1' !== data.apiVersion) {
+        const err2 = {
+          instancePath: instancePath + '/apiVersion',
+          schemaPath: '#/properties/apiVersion/const',
+          keyword: 'const',
+          params: { allowedValue: 'subnetes.io/v1alpha1' },
+          message: 'must be equal to constant',
+        };
+        if (vErrors === null) {
+          vErrors = [err2];
+        } else {
+          vErrors.push(err2);
+        }
+        errors++;
+      }
+    }
+    if (data.kind !== undefined) {
+      if ('NodeKey' !== data.kind) {
+        const err3 = {
+          instancePath: instancePath + '/kind',
+          schemaPath: '#/properties/kind/const',
+          keyword: 'const',
+          params: { allowedValue: 'NodeKey' },
+          message: 'must be equal to constant',
+        };
+        if (vErrors === null) {
+          vErrors = [err3];
+        } else {
+          vErrors.push(err3);
+        }
+        errors++;
+      }
+    }
+    if (data.metadata !== undefined) {
+      const data2 = data.metadata;
+      if (!(data2 && typeof data2 == 'object' && !Array.isArray(data2))) {
+        const err4 = {
+          instancePath: instancePath + '/metadata',
+          schemaPath: '#/properties/metadata/type',
+          keyword: 'type',
+          params: { type: 'object' },
+          message: 'must be object',
+        };
+        if (vErrors === null) {
+          vErrors = [err4];
+        } else {
+          vErrors.push(err4);
+        }
+        errors++;
+      }
+    }
+    if (data.spec !== undefined) {
+      const data3 = data.spec;
+      if (data3 && typeof data3 == 'object' && !Array.isArray(data3)) {
+        if (data3.address === undefined) {
+          const err5 = {
+            instancePath: instancePath + '/spec',
+            schemaPath: '#/properties/spec/required',
+            keyword: 'required',
+            params: { missingProperty: 'address' },
+            message: "must have required property '" + 'address' + "'",
+          };
+          if (vErrors === null) {
+            vErrors = [err5];
+          } else {
+            vErrors.push(err5);
+          }
+          errors++;
+        }
+        if (data3.keys === undefined) {
+          const err6 = {
+            instancePath: instancePath + '/spec',
+            schemaPath: '#/properties/spec/required',
+            keyword: 'required',
+            params: { missingProperty: 'keys' },
+            message: "must have required property '" + 'keys' + "'",
+          };
+          if (vErrors === null) {
+            vErrors = [err6];
+          } else {
+            vErrors.push(err6);
+          }
+          errors++;
+        }
+        for (const key1 in data3) {
+          if (!(key1 === 'address' || key1 === 'keys')) {
+            const err7 = {
+              instancePath: instancePath + '/spec',
+              schemaPath: '#/properties/spec/additionalProperties',
+              keyword: 'additionalProperties',
+              params: { additionalProperty: key1 },
+              message: 'must NOT have additional properties',
+            };
+            if (vErrors === null) {
+              vErrors = [err7];
+            } else {
+              vErrors.push(err7);
+            }
+            errors++;
+          }
+        }
+        if (data3.address !== undefined) {
+          const data4 = data3.address;
+          if (typeof data4 === 'string') {
+            if (data4.length > 39) {
+              const err8 = {
+                instancePath: instancePath + '/spec/address',
+                schemaPath: '#/properties/spec/properties/address/maxLength',
+                keyword: 'maxLength',
+                params: { limit: 39 },
+                message: 'must NOT have more than 39 characters',
+              };
+              if (vErrors === null) {
+                vErrors = [err8];
+              } else {
+                vErrors.push(err8);
+              }
+              errors++;
+            }
+          } else {
+            const err9 = {
+              instancePath: instancePath + '/spec/address',
+              schemaPath: '#/properties/spec/properties/address/type',
+              keyword: 'type',
+              params: { type: 'string' },
+              message: 'must be string',
+            };
+            if (vErrors === null) {
+              vErrors = [err9];
+            } else {
+              vErrors.push(err9);
+            }
+            errors++;
+          }
+        }
+        if (data3.keys !== undefined) {
+          const data5 = data3.keys;
+          if (Array.isArray(data5)) {
+            if (data5.length > 2) {
+              const err10 = {
+                instancePath: instancePath + '/spec/keys',
+                schemaPath: '#/properties/spec/properties/keys/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 2 },
+                message: 'must NOT have more than 2 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err10];
+              } else {
+                vErrors.push(err10);
+              }
+              errors++;
+            }
+            const len0 = data5.length;
+            for (let i0 = 0; i0 < len0; i0++) {
+              const data6 = data5[i0];
+              if (data6 && typeof data6 == 'object' && !Array.isArray(data6)) {
+                if (data6.generation === undefined) {
+                  const err11 = {
+                    instancePath: instancePath + '/spec/keys/' + i0,
+                    schemaPath: '#/properties/spec/properties/keys/items/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'generation' },
+                    message: "must have required property '" + 'generation' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err11];
+                  } else {
+                    vErrors.push(err11);
+                  }
+                  errors++;
+                }
+                if (data6.publicKey === undefined) {
+                  const err12 = {
+                    instancePath: instancePath + '/spec/keys/' + i0,
+                    schemaPath: '#/properties/spec/properties/keys/items/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'publicKey' },
+                    message: "must have required property '" + 'publicKey' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err12];
+                  } else {
+                    vErrors.push(err12);
+                  }
+                  errors++;
+                }
+                for (const key2 in data6) {
+                  if (!(key2 === 'generation' || key2 === 'publicKey')) {
+                    const err13 = {
+                      instancePath: instancePath + '/spec/keys/' + i0,
+                      schemaPath: '#/properties/spec/properties/keys/items/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key2 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err13];
+                    } else {
+                      vErrors.push(err13);
+                    }
+                    errors++;
+                  }
+                }
+                if (data6.generation !== undefined) {
+                  const data7 = data6.generation;
+                  if (!(typeof data7 == 'number' && !(data7 % 1) && !isNaN(data7) && isFinite(data7))) {
+                    const err14 = {
+                      instancePath: instancePath + '/spec/keys/' + i0 + '/generation',
+                      schemaPath: '#/properties/spec/properties/keys/items/properties/generation/type',
+                      keyword: 'type',
+                      params: { type: 'integer' },
+                      message: 'must be integer',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err14];
+                    } else {
+                      vErrors.push(err14);
+                    }
+                    errors++;
+                  }
+                  if (typeof data7 == 'number' && isFinite(data7)) {
+                    if (data7 > 9999 || isNaN(data7)) {
+                      const err15 = {
+                        instancePath: instancePath + '/spec/keys/' + i0 + '/generation',
+                        schemaPath: '#/properties/spec/properties/keys/items/properties/generation/maximum',
+                        keyword: 'maximum',
+                        params: { comparison: '<=', limit: 9999 },
+                        message: 'must be <= 9999',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err15];
+                      } else {
+                        vErrors.push(err15);
+                      }
+                      errors++;
+                    }
+                    if (data7 < 0 || isNaN(data7)) {
+                      const err16 = {
+                        instancePath: instancePath + '/spec/keys/' + i0 + '/generation',
+                        schemaPath: '#/properties/spec/properties/keys/items/properties/generation/minimum',
+                        keyword: 'minimum',
+                        params: { comparison: '>=', limit: 0 },
+                        message: 'must be >= 0',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err16];
+                      } else {
+                        vErrors.push(err16);
+                      }
+                      errors++;
+                    }
+                  }
+                }
+                if (data6.publicKey !== undefined) {
+                  const data8 = data6.publicKey;
+                  if (typeof data8 === 'string') {
+                    if (data8.length > 44) {
+                      const err17 = {
+                        instancePath: instancePath + '/spec/keys/' + i0 + '/publicKey',
+                        schemaPath: '#/properties/spec/properties/keys/items/properties/publicKey/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 44 },
+                        message: 'must NOT have more than 44 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err17];
+                      } else {
+                        vErrors.push(err17);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err18 = {
+                      instancePath: instancePath + '/spec/keys/' + i0 + '/publicKey',
+                      schemaPath: '#/properties/spec/properties/keys/items/properties/publicKey/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err18];
+                    } else {
+                      vErrors.push(err18);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err19 = {
+                  instancePath: instancePath + '/spec/keys/' + i0,
+                  schemaPath: '#/properties/spec/properties/keys/items/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err19];
+                } else {
+                  vErrors.push(err19);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err20 = {
+              instancePath: instancePath + '/spec/keys',
+              schemaPath: '#/properties/spec/properties/keys/type',
+              keyword: 'type',
+              params: { type: 'array' },
+              message: 'must be array',
+            };
+            if (vErrors === null) {
+              vErrors = [err20];
+            } else {
+              vErrors.push(err20);
+            }
+            errors++;
+          }
+        }
+      } else {
+        const err21 = {
+          instancePath: instancePath + '/spec',
+          schemaPath: '#/properties/spec/type',
+          keyword: 'type',
+          params: { type: 'object' },
+          message: 'must be object',
+        };
+        if (vErrors === null) {
+          vErrors = [err21];
+        } else {
+          vErrors.push(err21);
+        }
+        errors++;
+      }
+    }
+    if (data.status !== undefined) {
+      const data9 = data.status;
+      if (!(data9 && typeof data9 == 'object' && !Array.isArray(data9))) {
+        const err22 = {
+          instancePath: instancePath + '/status',
+          schemaPath: '#/properties/status/type',
+          keyword: 'type',
+          params: { type: 'object' },
+          message: 'must be object',
+        };
+        if (vErrors === null) {
+          vErrors = [err22];
+        } else {
+          vErrors.push(err22);
+        }
+        errors++;
+      }
+    }
+  } else {
+    const err23 = {
+      instancePath,
+      schemaPath: '#/type',
+      keyword: 'type',
+      params: { type: 'object' },
+      message: 'must be object',
+    };
+    if (vErrors === null) {
+      vErrors = [err23];
+    } else {
+      vErrors.push(err23);
+    }
+    errors++;
+  }
+  validate25.errors = vErrors;
+  return errors === 0;
+}
+
+export const validateNetworkConfig = validate26;
+const schema27 = {
   $id: 'NetworkConfig',
   type: 'object',
   required: ['spec'],
@@ -23309,6 +23755,7 @@ const schema26 = {
       type: 'object',
       properties: {
         encapsulation: { type: 'string', enum: ['Geneve', 'VXLAN'] },
+        encryption: { type: 'string', enum: ['Enabled', 'Disabled'] },
         mtu: { type: 'integer', minimum: 1280, maximum: 9216 },
         podCidrs: { type: 'array', minItems: 1, maxItems: 2, items: { type: 'string', maxLength: 64 } },
         joinCidrs: { type: 'array', minItems: 1, maxItems: 2, items: { type: 'string', maxLength: 64 } },
@@ -23404,7 +23851,7 @@ const schema26 = {
   additionalProperties: false,
 };
 
-function validate25(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate26(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="NetworkConfig" */
   let vErrors = null;
   let errors = 0;
@@ -23602,7 +24049,7 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
           errors++;
         }
         for (const key1 in data3) {
-          if (!func2.call(schema26.properties.spec.properties, key1)) {
+          if (!func2.call(schema27.properties.spec.properties, key1)) {
             const err12 = {
               instancePath: instancePath + '/spec',
               schemaPath: '#/properties/spec/additionalProperties',
@@ -23640,7 +24087,7 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
               instancePath: instancePath + '/spec/encapsulation',
               schemaPath: '#/properties/spec/properties/encapsulation/enum',
               keyword: 'enum',
-              params: { allowedValues: schema26.properties.spec.properties.encapsulation.enum },
+              params: { allowedValues: schema27.properties.spec.properties.encapsulation.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -23651,15 +24098,15 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
-        if (data3.mtu !== undefined) {
-          const data5 = data3.mtu;
-          if (!(typeof data5 == 'number' && !(data5 % 1) && !isNaN(data5) && isFinite(data5))) {
+        if (data3.encryption !== undefined) {
+          const data5 = data3.encryption;
+          if (typeof data5 !== 'string') {
             const err15 = {
-              instancePath: instancePath + '/spec/mtu',
-              schemaPath: '#/properties/spec/properties/mtu/type',
+              instancePath: instancePath + '/spec/encryption',
+              schemaPath: '#/properties/spec/properties/encryption/type',
               keyword: 'type',
-              params: { type: 'integer' },
-              message: 'must be integer',
+              params: { type: 'string' },
+              message: 'must be string',
             };
             if (vErrors === null) {
               vErrors = [err15];
@@ -23668,49 +24115,47 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
             }
             errors++;
           }
-          if (typeof data5 == 'number' && isFinite(data5)) {
-            if (data5 > 9216 || isNaN(data5)) {
-              const err16 = {
+          if (!(data5 === 'Enabled' || data5 === 'Disabled')) {
+            const err16 = {
+              instancePath: instancePath + '/spec/encryption',
+              schemaPath: '#/properties/spec/properties/encryption/enum',
+              keyword: 'enum',
+              params: { allowedValues: schema27.properties.spec.properties.encryption.enum },
+              message: 'must be equal to one of the allowed values',
+            };
+            if (vErrors === null) {
+              vErrors = [err16];
+            } else {
+              vErrors.push(err16);
+            }
+            errors++;
+          }
+        }
+        if (data3.mtu !== undefined) {
+          const data6 = data3.mtu;
+          if (!(typeof data6 == 'number' && !(data6 % 1) && !isNaN(data6) && isFinite(data6))) {
+            const err17 = {
+              instancePath: instancePath + '/spec/mtu',
+              schemaPath: '#/properties/spec/properties/mtu/type',
+              keyword: 'type',
+              params: { type: 'integer' },
+              message: 'must be integer',
+            };
+            if (vErrors === null) {
+              vErrors = [err17];
+            } else {
+              vErrors.push(err17);
+            }
+            errors++;
+          }
+          if (typeof data6 == 'number' && isFinite(data6)) {
+            if (data6 > 9216 || isNaN(data6)) {
+              const err18 = {
                 instancePath: instancePath + '/spec/mtu',
                 schemaPath: '#/properties/spec/properties/mtu/maximum',
                 keyword: 'maximum',
                 params: { comparison: '<=', limit: 9216 },
                 message: 'must be <= 9216',
-              };
-              if (vErrors === null) {
-                vErrors = [err16];
-              } else {
-                vErrors.push(err16);
-              }
-              errors++;
-            }
-            if (data5 < 1280 || isNaN(data5)) {
-              const err17 = {
-                instancePath: instancePath + '/spec/mtu',
-                schemaPath: '#/properties/spec/properties/mtu/minimum',
-                keyword: 'minimum',
-                params: { comparison: '>=', limit: 1280 },
-                message: 'must be >= 1280',
-              };
-              if (vErrors === null) {
-                vErrors = [err17];
-              } else {
-                vErrors.push(err17);
-              }
-              errors++;
-            }
-          }
-        }
-        if (data3.podCidrs !== undefined) {
-          const data6 = data3.podCidrs;
-          if (Array.isArray(data6)) {
-            if (data6.length > 2) {
-              const err18 = {
-                instancePath: instancePath + '/spec/podCidrs',
-                schemaPath: '#/properties/spec/properties/podCidrs/maxItems',
-                keyword: 'maxItems',
-                params: { limit: 2 },
-                message: 'must NOT have more than 2 items',
               };
               if (vErrors === null) {
                 vErrors = [err18];
@@ -23719,13 +24164,13 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data6.length < 1) {
+            if (data6 < 1280 || isNaN(data6)) {
               const err19 = {
-                instancePath: instancePath + '/spec/podCidrs',
-                schemaPath: '#/properties/spec/properties/podCidrs/minItems',
-                keyword: 'minItems',
-                params: { limit: 1 },
-                message: 'must NOT have fewer than 1 items',
+                instancePath: instancePath + '/spec/mtu',
+                schemaPath: '#/properties/spec/properties/mtu/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 1280 },
+                message: 'must be >= 1280',
               };
               if (vErrors === null) {
                 vErrors = [err19];
@@ -23734,12 +24179,47 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            const len0 = data6.length;
+          }
+        }
+        if (data3.podCidrs !== undefined) {
+          const data7 = data3.podCidrs;
+          if (Array.isArray(data7)) {
+            if (data7.length > 2) {
+              const err20 = {
+                instancePath: instancePath + '/spec/podCidrs',
+                schemaPath: '#/properties/spec/properties/podCidrs/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 2 },
+                message: 'must NOT have more than 2 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err20];
+              } else {
+                vErrors.push(err20);
+              }
+              errors++;
+            }
+            if (data7.length < 1) {
+              const err21 = {
+                instancePath: instancePath + '/spec/podCidrs',
+                schemaPath: '#/properties/spec/properties/podCidrs/minItems',
+                keyword: 'minItems',
+                params: { limit: 1 },
+                message: 'must NOT have fewer than 1 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err21];
+              } else {
+                vErrors.push(err21);
+              }
+              errors++;
+            }
+            const len0 = data7.length;
             for (let i0 = 0; i0 < len0; i0++) {
-              const data7 = data6[i0];
-              if (typeof data7 === 'string') {
-                if (data7.length > 64) {
-                  const err20 = {
+              const data8 = data7[i0];
+              if (typeof data8 === 'string') {
+                if (data8.length > 64) {
+                  const err22 = {
                     instancePath: instancePath + '/spec/podCidrs/' + i0,
                     schemaPath: '#/properties/spec/properties/podCidrs/items/maxLength',
                     keyword: 'maxLength',
@@ -23747,14 +24227,14 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 64 characters',
                   };
                   if (vErrors === null) {
-                    vErrors = [err20];
+                    vErrors = [err22];
                   } else {
-                    vErrors.push(err20);
+                    vErrors.push(err22);
                   }
                   errors++;
                 }
               } else {
-                const err21 = {
+                const err23 = {
                   instancePath: instancePath + '/spec/podCidrs/' + i0,
                   schemaPath: '#/properties/spec/properties/podCidrs/items/type',
                   keyword: 'type',
@@ -23762,15 +24242,15 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err21];
+                  vErrors = [err23];
                 } else {
-                  vErrors.push(err21);
+                  vErrors.push(err23);
                 }
                 errors++;
               }
             }
           } else {
-            const err22 = {
+            const err24 = {
               instancePath: instancePath + '/spec/podCidrs',
               schemaPath: '#/properties/spec/properties/podCidrs/type',
               keyword: 'type',
@@ -23778,18 +24258,18 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err22];
+              vErrors = [err24];
             } else {
-              vErrors.push(err22);
+              vErrors.push(err24);
             }
             errors++;
           }
         }
         if (data3.joinCidrs !== undefined) {
-          const data8 = data3.joinCidrs;
-          if (Array.isArray(data8)) {
-            if (data8.length > 2) {
-              const err23 = {
+          const data9 = data3.joinCidrs;
+          if (Array.isArray(data9)) {
+            if (data9.length > 2) {
+              const err25 = {
                 instancePath: instancePath + '/spec/joinCidrs',
                 schemaPath: '#/properties/spec/properties/joinCidrs/maxItems',
                 keyword: 'maxItems',
@@ -23797,14 +24277,14 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have more than 2 items',
               };
               if (vErrors === null) {
-                vErrors = [err23];
+                vErrors = [err25];
               } else {
-                vErrors.push(err23);
+                vErrors.push(err25);
               }
               errors++;
             }
-            if (data8.length < 1) {
-              const err24 = {
+            if (data9.length < 1) {
+              const err26 = {
                 instancePath: instancePath + '/spec/joinCidrs',
                 schemaPath: '#/properties/spec/properties/joinCidrs/minItems',
                 keyword: 'minItems',
@@ -23812,18 +24292,18 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have fewer than 1 items',
               };
               if (vErrors === null) {
-                vErrors = [err24];
+                vErrors = [err26];
               } else {
-                vErrors.push(err24);
+                vErrors.push(err26);
               }
               errors++;
             }
-            const len1 = data8.length;
+            const len1 = data9.length;
             for (let i1 = 0; i1 < len1; i1++) {
-              const data9 = data8[i1];
-              if (typeof data9 === 'string') {
-                if (data9.length > 64) {
-                  const err25 = {
+              const data10 = data9[i1];
+              if (typeof data10 === 'string') {
+                if (data10.length > 64) {
+                  const err27 = {
                     instancePath: instancePath + '/spec/joinCidrs/' + i1,
                     schemaPath: '#/properties/spec/properties/joinCidrs/items/maxLength',
                     keyword: 'maxLength',
@@ -23831,14 +24311,14 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 64 characters',
                   };
                   if (vErrors === null) {
-                    vErrors = [err25];
+                    vErrors = [err27];
                   } else {
-                    vErrors.push(err25);
+                    vErrors.push(err27);
                   }
                   errors++;
                 }
               } else {
-                const err26 = {
+                const err28 = {
                   instancePath: instancePath + '/spec/joinCidrs/' + i1,
                   schemaPath: '#/properties/spec/properties/joinCidrs/items/type',
                   keyword: 'type',
@@ -23846,15 +24326,15 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err26];
+                  vErrors = [err28];
                 } else {
-                  vErrors.push(err26);
+                  vErrors.push(err28);
                 }
                 errors++;
               }
             }
           } else {
-            const err27 = {
+            const err29 = {
               instancePath: instancePath + '/spec/joinCidrs',
               schemaPath: '#/properties/spec/properties/joinCidrs/type',
               keyword: 'type',
@@ -23862,18 +24342,18 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err27];
+              vErrors = [err29];
             } else {
-              vErrors.push(err27);
+              vErrors.push(err29);
             }
             errors++;
           }
         }
         if (data3.nodeLocalCidrs !== undefined) {
-          const data10 = data3.nodeLocalCidrs;
-          if (Array.isArray(data10)) {
-            if (data10.length > 16) {
-              const err28 = {
+          const data11 = data3.nodeLocalCidrs;
+          if (Array.isArray(data11)) {
+            if (data11.length > 16) {
+              const err30 = {
                 instancePath: instancePath + '/spec/nodeLocalCidrs',
                 schemaPath: '#/properties/spec/properties/nodeLocalCidrs/maxItems',
                 keyword: 'maxItems',
@@ -23881,18 +24361,18 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have more than 16 items',
               };
               if (vErrors === null) {
-                vErrors = [err28];
+                vErrors = [err30];
               } else {
-                vErrors.push(err28);
+                vErrors.push(err30);
               }
               errors++;
             }
-            const len2 = data10.length;
+            const len2 = data11.length;
             for (let i2 = 0; i2 < len2; i2++) {
-              const data11 = data10[i2];
-              if (typeof data11 === 'string') {
-                if (data11.length > 64) {
-                  const err29 = {
+              const data12 = data11[i2];
+              if (typeof data12 === 'string') {
+                if (data12.length > 64) {
+                  const err31 = {
                     instancePath: instancePath + '/spec/nodeLocalCidrs/' + i2,
                     schemaPath: '#/properties/spec/properties/nodeLocalCidrs/items/maxLength',
                     keyword: 'maxLength',
@@ -23900,14 +24380,14 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 64 characters',
                   };
                   if (vErrors === null) {
-                    vErrors = [err29];
+                    vErrors = [err31];
                   } else {
-                    vErrors.push(err29);
+                    vErrors.push(err31);
                   }
                   errors++;
                 }
               } else {
-                const err30 = {
+                const err32 = {
                   instancePath: instancePath + '/spec/nodeLocalCidrs/' + i2,
                   schemaPath: '#/properties/spec/properties/nodeLocalCidrs/items/type',
                   keyword: 'type',
@@ -23915,15 +24395,15 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err30];
+                  vErrors = [err32];
                 } else {
-                  vErrors.push(err30);
+                  vErrors.push(err32);
                 }
                 errors++;
               }
             }
           } else {
-            const err31 = {
+            const err33 = {
               instancePath: instancePath + '/spec/nodeLocalCidrs',
               schemaPath: '#/properties/spec/properties/nodeLocalCidrs/type',
               keyword: 'type',
@@ -23931,18 +24411,18 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err31];
+              vErrors = [err33];
             } else {
-              vErrors.push(err31);
+              vErrors.push(err33);
             }
             errors++;
           }
         }
         if (data3.serviceCidrs !== undefined) {
-          const data12 = data3.serviceCidrs;
-          if (Array.isArray(data12)) {
-            if (data12.length > 2) {
-              const err32 = {
+          const data13 = data3.serviceCidrs;
+          if (Array.isArray(data13)) {
+            if (data13.length > 2) {
+              const err34 = {
                 instancePath: instancePath + '/spec/serviceCidrs',
                 schemaPath: '#/properties/spec/properties/serviceCidrs/maxItems',
                 keyword: 'maxItems',
@@ -23950,14 +24430,14 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have more than 2 items',
               };
               if (vErrors === null) {
-                vErrors = [err32];
+                vErrors = [err34];
               } else {
-                vErrors.push(err32);
+                vErrors.push(err34);
               }
               errors++;
             }
-            if (data12.length < 1) {
-              const err33 = {
+            if (data13.length < 1) {
+              const err35 = {
                 instancePath: instancePath + '/spec/serviceCidrs',
                 schemaPath: '#/properties/spec/properties/serviceCidrs/minItems',
                 keyword: 'minItems',
@@ -23965,18 +24445,18 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have fewer than 1 items',
               };
               if (vErrors === null) {
-                vErrors = [err33];
+                vErrors = [err35];
               } else {
-                vErrors.push(err33);
+                vErrors.push(err35);
               }
               errors++;
             }
-            const len3 = data12.length;
+            const len3 = data13.length;
             for (let i3 = 0; i3 < len3; i3++) {
-              const data13 = data12[i3];
-              if (typeof data13 === 'string') {
-                if (data13.length > 64) {
-                  const err34 = {
+              const data14 = data13[i3];
+              if (typeof data14 === 'string') {
+                if (data14.length > 64) {
+                  const err36 = {
                     instancePath: instancePath + '/spec/serviceCidrs/' + i3,
                     schemaPath: '#/properties/spec/properties/serviceCidrs/items/maxLength',
                     keyword: 'maxLength',
@@ -23984,14 +24464,14 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 64 characters',
                   };
                   if (vErrors === null) {
-                    vErrors = [err34];
+                    vErrors = [err36];
                   } else {
-                    vErrors.push(err34);
+                    vErrors.push(err36);
                   }
                   errors++;
                 }
               } else {
-                const err35 = {
+                const err37 = {
                   instancePath: instancePath + '/spec/serviceCidrs/' + i3,
                   schemaPath: '#/properties/spec/properties/serviceCidrs/items/type',
                   keyword: 'type',
@@ -23999,15 +24479,15 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err35];
+                  vErrors = [err37];
                 } else {
-                  vErrors.push(err35);
+                  vErrors.push(err37);
                 }
                 errors++;
               }
             }
           } else {
-            const err36 = {
+            const err38 = {
               instancePath: instancePath + '/spec/serviceCidrs',
               schemaPath: '#/properties/spec/properties/serviceCidrs/type',
               keyword: 'type',
@@ -24015,17 +24495,17 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err36];
+              vErrors = [err38];
             } else {
-              vErrors.push(err36);
+              vErrors.push(err38);
             }
             errors++;
           }
         }
         if (data3.quarantineSeconds !== undefined) {
-          const data14 = data3.quarantineSeconds;
-          if (!(typeof data14 == 'number' && !(data14 % 1) && !isNaN(data14) && isFinite(data14))) {
-            const err37 = {
+          const data15 = data3.quarantineSeconds;
+          if (!(typeof data15 == 'number' && !(data15 % 1) && !isNaN(data15) && isFinite(data15))) {
+            const err39 = {
               instancePath: instancePath + '/spec/quarantineSeconds',
               schemaPath: '#/properties/spec/properties/quarantineSeconds/type',
               keyword: 'type',
@@ -24033,15 +24513,15 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be integer',
             };
             if (vErrors === null) {
-              vErrors = [err37];
+              vErrors = [err39];
             } else {
-              vErrors.push(err37);
+              vErrors.push(err39);
             }
             errors++;
           }
-          if (typeof data14 == 'number' && isFinite(data14)) {
-            if (data14 > 86400 || isNaN(data14)) {
-              const err38 = {
+          if (typeof data15 == 'number' && isFinite(data15)) {
+            if (data15 > 86400 || isNaN(data15)) {
+              const err40 = {
                 instancePath: instancePath + '/spec/quarantineSeconds',
                 schemaPath: '#/properties/spec/properties/quarantineSeconds/maximum',
                 keyword: 'maximum',
@@ -24049,54 +24529,19 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must be <= 86400',
               };
               if (vErrors === null) {
-                vErrors = [err38];
+                vErrors = [err40];
               } else {
-                vErrors.push(err38);
+                vErrors.push(err40);
               }
               errors++;
             }
-            if (data14 < 0 || isNaN(data14)) {
-              const err39 = {
+            if (data15 < 0 || isNaN(data15)) {
+              const err41 = {
                 instancePath: instancePath + '/spec/quarantineSeconds',
                 schemaPath: '#/properties/spec/properties/quarantineSeconds/minimum',
                 keyword: 'minimum',
                 params: { comparison: '>=', limit: 0 },
                 message: 'must be >= 0',
-              };
-              if (vErrors === null) {
-                vErrors = [err39];
-              } else {
-                vErrors.push(err39);
-              }
-              errors++;
-            }
-          }
-        }
-        if (data3.connectionsPerPod !== undefined) {
-          const data15 = data3.connectionsPerPod;
-          if (!(typeof data15 == 'number' && !(data15 % 1) && !isNaN(data15) && isFinite(data15))) {
-            const err40 = {
-              instancePath: instancePath + '/spec/connectionsPerPod',
-              schemaPath: '#/properties/spec/properties/connectionsPerPod/type',
-              keyword: 'type',
-              params: { type: 'integer' },
-              message: 'must be integer',
-            };
-            if (vErrors === null) {
-              vErrors = [err40];
-            } else {
-              vErrors.push(err40);
-            }
-            errors++;
-          }
-          if (typeof data15 == 'number' && isFinite(data15)) {
-            if (data15 > 100000000 || isNaN(data15)) {
-              const err41 = {
-                instancePath: instancePath + '/spec/connectionsPerPod',
-                schemaPath: '#/properties/spec/properties/connectionsPerPod/maximum',
-                keyword: 'maximum',
-                params: { comparison: '<=', limit: 100000000 },
-                message: 'must be <= 100000000',
               };
               if (vErrors === null) {
                 vErrors = [err41];
@@ -24105,33 +24550,33 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data15 < 0 || isNaN(data15)) {
-              const err42 = {
-                instancePath: instancePath + '/spec/connectionsPerPod',
-                schemaPath: '#/properties/spec/properties/connectionsPerPod/minimum',
-                keyword: 'minimum',
-                params: { comparison: '>=', limit: 0 },
-                message: 'must be >= 0',
-              };
-              if (vErrors === null) {
-                vErrors = [err42];
-              } else {
-                vErrors.push(err42);
-              }
-              errors++;
-            }
           }
         }
-        if (data3.clusterServices !== undefined) {
-          const data16 = data3.clusterServices;
-          if (Array.isArray(data16)) {
-            if (data16.length > 16) {
+        if (data3.connectionsPerPod !== undefined) {
+          const data16 = data3.connectionsPerPod;
+          if (!(typeof data16 == 'number' && !(data16 % 1) && !isNaN(data16) && isFinite(data16))) {
+            const err42 = {
+              instancePath: instancePath + '/spec/connectionsPerPod',
+              schemaPath: '#/properties/spec/properties/connectionsPerPod/type',
+              keyword: 'type',
+              params: { type: 'integer' },
+              message: 'must be integer',
+            };
+            if (vErrors === null) {
+              vErrors = [err42];
+            } else {
+              vErrors.push(err42);
+            }
+            errors++;
+          }
+          if (typeof data16 == 'number' && isFinite(data16)) {
+            if (data16 > 100000000 || isNaN(data16)) {
               const err43 = {
-                instancePath: instancePath + '/spec/clusterServices',
-                schemaPath: '#/properties/spec/properties/clusterServices/maxItems',
-                keyword: 'maxItems',
-                params: { limit: 16 },
-                message: 'must NOT have more than 16 items',
+                instancePath: instancePath + '/spec/connectionsPerPod',
+                schemaPath: '#/properties/spec/properties/connectionsPerPod/maximum',
+                keyword: 'maximum',
+                params: { comparison: '<=', limit: 100000000 },
+                message: 'must be <= 100000000',
               };
               if (vErrors === null) {
                 vErrors = [err43];
@@ -24140,12 +24585,47 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            const len4 = data16.length;
+            if (data16 < 0 || isNaN(data16)) {
+              const err44 = {
+                instancePath: instancePath + '/spec/connectionsPerPod',
+                schemaPath: '#/properties/spec/properties/connectionsPerPod/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 0 },
+                message: 'must be >= 0',
+              };
+              if (vErrors === null) {
+                vErrors = [err44];
+              } else {
+                vErrors.push(err44);
+              }
+              errors++;
+            }
+          }
+        }
+        if (data3.clusterServices !== undefined) {
+          const data17 = data3.clusterServices;
+          if (Array.isArray(data17)) {
+            if (data17.length > 16) {
+              const err45 = {
+                instancePath: instancePath + '/spec/clusterServices',
+                schemaPath: '#/properties/spec/properties/clusterServices/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 16 },
+                message: 'must NOT have more than 16 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err45];
+              } else {
+                vErrors.push(err45);
+              }
+              errors++;
+            }
+            const len4 = data17.length;
             for (let i4 = 0; i4 < len4; i4++) {
-              const data17 = data16[i4];
-              if (data17 && typeof data17 == 'object' && !Array.isArray(data17)) {
-                if (data17.namespace === undefined) {
-                  const err44 = {
+              const data18 = data17[i4];
+              if (data18 && typeof data18 == 'object' && !Array.isArray(data18)) {
+                if (data18.namespace === undefined) {
+                  const err46 = {
                     instancePath: instancePath + '/spec/clusterServices/' + i4,
                     schemaPath: '#/properties/spec/properties/clusterServices/items/required',
                     keyword: 'required',
@@ -24153,14 +24633,14 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'namespace' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err44];
+                    vErrors = [err46];
                   } else {
-                    vErrors.push(err44);
+                    vErrors.push(err46);
                   }
                   errors++;
                 }
-                if (data17.name === undefined) {
-                  const err45 = {
+                if (data18.name === undefined) {
+                  const err47 = {
                     instancePath: instancePath + '/spec/clusterServices/' + i4,
                     schemaPath: '#/properties/spec/properties/clusterServices/items/required',
                     keyword: 'required',
@@ -24168,54 +24648,20 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'name' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err45];
+                    vErrors = [err47];
                   } else {
-                    vErrors.push(err45);
+                    vErrors.push(err47);
                   }
                   errors++;
                 }
-                for (const key2 in data17) {
+                for (const key2 in data18) {
                   if (!(key2 === 'namespace' || key2 === 'name')) {
-                    const err46 = {
+                    const err48 = {
                       instancePath: instancePath + '/spec/clusterServices/' + i4,
                       schemaPath: '#/properties/spec/properties/clusterServices/items/additionalProperties',
                       keyword: 'additionalProperties',
                       params: { additionalProperty: key2 },
                       message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err46];
-                    } else {
-                      vErrors.push(err46);
-                    }
-                    errors++;
-                  }
-                }
-                if (data17.namespace !== undefined) {
-                  const data18 = data17.namespace;
-                  if (typeof data18 === 'string') {
-                    if (data18.length > 63) {
-                      const err47 = {
-                        instancePath: instancePath + '/spec/clusterServices/' + i4 + '/namespace',
-                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err47];
-                      } else {
-                        vErrors.push(err47);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err48 = {
-                      instancePath: instancePath + '/spec/clusterServices/' + i4 + '/namespace',
-                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
                     };
                     if (vErrors === null) {
                       vErrors = [err48];
@@ -24225,13 +24671,13 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data17.name !== undefined) {
-                  const data19 = data17.name;
+                if (data18.namespace !== undefined) {
+                  const data19 = data18.namespace;
                   if (typeof data19 === 'string') {
                     if (data19.length > 63) {
                       const err49 = {
-                        instancePath: instancePath + '/spec/clusterServices/' + i4 + '/name',
-                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/maxLength',
+                        instancePath: instancePath + '/spec/clusterServices/' + i4 + '/namespace',
+                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/maxLength',
                         keyword: 'maxLength',
                         params: { limit: 63 },
                         message: 'must NOT have more than 63 characters',
@@ -24245,8 +24691,8 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                     }
                   } else {
                     const err50 = {
-                      instancePath: instancePath + '/spec/clusterServices/' + i4 + '/name',
-                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/type',
+                      instancePath: instancePath + '/spec/clusterServices/' + i4 + '/namespace',
+                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
@@ -24259,8 +24705,42 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
+                if (data18.name !== undefined) {
+                  const data20 = data18.name;
+                  if (typeof data20 === 'string') {
+                    if (data20.length > 63) {
+                      const err51 = {
+                        instancePath: instancePath + '/spec/clusterServices/' + i4 + '/name',
+                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err51];
+                      } else {
+                        vErrors.push(err51);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err52 = {
+                      instancePath: instancePath + '/spec/clusterServices/' + i4 + '/name',
+                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err52];
+                    } else {
+                      vErrors.push(err52);
+                    }
+                    errors++;
+                  }
+                }
               } else {
-                const err51 = {
+                const err53 = {
                   instancePath: instancePath + '/spec/clusterServices/' + i4,
                   schemaPath: '#/properties/spec/properties/clusterServices/items/type',
                   keyword: 'type',
@@ -24268,15 +24748,15 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err51];
+                  vErrors = [err53];
                 } else {
-                  vErrors.push(err51);
+                  vErrors.push(err53);
                 }
                 errors++;
               }
             }
           } else {
-            const err52 = {
+            const err54 = {
               instancePath: instancePath + '/spec/clusterServices',
               schemaPath: '#/properties/spec/properties/clusterServices/type',
               keyword: 'type',
@@ -24284,18 +24764,18 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err52];
+              vErrors = [err54];
             } else {
-              vErrors.push(err52);
+              vErrors.push(err54);
             }
             errors++;
           }
         }
         if (data3.dns !== undefined) {
-          const data20 = data3.dns;
-          if (data20 && typeof data20 == 'object' && !Array.isArray(data20)) {
-            if (data20.service === undefined) {
-              const err53 = {
+          const data21 = data3.dns;
+          if (data21 && typeof data21 == 'object' && !Array.isArray(data21)) {
+            if (data21.service === undefined) {
+              const err55 = {
                 instancePath: instancePath + '/spec/dns',
                 schemaPath: '#/properties/spec/properties/dns/required',
                 keyword: 'required',
@@ -24303,14 +24783,14 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'service' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err53];
+                vErrors = [err55];
               } else {
-                vErrors.push(err53);
+                vErrors.push(err55);
               }
               errors++;
             }
-            if (data20.retentionSeconds === undefined) {
-              const err54 = {
+            if (data21.retentionSeconds === undefined) {
+              const err56 = {
                 instancePath: instancePath + '/spec/dns',
                 schemaPath: '#/properties/spec/properties/dns/required',
                 keyword: 'required',
@@ -24318,15 +24798,15 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'retentionSeconds' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err54];
+                vErrors = [err56];
               } else {
-                vErrors.push(err54);
+                vErrors.push(err56);
               }
               errors++;
             }
-            for (const key3 in data20) {
+            for (const key3 in data21) {
               if (!(key3 === 'service' || key3 === 'retentionSeconds')) {
-                const err55 = {
+                const err57 = {
                   instancePath: instancePath + '/spec/dns',
                   schemaPath: '#/properties/spec/properties/dns/additionalProperties',
                   keyword: 'additionalProperties',
@@ -24334,18 +24814,18 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err55];
+                  vErrors = [err57];
                 } else {
-                  vErrors.push(err55);
+                  vErrors.push(err57);
                 }
                 errors++;
               }
             }
-            if (data20.service !== undefined) {
-              const data21 = data20.service;
-              if (data21 && typeof data21 == 'object' && !Array.isArray(data21)) {
-                if (data21.namespace === undefined) {
-                  const err56 = {
+            if (data21.service !== undefined) {
+              const data22 = data21.service;
+              if (data22 && typeof data22 == 'object' && !Array.isArray(data22)) {
+                if (data22.namespace === undefined) {
+                  const err58 = {
                     instancePath: instancePath + '/spec/dns/service',
                     schemaPath: '#/properties/spec/properties/dns/properties/service/required',
                     keyword: 'required',
@@ -24353,14 +24833,14 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'namespace' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err56];
+                    vErrors = [err58];
                   } else {
-                    vErrors.push(err56);
+                    vErrors.push(err58);
                   }
                   errors++;
                 }
-                if (data21.name === undefined) {
-                  const err57 = {
+                if (data22.name === undefined) {
+                  const err59 = {
                     instancePath: instancePath + '/spec/dns/service',
                     schemaPath: '#/properties/spec/properties/dns/properties/service/required',
                     keyword: 'required',
@@ -24368,55 +24848,20 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'name' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err57];
+                    vErrors = [err59];
                   } else {
-                    vErrors.push(err57);
+                    vErrors.push(err59);
                   }
                   errors++;
                 }
-                for (const key4 in data21) {
+                for (const key4 in data22) {
                   if (!(key4 === 'namespace' || key4 === 'name')) {
-                    const err58 = {
+                    const err60 = {
                       instancePath: instancePath + '/spec/dns/service',
                       schemaPath: '#/properties/spec/properties/dns/properties/service/additionalProperties',
                       keyword: 'additionalProperties',
                       params: { additionalProperty: key4 },
                       message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err58];
-                    } else {
-                      vErrors.push(err58);
-                    }
-                    errors++;
-                  }
-                }
-                if (data21.namespace !== undefined) {
-                  const data22 = data21.namespace;
-                  if (typeof data22 === 'string') {
-                    if (data22.length > 63) {
-                      const err59 = {
-                        instancePath: instancePath + '/spec/dns/service/namespace',
-                        schemaPath:
-                          '#/properties/spec/properties/dns/properties/service/properties/namespace/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err59];
-                      } else {
-                        vErrors.push(err59);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err60 = {
-                      instancePath: instancePath + '/spec/dns/service/namespace',
-                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/namespace/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
                     };
                     if (vErrors === null) {
                       vErrors = [err60];
@@ -24426,13 +24871,14 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data21.name !== undefined) {
-                  const data23 = data21.name;
+                if (data22.namespace !== undefined) {
+                  const data23 = data22.namespace;
                   if (typeof data23 === 'string') {
                     if (data23.length > 63) {
                       const err61 = {
-                        instancePath: instancePath + '/spec/dns/service/name',
-                        schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/maxLength',
+                        instancePath: instancePath + '/spec/dns/service/namespace',
+                        schemaPath:
+                          '#/properties/spec/properties/dns/properties/service/properties/namespace/maxLength',
                         keyword: 'maxLength',
                         params: { limit: 63 },
                         message: 'must NOT have more than 63 characters',
@@ -24446,8 +24892,8 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                     }
                   } else {
                     const err62 = {
-                      instancePath: instancePath + '/spec/dns/service/name',
-                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/type',
+                      instancePath: instancePath + '/spec/dns/service/namespace',
+                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/namespace/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
@@ -24460,8 +24906,42 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
+                if (data22.name !== undefined) {
+                  const data24 = data22.name;
+                  if (typeof data24 === 'string') {
+                    if (data24.length > 63) {
+                      const err63 = {
+                        instancePath: instancePath + '/spec/dns/service/name',
+                        schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err63];
+                      } else {
+                        vErrors.push(err63);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err64 = {
+                      instancePath: instancePath + '/spec/dns/service/name',
+                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err64];
+                    } else {
+                      vErrors.push(err64);
+                    }
+                    errors++;
+                  }
+                }
               } else {
-                const err63 = {
+                const err65 = {
                   instancePath: instancePath + '/spec/dns/service',
                   schemaPath: '#/properties/spec/properties/dns/properties/service/type',
                   keyword: 'type',
@@ -24469,17 +24949,17 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err63];
+                  vErrors = [err65];
                 } else {
-                  vErrors.push(err63);
+                  vErrors.push(err65);
                 }
                 errors++;
               }
             }
-            if (data20.retentionSeconds !== undefined) {
-              const data24 = data20.retentionSeconds;
-              if (!(typeof data24 == 'number' && !(data24 % 1) && !isNaN(data24) && isFinite(data24))) {
-                const err64 = {
+            if (data21.retentionSeconds !== undefined) {
+              const data25 = data21.retentionSeconds;
+              if (!(typeof data25 == 'number' && !(data25 % 1) && !isNaN(data25) && isFinite(data25))) {
+                const err66 = {
                   instancePath: instancePath + '/spec/dns/retentionSeconds',
                   schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/type',
                   keyword: 'type',
@@ -24487,15 +24967,15 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err64];
+                  vErrors = [err66];
                 } else {
-                  vErrors.push(err64);
+                  vErrors.push(err66);
                 }
                 errors++;
               }
-              if (typeof data24 == 'number' && isFinite(data24)) {
-                if (data24 > 604800 || isNaN(data24)) {
-                  const err65 = {
+              if (typeof data25 == 'number' && isFinite(data25)) {
+                if (data25 > 604800 || isNaN(data25)) {
+                  const err67 = {
                     instancePath: instancePath + '/spec/dns/retentionSeconds',
                     schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/maximum',
                     keyword: 'maximum',
@@ -24503,14 +24983,14 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 604800',
                   };
                   if (vErrors === null) {
-                    vErrors = [err65];
+                    vErrors = [err67];
                   } else {
-                    vErrors.push(err65);
+                    vErrors.push(err67);
                   }
                   errors++;
                 }
-                if (data24 < 60 || isNaN(data24)) {
-                  const err66 = {
+                if (data25 < 60 || isNaN(data25)) {
+                  const err68 = {
                     instancePath: instancePath + '/spec/dns/retentionSeconds',
                     schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/minimum',
                     keyword: 'minimum',
@@ -24518,16 +24998,16 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 60',
                   };
                   if (vErrors === null) {
-                    vErrors = [err66];
+                    vErrors = [err68];
                   } else {
-                    vErrors.push(err66);
+                    vErrors.push(err68);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err67 = {
+            const err69 = {
               instancePath: instancePath + '/spec/dns',
               schemaPath: '#/properties/spec/properties/dns/type',
               keyword: 'type',
@@ -24535,53 +25015,23 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err67];
+              vErrors = [err69];
             } else {
-              vErrors.push(err67);
+              vErrors.push(err69);
             }
             errors++;
           }
         }
         if (data3.bfd !== undefined) {
-          const data25 = data3.bfd;
-          if (data25 && typeof data25 == 'object' && !Array.isArray(data25)) {
-            if (data25.minRxMilliseconds === undefined) {
-              const err68 = {
+          const data26 = data3.bfd;
+          if (data26 && typeof data26 == 'object' && !Array.isArray(data26)) {
+            if (data26.minRxMilliseconds === undefined) {
+              const err70 = {
                 instancePath: instancePath + '/spec/bfd',
                 schemaPath: '#/properties/spec/properties/bfd/required',
                 keyword: 'required',
                 params: { missingProperty: 'minRxMilliseconds' },
                 message: "must have required property '" + 'minRxMilliseconds' + "'",
-              };
-              if (vErrors === null) {
-                vErrors = [err68];
-              } else {
-                vErrors.push(err68);
-              }
-              errors++;
-            }
-            if (data25.minTxMilliseconds === undefined) {
-              const err69 = {
-                instancePath: instancePath + '/spec/bfd',
-                schemaPath: '#/properties/spec/properties/bfd/required',
-                keyword: 'required',
-                params: { missingProperty: 'minTxMilliseconds' },
-                message: "must have required property '" + 'minTxMilliseconds' + "'",
-              };
-              if (vErrors === null) {
-                vErrors = [err69];
-              } else {
-                vErrors.push(err69);
-              }
-              errors++;
-            }
-            if (data25.multiplier === undefined) {
-              const err70 = {
-                instancePath: instancePath + '/spec/bfd',
-                schemaPath: '#/properties/spec/properties/bfd/required',
-                keyword: 'required',
-                params: { missingProperty: 'multiplier' },
-                message: "must have required property '" + 'multiplier' + "'",
               };
               if (vErrors === null) {
                 vErrors = [err70];
@@ -24590,9 +25040,39 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            for (const key5 in data25) {
+            if (data26.minTxMilliseconds === undefined) {
+              const err71 = {
+                instancePath: instancePath + '/spec/bfd',
+                schemaPath: '#/properties/spec/properties/bfd/required',
+                keyword: 'required',
+                params: { missingProperty: 'minTxMilliseconds' },
+                message: "must have required property '" + 'minTxMilliseconds' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err71];
+              } else {
+                vErrors.push(err71);
+              }
+              errors++;
+            }
+            if (data26.multiplier === undefined) {
+              const err72 = {
+                instancePath: instancePath + '/spec/bfd',
+                schemaPath: '#/properties/spec/properties/bfd/required',
+                keyword: 'required',
+                params: { missingProperty: 'multiplier' },
+                message: "must have required property '" + 'multiplier' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err72];
+              } else {
+                vErrors.push(err72);
+              }
+              errors++;
+            }
+            for (const key5 in data26) {
               if (!(key5 === 'minRxMilliseconds' || key5 === 'minTxMilliseconds' || key5 === 'multiplier')) {
-                const err71 = {
+                const err73 = {
                   instancePath: instancePath + '/spec/bfd',
                   schemaPath: '#/properties/spec/properties/bfd/additionalProperties',
                   keyword: 'additionalProperties',
@@ -24600,17 +25080,17 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err71];
+                  vErrors = [err73];
                 } else {
-                  vErrors.push(err71);
+                  vErrors.push(err73);
                 }
                 errors++;
               }
             }
-            if (data25.minRxMilliseconds !== undefined) {
-              const data26 = data25.minRxMilliseconds;
-              if (!(typeof data26 == 'number' && !(data26 % 1) && !isNaN(data26) && isFinite(data26))) {
-                const err72 = {
+            if (data26.minRxMilliseconds !== undefined) {
+              const data27 = data26.minRxMilliseconds;
+              if (!(typeof data27 == 'number' && !(data27 % 1) && !isNaN(data27) && isFinite(data27))) {
+                const err74 = {
                   instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
                   schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/type',
                   keyword: 'type',
@@ -24618,15 +25098,15 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err72];
+                  vErrors = [err74];
                 } else {
-                  vErrors.push(err72);
+                  vErrors.push(err74);
                 }
                 errors++;
               }
-              if (typeof data26 == 'number' && isFinite(data26)) {
-                if (data26 > 60000 || isNaN(data26)) {
-                  const err73 = {
+              if (typeof data27 == 'number' && isFinite(data27)) {
+                if (data27 > 60000 || isNaN(data27)) {
+                  const err75 = {
                     instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
                     schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/maximum',
                     keyword: 'maximum',
@@ -24634,54 +25114,19 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 60000',
                   };
                   if (vErrors === null) {
-                    vErrors = [err73];
+                    vErrors = [err75];
                   } else {
-                    vErrors.push(err73);
+                    vErrors.push(err75);
                   }
                   errors++;
                 }
-                if (data26 < 100 || isNaN(data26)) {
-                  const err74 = {
+                if (data27 < 100 || isNaN(data27)) {
+                  const err76 = {
                     instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
                     schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/minimum',
                     keyword: 'minimum',
                     params: { comparison: '>=', limit: 100 },
                     message: 'must be >= 100',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err74];
-                  } else {
-                    vErrors.push(err74);
-                  }
-                  errors++;
-                }
-              }
-            }
-            if (data25.minTxMilliseconds !== undefined) {
-              const data27 = data25.minTxMilliseconds;
-              if (!(typeof data27 == 'number' && !(data27 % 1) && !isNaN(data27) && isFinite(data27))) {
-                const err75 = {
-                  instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                  schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/type',
-                  keyword: 'type',
-                  params: { type: 'integer' },
-                  message: 'must be integer',
-                };
-                if (vErrors === null) {
-                  vErrors = [err75];
-                } else {
-                  vErrors.push(err75);
-                }
-                errors++;
-              }
-              if (typeof data27 == 'number' && isFinite(data27)) {
-                if (data27 > 60000 || isNaN(data27)) {
-                  const err76 = {
-                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/maximum',
-                    keyword: 'maximum',
-                    params: { comparison: '<=', limit: 60000 },
-                    message: 'must be <= 60000',
                   };
                   if (vErrors === null) {
                     vErrors = [err76];
@@ -24690,48 +25135,48 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data27 < 100 || isNaN(data27)) {
-                  const err77 = {
-                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/minimum',
-                    keyword: 'minimum',
-                    params: { comparison: '>=', limit: 100 },
-                    message: 'must be >= 100',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err77];
-                  } else {
-                    vErrors.push(err77);
-                  }
-                  errors++;
-                }
               }
             }
-            if (data25.multiplier !== undefined) {
-              const data28 = data25.multiplier;
+            if (data26.minTxMilliseconds !== undefined) {
+              const data28 = data26.minTxMilliseconds;
               if (!(typeof data28 == 'number' && !(data28 % 1) && !isNaN(data28) && isFinite(data28))) {
-                const err78 = {
-                  instancePath: instancePath + '/spec/bfd/multiplier',
-                  schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/type',
+                const err77 = {
+                  instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                  schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/type',
                   keyword: 'type',
                   params: { type: 'integer' },
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err78];
+                  vErrors = [err77];
                 } else {
-                  vErrors.push(err78);
+                  vErrors.push(err77);
                 }
                 errors++;
               }
               if (typeof data28 == 'number' && isFinite(data28)) {
-                if (data28 > 20 || isNaN(data28)) {
-                  const err79 = {
-                    instancePath: instancePath + '/spec/bfd/multiplier',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/maximum',
+                if (data28 > 60000 || isNaN(data28)) {
+                  const err78 = {
+                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/maximum',
                     keyword: 'maximum',
-                    params: { comparison: '<=', limit: 20 },
-                    message: 'must be <= 20',
+                    params: { comparison: '<=', limit: 60000 },
+                    message: 'must be <= 60000',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err78];
+                  } else {
+                    vErrors.push(err78);
+                  }
+                  errors++;
+                }
+                if (data28 < 100 || isNaN(data28)) {
+                  const err79 = {
+                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 100 },
+                    message: 'must be >= 100',
                   };
                   if (vErrors === null) {
                     vErrors = [err79];
@@ -24740,8 +25185,43 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data28 < 2 || isNaN(data28)) {
-                  const err80 = {
+              }
+            }
+            if (data26.multiplier !== undefined) {
+              const data29 = data26.multiplier;
+              if (!(typeof data29 == 'number' && !(data29 % 1) && !isNaN(data29) && isFinite(data29))) {
+                const err80 = {
+                  instancePath: instancePath + '/spec/bfd/multiplier',
+                  schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err80];
+                } else {
+                  vErrors.push(err80);
+                }
+                errors++;
+              }
+              if (typeof data29 == 'number' && isFinite(data29)) {
+                if (data29 > 20 || isNaN(data29)) {
+                  const err81 = {
+                    instancePath: instancePath + '/spec/bfd/multiplier',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 20 },
+                    message: 'must be <= 20',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err81];
+                  } else {
+                    vErrors.push(err81);
+                  }
+                  errors++;
+                }
+                if (data29 < 2 || isNaN(data29)) {
+                  const err82 = {
                     instancePath: instancePath + '/spec/bfd/multiplier',
                     schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/minimum',
                     keyword: 'minimum',
@@ -24749,16 +25229,16 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 2',
                   };
                   if (vErrors === null) {
-                    vErrors = [err80];
+                    vErrors = [err82];
                   } else {
-                    vErrors.push(err80);
+                    vErrors.push(err82);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err81 = {
+            const err83 = {
               instancePath: instancePath + '/spec/bfd',
               schemaPath: '#/properties/spec/properties/bfd/type',
               keyword: 'type',
@@ -24766,18 +25246,18 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err81];
+              vErrors = [err83];
             } else {
-              vErrors.push(err81);
+              vErrors.push(err83);
             }
             errors++;
           }
         }
         if (data3.mirroring !== undefined) {
-          const data29 = data3.mirroring;
-          if (data29 && typeof data29 == 'object' && !Array.isArray(data29)) {
-            if (data29.nodeInterfaces === undefined) {
-              const err82 = {
+          const data30 = data3.mirroring;
+          if (data30 && typeof data30 == 'object' && !Array.isArray(data30)) {
+            if (data30.nodeInterfaces === undefined) {
+              const err84 = {
                 instancePath: instancePath + '/spec/mirroring',
                 schemaPath: '#/properties/spec/properties/mirroring/required',
                 keyword: 'required',
@@ -24785,55 +25265,20 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'nodeInterfaces' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err82];
+                vErrors = [err84];
               } else {
-                vErrors.push(err82);
+                vErrors.push(err84);
               }
               errors++;
             }
-            for (const key6 in data29) {
+            for (const key6 in data30) {
               if (!(key6 === 'nodeInterfaces' || key6 === 'collectors' || key6 === 'namespaceSelector')) {
-                const err83 = {
+                const err85 = {
                   instancePath: instancePath + '/spec/mirroring',
                   schemaPath: '#/properties/spec/properties/mirroring/additionalProperties',
                   keyword: 'additionalProperties',
                   params: { additionalProperty: key6 },
                   message: 'must NOT have additional properties',
-                };
-                if (vErrors === null) {
-                  vErrors = [err83];
-                } else {
-                  vErrors.push(err83);
-                }
-                errors++;
-              }
-            }
-            if (data29.nodeInterfaces !== undefined) {
-              const data30 = data29.nodeInterfaces;
-              if (typeof data30 !== 'string') {
-                const err84 = {
-                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
-                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
-                };
-                if (vErrors === null) {
-                  vErrors = [err84];
-                } else {
-                  vErrors.push(err84);
-                }
-                errors++;
-              }
-              if (!(data30 === 'Allowed' || data30 === 'Denied')) {
-                const err85 = {
-                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
-                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/enum',
-                  keyword: 'enum',
-                  params: {
-                    allowedValues: schema26.properties.spec.properties.mirroring.properties.nodeInterfaces.enum,
-                  },
-                  message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
                   vErrors = [err85];
@@ -24843,11 +25288,46 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data29.collectors !== undefined) {
-              const data31 = data29.collectors;
-              if (Array.isArray(data31)) {
-                if (data31.length > 32) {
-                  const err86 = {
+            if (data30.nodeInterfaces !== undefined) {
+              const data31 = data30.nodeInterfaces;
+              if (typeof data31 !== 'string') {
+                const err86 = {
+                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
+                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err86];
+                } else {
+                  vErrors.push(err86);
+                }
+                errors++;
+              }
+              if (!(data31 === 'Allowed' || data31 === 'Denied')) {
+                const err87 = {
+                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
+                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/enum',
+                  keyword: 'enum',
+                  params: {
+                    allowedValues: schema27.properties.spec.properties.mirroring.properties.nodeInterfaces.enum,
+                  },
+                  message: 'must be equal to one of the allowed values',
+                };
+                if (vErrors === null) {
+                  vErrors = [err87];
+                } else {
+                  vErrors.push(err87);
+                }
+                errors++;
+              }
+            }
+            if (data30.collectors !== undefined) {
+              const data32 = data30.collectors;
+              if (Array.isArray(data32)) {
+                if (data32.length > 32) {
+                  const err88 = {
                     instancePath: instancePath + '/spec/mirroring/collectors',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/maxItems',
                     keyword: 'maxItems',
@@ -24855,18 +25335,18 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 32 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err86];
+                    vErrors = [err88];
                   } else {
-                    vErrors.push(err86);
+                    vErrors.push(err88);
                   }
                   errors++;
                 }
-                const len5 = data31.length;
+                const len5 = data32.length;
                 for (let i5 = 0; i5 < len5; i5++) {
-                  const data32 = data31[i5];
-                  if (typeof data32 === 'string') {
-                    if (data32.length > 64) {
-                      const err87 = {
+                  const data33 = data32[i5];
+                  if (typeof data33 === 'string') {
+                    if (data33.length > 64) {
+                      const err89 = {
                         instancePath: instancePath + '/spec/mirroring/collectors/' + i5,
                         schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/items/maxLength',
                         keyword: 'maxLength',
@@ -24874,14 +25354,14 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 64 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err87];
+                        vErrors = [err89];
                       } else {
-                        vErrors.push(err87);
+                        vErrors.push(err89);
                       }
                       errors++;
                     }
                   } else {
-                    const err88 = {
+                    const err90 = {
                       instancePath: instancePath + '/spec/mirroring/collectors/' + i5,
                       schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/items/type',
                       keyword: 'type',
@@ -24889,25 +25369,25 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err88];
+                      vErrors = [err90];
                     } else {
-                      vErrors.push(err88);
+                      vErrors.push(err90);
                     }
                     errors++;
                   }
                 }
-                let i6 = data31.length;
+                let i6 = data32.length;
                 let j0;
                 if (i6 > 1) {
                   const indices0 = {};
                   for (; i6--; ) {
-                    const item0 = data31[i6];
+                    const item0 = data32[i6];
                     if (typeof item0 !== 'string') {
                       continue;
                     }
                     if (typeof indices0[item0] == 'number') {
                       j0 = indices0[item0];
-                      const err89 = {
+                      const err91 = {
                         instancePath: instancePath + '/spec/mirroring/collectors',
                         schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/uniqueItems',
                         keyword: 'uniqueItems',
@@ -24915,9 +25395,9 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have duplicate items (items ## ' + j0 + ' and ' + i6 + ' are identical)',
                       };
                       if (vErrors === null) {
-                        vErrors = [err89];
+                        vErrors = [err91];
                       } else {
-                        vErrors.push(err89);
+                        vErrors.push(err91);
                       }
                       errors++;
                       break;
@@ -24926,7 +25406,7 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                 }
               } else {
-                const err90 = {
+                const err92 = {
                   instancePath: instancePath + '/spec/mirroring/collectors',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/type',
                   keyword: 'type',
@@ -24934,19 +25414,19 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err90];
+                  vErrors = [err92];
                 } else {
-                  vErrors.push(err90);
+                  vErrors.push(err92);
                 }
                 errors++;
               }
             }
-            if (data29.namespaceSelector !== undefined) {
-              const data33 = data29.namespaceSelector;
-              if (data33 && typeof data33 == 'object' && !Array.isArray(data33)) {
-                for (const key7 in data33) {
+            if (data30.namespaceSelector !== undefined) {
+              const data34 = data30.namespaceSelector;
+              if (data34 && typeof data34 == 'object' && !Array.isArray(data34)) {
+                for (const key7 in data34) {
                   if (!(key7 === 'matchLabels' || key7 === 'matchExpressions')) {
-                    const err91 = {
+                    const err93 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/additionalProperties',
@@ -24955,18 +25435,18 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
-                      vErrors = [err91];
+                      vErrors = [err93];
                     } else {
-                      vErrors.push(err91);
+                      vErrors.push(err93);
                     }
                     errors++;
                   }
                 }
-                if (data33.matchLabels !== undefined) {
-                  const data34 = data33.matchLabels;
-                  if (data34 && typeof data34 == 'object' && !Array.isArray(data34)) {
-                    if (Object.keys(data34).length > 32) {
-                      const err92 = {
+                if (data34.matchLabels !== undefined) {
+                  const data35 = data34.matchLabels;
+                  if (data35 && typeof data35 == 'object' && !Array.isArray(data35)) {
+                    if (Object.keys(data35).length > 32) {
+                      const err94 = {
                         instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchLabels',
                         schemaPath:
                           '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/maxProperties',
@@ -24975,17 +25455,17 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 32 properties',
                       };
                       if (vErrors === null) {
-                        vErrors = [err92];
+                        vErrors = [err94];
                       } else {
-                        vErrors.push(err92);
+                        vErrors.push(err94);
                       }
                       errors++;
                     }
-                    for (const key8 in data34) {
-                      const data35 = data34[key8];
-                      if (typeof data35 === 'string') {
-                        if (data35.length > 63) {
-                          const err93 = {
+                    for (const key8 in data35) {
+                      const data36 = data35[key8];
+                      if (typeof data36 === 'string') {
+                        if (data36.length > 63) {
+                          const err95 = {
                             instancePath:
                               instancePath +
                               '/spec/mirroring/namespaceSelector/matchLabels/' +
@@ -24997,14 +25477,14 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 63 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err93];
+                            vErrors = [err95];
                           } else {
-                            vErrors.push(err93);
+                            vErrors.push(err95);
                           }
                           errors++;
                         }
                       } else {
-                        const err94 = {
+                        const err96 = {
                           instancePath:
                             instancePath +
                             '/spec/mirroring/namespaceSelector/matchLabels/' +
@@ -25016,15 +25496,15 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be string',
                         };
                         if (vErrors === null) {
-                          vErrors = [err94];
+                          vErrors = [err96];
                         } else {
-                          vErrors.push(err94);
+                          vErrors.push(err96);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err95 = {
+                    const err97 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchLabels',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/type',
@@ -25033,18 +25513,18 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err95];
+                      vErrors = [err97];
                     } else {
-                      vErrors.push(err95);
+                      vErrors.push(err97);
                     }
                     errors++;
                   }
                 }
-                if (data33.matchExpressions !== undefined) {
-                  const data36 = data33.matchExpressions;
-                  if (Array.isArray(data36)) {
-                    if (data36.length > 16) {
-                      const err96 = {
+                if (data34.matchExpressions !== undefined) {
+                  const data37 = data34.matchExpressions;
+                  if (Array.isArray(data37)) {
+                    if (data37.length > 16) {
+                      const err98 = {
                         instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions',
                         schemaPath:
                           '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/maxItems',
@@ -25053,18 +25533,18 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 16 items',
                       };
                       if (vErrors === null) {
-                        vErrors = [err96];
+                        vErrors = [err98];
                       } else {
-                        vErrors.push(err96);
+                        vErrors.push(err98);
                       }
                       errors++;
                     }
-                    const len6 = data36.length;
+                    const len6 = data37.length;
                     for (let i7 = 0; i7 < len6; i7++) {
-                      const data37 = data36[i7];
-                      if (data37 && typeof data37 == 'object' && !Array.isArray(data37)) {
-                        if (data37.key === undefined) {
-                          const err97 = {
+                      const data38 = data37[i7];
+                      if (data38 && typeof data38 == 'object' && !Array.isArray(data38)) {
+                        if (data38.key === undefined) {
+                          const err99 = {
                             instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i7,
                             schemaPath:
                               '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/required',
@@ -25073,14 +25553,14 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                             message: "must have required property '" + 'key' + "'",
                           };
                           if (vErrors === null) {
-                            vErrors = [err97];
+                            vErrors = [err99];
                           } else {
-                            vErrors.push(err97);
+                            vErrors.push(err99);
                           }
                           errors++;
                         }
-                        if (data37.operator === undefined) {
-                          const err98 = {
+                        if (data38.operator === undefined) {
+                          const err100 = {
                             instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i7,
                             schemaPath:
                               '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/required',
@@ -25089,59 +25569,21 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                             message: "must have required property '" + 'operator' + "'",
                           };
                           if (vErrors === null) {
-                            vErrors = [err98];
+                            vErrors = [err100];
                           } else {
-                            vErrors.push(err98);
+                            vErrors.push(err100);
                           }
                           errors++;
                         }
-                        for (const key9 in data37) {
+                        for (const key9 in data38) {
                           if (!(key9 === 'key' || key9 === 'operator' || key9 === 'values')) {
-                            const err99 = {
+                            const err101 = {
                               instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i7,
                               schemaPath:
                                 '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/additionalProperties',
                               keyword: 'additionalProperties',
                               params: { additionalProperty: key9 },
                               message: 'must NOT have additional properties',
-                            };
-                            if (vErrors === null) {
-                              vErrors = [err99];
-                            } else {
-                              vErrors.push(err99);
-                            }
-                            errors++;
-                          }
-                        }
-                        if (data37.key !== undefined) {
-                          const data38 = data37.key;
-                          if (typeof data38 === 'string') {
-                            if (data38.length > 317) {
-                              const err100 = {
-                                instancePath:
-                                  instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i7 + '/key',
-                                schemaPath:
-                                  '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/maxLength',
-                                keyword: 'maxLength',
-                                params: { limit: 317 },
-                                message: 'must NOT have more than 317 characters',
-                              };
-                              if (vErrors === null) {
-                                vErrors = [err100];
-                              } else {
-                                vErrors.push(err100);
-                              }
-                              errors++;
-                            }
-                          } else {
-                            const err101 = {
-                              instancePath:
-                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i7 + '/key',
-                              schemaPath:
-                                '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/type',
-                              keyword: 'type',
-                              params: { type: 'string' },
-                              message: 'must be string',
                             };
                             if (vErrors === null) {
                               vErrors = [err101];
@@ -25151,40 +25593,35 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                             errors++;
                           }
                         }
-                        if (data37.operator !== undefined) {
-                          const data39 = data37.operator;
-                          if (typeof data39 !== 'string') {
-                            const err102 = {
+                        if (data38.key !== undefined) {
+                          const data39 = data38.key;
+                          if (typeof data39 === 'string') {
+                            if (data39.length > 317) {
+                              const err102 = {
+                                instancePath:
+                                  instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i7 + '/key',
+                                schemaPath:
+                                  '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/maxLength',
+                                keyword: 'maxLength',
+                                params: { limit: 317 },
+                                message: 'must NOT have more than 317 characters',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err102];
+                              } else {
+                                vErrors.push(err102);
+                              }
+                              errors++;
+                            }
+                          } else {
+                            const err103 = {
                               instancePath:
-                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i7 + '/operator',
+                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i7 + '/key',
                               schemaPath:
-                                '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/operator/type',
+                                '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/type',
                               keyword: 'type',
                               params: { type: 'string' },
                               message: 'must be string',
-                            };
-                            if (vErrors === null) {
-                              vErrors = [err102];
-                            } else {
-                              vErrors.push(err102);
-                            }
-                            errors++;
-                          }
-                          if (
-                            !(data39 === 'In' || data39 === 'NotIn' || data39 === 'Exists' || data39 === 'DoesNotExist')
-                          ) {
-                            const err103 = {
-                              instancePath:
-                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i7 + '/operator',
-                              schemaPath:
-                                '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/operator/enum',
-                              keyword: 'enum',
-                              params: {
-                                allowedValues:
-                                  schema26.properties.spec.properties.mirroring.properties.namespaceSelector.properties
-                                    .matchExpressions.items.properties.operator.enum,
-                              },
-                              message: 'must be equal to one of the allowed values',
                             };
                             if (vErrors === null) {
                               vErrors = [err103];
@@ -25194,11 +25631,54 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                             errors++;
                           }
                         }
-                        if (data37.values !== undefined) {
-                          const data40 = data37.values;
-                          if (Array.isArray(data40)) {
-                            if (data40.length > 32) {
-                              const err104 = {
+                        if (data38.operator !== undefined) {
+                          const data40 = data38.operator;
+                          if (typeof data40 !== 'string') {
+                            const err104 = {
+                              instancePath:
+                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i7 + '/operator',
+                              schemaPath:
+                                '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/operator/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err104];
+                            } else {
+                              vErrors.push(err104);
+                            }
+                            errors++;
+                          }
+                          if (
+                            !(data40 === 'In' || data40 === 'NotIn' || data40 === 'Exists' || data40 === 'DoesNotExist')
+                          ) {
+                            const err105 = {
+                              instancePath:
+                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i7 + '/operator',
+                              schemaPath:
+                                '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/operator/enum',
+                              keyword: 'enum',
+                              params: {
+                                allowedValues:
+                                  schema27.properties.spec.properties.mirroring.properties.namespaceSelector.properties
+                                    .matchExpressions.items.properties.operator.enum,
+                              },
+                              message: 'must be equal to one of the allowed values',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err105];
+                            } else {
+                              vErrors.push(err105);
+                            }
+                            errors++;
+                          }
+                        }
+                        if (data38.values !== undefined) {
+                          const data41 = data38.values;
+                          if (Array.isArray(data41)) {
+                            if (data41.length > 32) {
+                              const err106 = {
                                 instancePath:
                                   instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i7 + '/values',
                                 schemaPath:
@@ -25208,18 +25688,18 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 32 items',
                               };
                               if (vErrors === null) {
-                                vErrors = [err104];
+                                vErrors = [err106];
                               } else {
-                                vErrors.push(err104);
+                                vErrors.push(err106);
                               }
                               errors++;
                             }
-                            const len7 = data40.length;
+                            const len7 = data41.length;
                             for (let i8 = 0; i8 < len7; i8++) {
-                              const data41 = data40[i8];
-                              if (typeof data41 === 'string') {
-                                if (data41.length > 63) {
-                                  const err105 = {
+                              const data42 = data41[i8];
+                              if (typeof data42 === 'string') {
+                                if (data42.length > 63) {
+                                  const err107 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/mirroring/namespaceSelector/matchExpressions/' +
@@ -25233,14 +25713,14 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 63 characters',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err105];
+                                    vErrors = [err107];
                                   } else {
-                                    vErrors.push(err105);
+                                    vErrors.push(err107);
                                   }
                                   errors++;
                                 }
                               } else {
-                                const err106 = {
+                                const err108 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/mirroring/namespaceSelector/matchExpressions/' +
@@ -25254,15 +25734,15 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err106];
+                                  vErrors = [err108];
                                 } else {
-                                  vErrors.push(err106);
+                                  vErrors.push(err108);
                                 }
                                 errors++;
                               }
                             }
                           } else {
-                            const err107 = {
+                            const err109 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i7 + '/values',
                               schemaPath:
@@ -25272,15 +25752,15 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be array',
                             };
                             if (vErrors === null) {
-                              vErrors = [err107];
+                              vErrors = [err109];
                             } else {
-                              vErrors.push(err107);
+                              vErrors.push(err109);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err108 = {
+                        const err110 = {
                           instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i7,
                           schemaPath:
                             '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/type',
@@ -25289,15 +25769,15 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be object',
                         };
                         if (vErrors === null) {
-                          vErrors = [err108];
+                          vErrors = [err110];
                         } else {
-                          vErrors.push(err108);
+                          vErrors.push(err110);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err109 = {
+                    const err111 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/type',
@@ -25306,56 +25786,20 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be array',
                     };
                     if (vErrors === null) {
-                      vErrors = [err109];
+                      vErrors = [err111];
                     } else {
-                      vErrors.push(err109);
+                      vErrors.push(err111);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err110 = {
+                const err112 = {
                   instancePath: instancePath + '/spec/mirroring/namespaceSelector',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/namespaceSelector/type',
                   keyword: 'type',
                   params: { type: 'object' },
                   message: 'must be object',
-                };
-                if (vErrors === null) {
-                  vErrors = [err110];
-                } else {
-                  vErrors.push(err110);
-                }
-                errors++;
-              }
-            }
-          } else {
-            const err111 = {
-              instancePath: instancePath + '/spec/mirroring',
-              schemaPath: '#/properties/spec/properties/mirroring/type',
-              keyword: 'type',
-              params: { type: 'object' },
-              message: 'must be object',
-            };
-            if (vErrors === null) {
-              vErrors = [err111];
-            } else {
-              vErrors.push(err111);
-            }
-            errors++;
-          }
-        }
-        if (data3.database !== undefined) {
-          const data42 = data3.database;
-          if (data42 && typeof data42 == 'object' && !Array.isArray(data42)) {
-            for (const key10 in data42) {
-              if (!(key10 === 'northbound' || key10 === 'southbound' || key10 === 'tlsSecret')) {
-                const err112 = {
-                  instancePath: instancePath + '/spec/database',
-                  schemaPath: '#/properties/spec/properties/database/additionalProperties',
-                  keyword: 'additionalProperties',
-                  params: { additionalProperty: key10 },
-                  message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
                   vErrors = [err112];
@@ -25365,11 +25809,47 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data42.northbound !== undefined) {
-              const data43 = data42.northbound;
-              if (Array.isArray(data43)) {
-                if (data43.length > 5) {
-                  const err113 = {
+          } else {
+            const err113 = {
+              instancePath: instancePath + '/spec/mirroring',
+              schemaPath: '#/properties/spec/properties/mirroring/type',
+              keyword: 'type',
+              params: { type: 'object' },
+              message: 'must be object',
+            };
+            if (vErrors === null) {
+              vErrors = [err113];
+            } else {
+              vErrors.push(err113);
+            }
+            errors++;
+          }
+        }
+        if (data3.database !== undefined) {
+          const data43 = data3.database;
+          if (data43 && typeof data43 == 'object' && !Array.isArray(data43)) {
+            for (const key10 in data43) {
+              if (!(key10 === 'northbound' || key10 === 'southbound' || key10 === 'tlsSecret')) {
+                const err114 = {
+                  instancePath: instancePath + '/spec/database',
+                  schemaPath: '#/properties/spec/properties/database/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key10 },
+                  message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err114];
+                } else {
+                  vErrors.push(err114);
+                }
+                errors++;
+              }
+            }
+            if (data43.northbound !== undefined) {
+              const data44 = data43.northbound;
+              if (Array.isArray(data44)) {
+                if (data44.length > 5) {
+                  const err115 = {
                     instancePath: instancePath + '/spec/database/northbound',
                     schemaPath: '#/properties/spec/properties/database/properties/northbound/maxItems',
                     keyword: 'maxItems',
@@ -25377,14 +25857,14 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 5 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err113];
+                    vErrors = [err115];
                   } else {
-                    vErrors.push(err113);
+                    vErrors.push(err115);
                   }
                   errors++;
                 }
-                if (data43.length < 1) {
-                  const err114 = {
+                if (data44.length < 1) {
+                  const err116 = {
                     instancePath: instancePath + '/spec/database/northbound',
                     schemaPath: '#/properties/spec/properties/database/properties/northbound/minItems',
                     keyword: 'minItems',
@@ -25392,18 +25872,18 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err114];
+                    vErrors = [err116];
                   } else {
-                    vErrors.push(err114);
+                    vErrors.push(err116);
                   }
                   errors++;
                 }
-                const len8 = data43.length;
+                const len8 = data44.length;
                 for (let i9 = 0; i9 < len8; i9++) {
-                  const data44 = data43[i9];
-                  if (typeof data44 === 'string') {
-                    if (data44.length > 253) {
-                      const err115 = {
+                  const data45 = data44[i9];
+                  if (typeof data45 === 'string') {
+                    if (data45.length > 253) {
+                      const err117 = {
                         instancePath: instancePath + '/spec/database/northbound/' + i9,
                         schemaPath: '#/properties/spec/properties/database/properties/northbound/items/maxLength',
                         keyword: 'maxLength',
@@ -25411,14 +25891,14 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 253 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err115];
+                        vErrors = [err117];
                       } else {
-                        vErrors.push(err115);
+                        vErrors.push(err117);
                       }
                       errors++;
                     }
                   } else {
-                    const err116 = {
+                    const err118 = {
                       instancePath: instancePath + '/spec/database/northbound/' + i9,
                       schemaPath: '#/properties/spec/properties/database/properties/northbound/items/type',
                       keyword: 'type',
@@ -25426,15 +25906,15 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err116];
+                      vErrors = [err118];
                     } else {
-                      vErrors.push(err116);
+                      vErrors.push(err118);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err117 = {
+                const err119 = {
                   instancePath: instancePath + '/spec/database/northbound',
                   schemaPath: '#/properties/spec/properties/database/properties/northbound/type',
                   keyword: 'type',
@@ -25442,18 +25922,18 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err117];
+                  vErrors = [err119];
                 } else {
-                  vErrors.push(err117);
+                  vErrors.push(err119);
                 }
                 errors++;
               }
             }
-            if (data42.southbound !== undefined) {
-              const data45 = data42.southbound;
-              if (Array.isArray(data45)) {
-                if (data45.length > 5) {
-                  const err118 = {
+            if (data43.southbound !== undefined) {
+              const data46 = data43.southbound;
+              if (Array.isArray(data46)) {
+                if (data46.length > 5) {
+                  const err120 = {
                     instancePath: instancePath + '/spec/database/southbound',
                     schemaPath: '#/properties/spec/properties/database/properties/southbound/maxItems',
                     keyword: 'maxItems',
@@ -25461,14 +25941,14 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 5 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err118];
+                    vErrors = [err120];
                   } else {
-                    vErrors.push(err118);
+                    vErrors.push(err120);
                   }
                   errors++;
                 }
-                if (data45.length < 1) {
-                  const err119 = {
+                if (data46.length < 1) {
+                  const err121 = {
                     instancePath: instancePath + '/spec/database/southbound',
                     schemaPath: '#/properties/spec/properties/database/properties/southbound/minItems',
                     keyword: 'minItems',
@@ -25476,18 +25956,18 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err119];
+                    vErrors = [err121];
                   } else {
-                    vErrors.push(err119);
+                    vErrors.push(err121);
                   }
                   errors++;
                 }
-                const len9 = data45.length;
+                const len9 = data46.length;
                 for (let i10 = 0; i10 < len9; i10++) {
-                  const data46 = data45[i10];
-                  if (typeof data46 === 'string') {
-                    if (data46.length > 253) {
-                      const err120 = {
+                  const data47 = data46[i10];
+                  if (typeof data47 === 'string') {
+                    if (data47.length > 253) {
+                      const err122 = {
                         instancePath: instancePath + '/spec/database/southbound/' + i10,
                         schemaPath: '#/properties/spec/properties/database/properties/southbound/items/maxLength',
                         keyword: 'maxLength',
@@ -25495,14 +25975,14 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 253 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err120];
+                        vErrors = [err122];
                       } else {
-                        vErrors.push(err120);
+                        vErrors.push(err122);
                       }
                       errors++;
                     }
                   } else {
-                    const err121 = {
+                    const err123 = {
                       instancePath: instancePath + '/spec/database/southbound/' + i10,
                       schemaPath: '#/properties/spec/properties/database/properties/southbound/items/type',
                       keyword: 'type',
@@ -25510,54 +25990,20 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err121];
+                      vErrors = [err123];
                     } else {
-                      vErrors.push(err121);
+                      vErrors.push(err123);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err122 = {
+                const err124 = {
                   instancePath: instancePath + '/spec/database/southbound',
                   schemaPath: '#/properties/spec/properties/database/properties/southbound/type',
                   keyword: 'type',
                   params: { type: 'array' },
                   message: 'must be array',
-                };
-                if (vErrors === null) {
-                  vErrors = [err122];
-                } else {
-                  vErrors.push(err122);
-                }
-                errors++;
-              }
-            }
-            if (data42.tlsSecret !== undefined) {
-              const data47 = data42.tlsSecret;
-              if (typeof data47 === 'string') {
-                if (data47.length > 253) {
-                  const err123 = {
-                    instancePath: instancePath + '/spec/database/tlsSecret',
-                    schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/maxLength',
-                    keyword: 'maxLength',
-                    params: { limit: 253 },
-                    message: 'must NOT have more than 253 characters',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err123];
-                  } else {
-                    vErrors.push(err123);
-                  }
-                  errors++;
-                }
-              } else {
-                const err124 = {
-                  instancePath: instancePath + '/spec/database/tlsSecret',
-                  schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
                 };
                 if (vErrors === null) {
                   vErrors = [err124];
@@ -25567,8 +26013,42 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
+            if (data43.tlsSecret !== undefined) {
+              const data48 = data43.tlsSecret;
+              if (typeof data48 === 'string') {
+                if (data48.length > 253) {
+                  const err125 = {
+                    instancePath: instancePath + '/spec/database/tlsSecret',
+                    schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 253 },
+                    message: 'must NOT have more than 253 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err125];
+                  } else {
+                    vErrors.push(err125);
+                  }
+                  errors++;
+                }
+              } else {
+                const err126 = {
+                  instancePath: instancePath + '/spec/database/tlsSecret',
+                  schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err126];
+                } else {
+                  vErrors.push(err126);
+                }
+                errors++;
+              }
+            }
           } else {
-            const err125 = {
+            const err127 = {
               instancePath: instancePath + '/spec/database',
               schemaPath: '#/properties/spec/properties/database/type',
               keyword: 'type',
@@ -25576,15 +26056,15 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err125];
+              vErrors = [err127];
             } else {
-              vErrors.push(err125);
+              vErrors.push(err127);
             }
             errors++;
           }
         }
       } else {
-        const err126 = {
+        const err128 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -25592,17 +26072,17 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err126];
+          vErrors = [err128];
         } else {
-          vErrors.push(err126);
+          vErrors.push(err128);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data48 = data.status;
-      if (!(data48 && typeof data48 == 'object' && !Array.isArray(data48))) {
-        const err127 = {
+      const data49 = data.status;
+      if (!(data49 && typeof data49 == 'object' && !Array.isArray(data49))) {
+        const err129 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -25610,15 +26090,15 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err127];
+          vErrors = [err129];
         } else {
-          vErrors.push(err127);
+          vErrors.push(err129);
         }
         errors++;
       }
     }
   } else {
-    const err128 = {
+    const err130 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -25626,18 +26106,18 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err128];
+      vErrors = [err130];
     } else {
-      vErrors.push(err128);
+      vErrors.push(err130);
     }
     errors++;
   }
-  validate25.errors = vErrors;
+  validate26.errors = vErrors;
   return errors === 0;
 }
 
-export const validateInspection = validate26;
-const schema27 = {
+export const validateInspection = validate27;
+const schema28 = {
   $id: 'Inspection',
   type: 'object',
   required: ['spec'],
@@ -25680,7 +26160,7 @@ const schema27 = {
   additionalProperties: false,
 };
 
-function validate26(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate27(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="Inspection" */
   let vErrors = null;
   let errors = 0;
@@ -26006,7 +26486,7 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                   instancePath: instancePath + '/spec/packet/protocol',
                   schemaPath: '#/properties/spec/properties/packet/properties/protocol/enum',
                   keyword: 'enum',
-                  params: { allowedValues: schema27.properties.spec.properties.packet.properties.protocol.enum },
+                  params: { allowedValues: schema28.properties.spec.properties.packet.properties.protocol.enum },
                   message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
@@ -26300,7 +26780,7 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate26.errors = vErrors;
+  validate27.errors = vErrors;
   return errors === 0;
 }
 
@@ -26320,6 +26800,7 @@ export const validators = {
   FlowExport: validateFlowExport,
   NodeNetwork: validateNodeNetwork,
   NodeNames: validateNodeNames,
+  NodeKey: validateNodeKey,
   NetworkConfig: validateNetworkConfig,
   Inspection: validateInspection,
 };

@@ -2,6 +2,7 @@
  * The pods of an External Subnet in OVN_Northbound: a switch of their own with two ways out, to the physical network and
  * to the Vpc's router. Every node routes for its own pods, so no node is a bottleneck.
  */
+
 import type { Inputs } from '../../model/facts.ts';
 import { physicalPodsPortName } from '../../model/port-names.ts';
 import { familyOf, formatAddress } from '../../net/address.ts';
@@ -30,6 +31,7 @@ import type { SubnetNetwork } from '../../topology/addressing/subnets.ts';
 import { hasWayOut } from '../../topology/egress/egress.ts';
 import { routerPriority } from '../../topology/egress/priorities.ts';
 import { overlayMtu, rangesIntoVpc } from '../../topology/egress/ranges-into-vpc.ts';
+import { throughTunnels } from '../../topology/encryption/state.ts';
 import { unservedCidrs } from '../../topology/services/cluster-services.ts';
 import { guardedServices } from '../../topology/services/source-ranges.ts';
 import { dhcpRows } from './dhcp.ts';
@@ -93,7 +95,7 @@ function mtuForMachines(
   network: SubnetNetwork,
   vpc: string,
 ): Columns<'Logical_Router_Port'> {
-  const mtu = overlayMtu(world, vpc, network.name);
+  const mtu = throughTunnels(world, overlayMtu(world, vpc, network.name));
   return spec.dhcp.mode === 'Disabled' || network.mtu <= mtu ? {} : { options: map({ gateway_mtu: String(mtu) }) };
 }
 

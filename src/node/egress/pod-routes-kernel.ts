@@ -2,9 +2,11 @@
  * Keeps the routes of pods in step with their Vpc (pod-routes.ts): pods that run reach a Subnet or Service that comes later. In a pod with several
  * interfaces, each has a table of its own. The main table has the routes of eth0 only, because two Vpcs may have the same ranges.
  */
+
 import type { KernelObject } from '../../kernel/objects.ts';
 import { mainInterface } from '../../model/pod-ip.ts';
 import type { Derivation, World } from '../../store/store.ts';
+import { throughTunnels } from '../../topology/encryption/state.ts';
 import type { AgentInputs } from '../facts.ts';
 import { type PodRoute, routesOfSandbox } from './pod-routes.ts';
 
@@ -29,6 +31,7 @@ const knownRoutes: Derivation<AgentInputs, readonly PodRoute[]> = {
   name: 'knownRoutes',
   compute(world, key) {
     const sandbox = world.get('Sandbox', key);
-    return (sandbox && sandbox.vhostSocket === undefined && routesOfSandbox(world, sandbox)) || [];
+    const routes = (sandbox && sandbox.vhostSocket === undefined && routesOfSandbox(world, sandbox)) || [];
+    return routes.map((route) => ({ ...route, mtu: throughTunnels(world, route.mtu) }));
   },
 };

@@ -1,18 +1,20 @@
 /** What a node needs of its own firewall, and of a kube-proxy that was there before. */
+
 import type { NodePortNeed } from '../../kernel/firewall/findings.ts';
+import { wireGuardPrefix } from '../../kernel/marks.ts';
 import type { KernelObject } from '../../kernel/objects.ts';
 import { familyOf, parseAddress } from '../../net/address.ts';
 import { contains, parseCidr } from '../../net/cidr.ts';
+import { tunnelPorts } from '../../net/tunnel.ts';
+import { wireGuardPorts } from '../../net/wireguard.ts';
 import type { World } from '../../store/store.ts';
 import { hostOfEndpoint } from '../../topology/addressing/host-networks.ts';
 import { configOf } from '../../topology/addressing/join-network.ts';
+import { encryptionState } from '../../topology/encryption/state.ts';
 import { nodeAttachments } from '../attachments/node-attachments.ts';
 import { type AgentInputs, local } from '../facts.ts';
 import { encapsulationOf, hasAddress, tunnelAddressOf } from '../host/chassis.ts';
 import { addressesOfNodes } from '../services/service-on-node.ts';
-
-/** The UDP port of each encapsulation. */
-const tunnelPorts = { Geneve: 6081, VXLAN: 4789 } as const;
 
 /** OVN's usual ports for its two databases and their Raft clusters. */
 const databasePorts = [6641, 6644] as const;
@@ -22,10 +24,20 @@ const PROXY_GONE_MS = 120_000;
 
 /** Our rules in the firewall, and the ports that it must have open. The ports are checked before the node has attachments, which needs them. */
 export function firewallKernel(world: World<AgentInputs>, node: string): readonly KernelObject[] {
-  const interfaces = world.derive(nodeAttachments, node)?.map((each) => each.interface);
-  const ports = [...tunnelNeeds(world, node), ...databaseNeeds(world, node)];
+  const isEncrypted = world.derive(encryptionState, '') !== undefined;
+  // Our own table lets only tunnel packets come out of WireGuard.
+  const inner = isEncrypted ? [`${wireGuardPrefix}*`] : [];
+  const interfaces = world
+    .derive(nodeAttachments, node)
+    ?.map((each) => each.interface)
+    .concat(inner);
+  const tunnels = tunnelNeeds(world, node);
+  const ports = [...(isEncrypted ? tunnels.flatMap(encryptionNeeds) : tunnels), ...databaseNeeds(world, node)];
   return [{ kind: 'Firewall', ...(interfaces ? { interfaces } : {}), ports }];
 }
+
+const encryptionNeeds = (tunnel: NodePortNeed): readonly NodePortNeed[] =>
+  wireGuardPorts.map((port) => ({ ...tunnel, purpose: 'encryption', port, range: wireGuardPorts }));
 
 /** The rules of kube-proxy go only while ours are in place. */
 export function kubeProxyKernel(world: World<AgentInputs>): readonly KernelObject[] {

@@ -2,6 +2,7 @@
  * The settings of a chassis: entries of `Open_vSwitch.external_ids`, from which ovn-controller takes its name, its database and
  * its tunnels. What is not known (no NetworkConfig yet, no address) is left as it is found: unknown is not absent.
  */
+
 import { defaultName } from '../../api/index.ts';
 import { formatAddress, parseAddress } from '../../net/address.ts';
 import { type Contribution, nothing, type Translation } from '../../reconcile/output.ts';
@@ -13,6 +14,7 @@ import {
   chassisKeys,
   chassisMacsKey,
   detectedDatapathKey,
+  guardedPortsKey,
   hardwareOffloadKey,
   hardwareOffloadNoteKey,
   registrationKey,
@@ -21,9 +23,13 @@ import { entry } from '../rows.ts';
 import { chassisMacs } from '../uplinks/chassis-macs.ts';
 import { hardwareOffload } from '../uplinks/hardware-offload.ts';
 import { bridgeMappings } from '../uplinks/uplink.ts';
+import { guardedPorts, tunnelPermit } from './tunnel-guard.ts';
 
 /** `ovn-encap-type` of each encapsulation. */
 const encapTypes = { Geneve: 'geneve', VXLAN: 'vxlan' } as const;
+
+/** Without these, ovn-controller creates no tunnels. */
+const tunnelKeys: readonly string[] = ['ovn-remote', 'ovn-encap-type', 'ovn-encap-ip'];
 
 /** The encapsulation of a node's tunnels: its own setting, else the installation's. */
 export function encapsulationOf(world: World<AgentInputs>, node: string): 'Geneve' | 'VXLAN' {
@@ -70,6 +76,13 @@ export function translateChassis(world: World<AgentInputs>): Translation {
     'ovn-encap-ip': tunnelAddressOf(world, host.node),
     'ovn-bridge-datapath-type': datapathType,
     [chassisMacsKey]: chassisMacs(world, host.node),
+    [guardedPortsKey]: guardedPorts(world, encapsulationOf(world, host.node)).join(',') || undefined,
+  };
+  const permit = tunnelPermit(world, host.node);
+  const valueFor = (key: (typeof chassisKeys)[number]): string | undefined => {
+    if (key === guardedPortsKey) return known[key];
+    if (permit === 'now' || !tunnelKeys.includes(key)) return known[key] ?? database.present[key];
+    return permit === 'later' ? database.present[key] : undefined;
   };
   const setting = (
     key: string,
@@ -82,7 +95,7 @@ export function translateChassis(world: World<AgentInputs>): Translation {
     output: {
       rows: [],
       contributions: [
-        ...chassisKeys.flatMap((key) => setting(key, known[key] ?? database.present[key])),
+        ...chassisKeys.flatMap((key) => setting(key, valueFor(key))),
         ...setting(bridgeMappingsKey, bridgeMappings(world)),
         ...setting(registrationKey, database.registration),
         ...setting(detectedDatapathKey, host.datapathDetected ? datapathType : undefined),

@@ -12,13 +12,11 @@ import type { NodeNetworkMirror } from '../../api/index.ts';
 import { mirrorName } from '../../model/mirror-sinks.ts';
 import { selects } from '../../model/selector.ts';
 import { isIPv6Text } from '../../net/text.ts';
+import { relayUdpPort } from '../../net/tunnel.ts';
 import type { Owner } from '../../reconcile/output.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { mirroringPermits, podPort } from '../../topology/mirrors/mirrors.ts';
 import type { AgentInputs } from '../facts.ts';
-
-/** UDP port of the copies between nodes: not 4789, where OVN's own VXLAN tunnels may be. */
-export const relayUdpPort = 4790;
 
 /** Bytes: no pod sends larger packets, whatever the node's network carries. */
 export const mirrorMtu = 9216;

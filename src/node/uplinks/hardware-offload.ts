@@ -4,6 +4,7 @@
  */
 import type { NodeNetworkStatus } from '../../api/index.ts';
 import type { World } from '../../store/store.ts';
+import { encryptionState, isEncryptionWanted } from '../../topology/encryption/state.ts';
 import { type AgentInputs, local } from '../facts.ts';
 
 /** A node's hardware offload. */
@@ -16,11 +17,17 @@ export interface HardwareOffload {
   readonly state?: NonNullable<NodeNetworkStatus['hardwareOffload']>;
 }
 
+/** Whether hardware offload is wanted and is not switched on, because it would send tunnel packets past WireGuard. */
+export const isOffloadWithheld = (world: World<AgentInputs>, node: string): boolean =>
+  world.get('NodeNetwork', node)?.spec.hardwareOffload === 'Enabled' &&
+  (isEncryptionWanted(world) || world.derive(encryptionState, '') !== undefined) &&
+  world.get('OpenVSwitch', local)?.hardwareOffload?.toLowerCase() !== 'true';
+
 /** The hardware offload of a node as its NodeNetwork wants it. Without that it stays as an administrator of Open vSwitch has set it. */
 export function hardwareOffload(world: World<AgentInputs>, node: string): HardwareOffload {
   const { hardwareOffload: present, hardwareOffloadNote: note } = world.get('OpenVSwitch', local) ?? {};
   const started = world.get('Host', local)?.switchStarted;
-  const wanted = world.get('NodeNetwork', node)?.spec.hardwareOffload;
+  const wanted = isOffloadWithheld(world, node) ? 'Disabled' : world.get('NodeNetwork', node)?.spec.hardwareOffload;
   if (wanted === undefined && note === undefined) return present === undefined ? {} : { setting: present };
   const setting = String(wanted === 'Enabled');
   const state = wanted ?? 'Disabled';

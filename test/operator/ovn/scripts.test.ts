@@ -75,4 +75,23 @@ describe('the scripts of the bundled Open vSwitch', function () {
     await (await node.script('remove')).waitForLine(/the node is clean/, AbortSignal.timeout(patient(20_000)));
     assert.equal(await node.exec('ovs-vsctl', 'list-br'), 'br-own');
   });
+
+  it('close the ports of tunnels to clear packets, if the agent has noted that', async () => {
+    await node.exec('ovsdb-tool', 'create', '/tmp/noted.db', '/usr/share/openvswitch/vswitch.ovsschema');
+    await node.start(
+      'noted',
+      'ovsdb-server',
+      '--remote=punix:/tmp/db.sock',
+      '--unixctl=/tmp/noted.ctl',
+      '/tmp/noted.db',
+    );
+    const inTmp = (line: string) => node.exec('sh', '-ec', `export OVS_RUNDIR=/tmp; ${line}`);
+    const guard = '/usr/lib/subnetes/encryption-guard.sh; nft list ruleset';
+    assert.doesNotMatch(await inTmp(`ovs-vsctl --retry --no-wait init; ${guard}`), /subnetes-encryption/);
+    const rules = await inTmp(
+      `ovs-vsctl --no-wait set Open_vSwitch . external_ids:subnetes-encrypted-ports=6081,4790; ${guard}`,
+    );
+    assert.equal(rules.match(/udp dport \{ 4790, 6081 \} .* drop/g)?.length, 2);
+    assert.equal(await inTmp(guard), rules);
+  });
 });

@@ -1,4 +1,5 @@
 /** All drivers, in the order in which their objects are applied. */
+
 import type { Driver } from '../driver.ts';
 import { FirewallDriver } from './firewall.ts';
 import { flowsDriver } from './flows.ts';
@@ -10,22 +11,27 @@ import { SysctlDriver } from './sysctls.ts';
 import { TableDriver } from './tables.ts';
 import { qdiscDriver, redirectDriver } from './tc.ts';
 import { tunnelDevicesDriver } from './tunnel-devices.ts';
+import { routeMtuDriver, tunnelRoutesDriver, wireGuardDriver, wireGuardPeersDriver } from './wireguard.ts';
 import { ZoneLimitDriver } from './zone-limits.ts';
 
 /** Links come up late: no packet passes an interface before its table and its settings are in place. */
 export const createDrivers = (): readonly Driver[] => [
   new NetnsDriver(),
   vethDriver,
+  wireGuardDriver,
   new TableDriver(),
   new SysctlDriver(),
   checksumsDriver,
   linkDriver,
   nicAddressesDriver,
   podRoutesDriver,
+  routeMtuDriver,
   ruleDriver,
+  tunnelRoutesDriver,
   redirectDriver,
   qdiscDriver,
   new FirewallDriver(),
+  wireGuardPeersDriver,
   new KubeProxyDriver(),
   flowsDriver,
   tunnelDevicesDriver,

@@ -105,7 +105,7 @@ export class TableDriver implements Driver<Table> {
 }
 
 /** Family and name of the tables that the reconciler keeps on the node. */
-async function ourTables(): Promise<readonly string[]> {
+export async function ourTables(): Promise<readonly string[]> {
   const text = await new Place().run('nft', ['list', 'tables']);
   return [...text.matchAll(/^table (\S+ (\S+))$/gm)].flatMap(([, id = '', name = '']) =>
     isOurTable(name) && id !== namesTable ? id : [],

@@ -5,7 +5,10 @@ import { type KernelObject, nameOf } from '../../../../src/kernel/objects.ts';
 import { BusyNode } from './busy-node.ts';
 
 /** A new kind of object does not compile without an entry. These have tests in firewall.test.ts, or need the kernel's datapath (test/kernel). */
-type Kind = Exclude<KernelObject['kind'], 'UntrackedPorts' | 'NoKubeProxy' | 'TunnelDevices'>;
+type Kind = Exclude<
+  KernelObject['kind'],
+  'UntrackedPorts' | 'NoKubeProxy' | 'TunnelDevices' | 'WireGuard' | 'WireGuardPeers' | 'TunnelRoutes' | 'RouteMtu'
+>;
 
 const damages: Readonly<Record<Kind, readonly string[]>> = {
   Netns: ['ip netns delete $RED', 'umount -l /run/netns/$CHECKS'],

@@ -1,0 +1,99 @@
+/** The drivers of encryption: WireGuard devices, their peers, the routes through them, and the MTU of routes into the tunnels. */
+import { parseList, type RouteJson } from '../../../../src/kernel/listings.ts';
+import { encryptionTables } from '../../../../src/kernel/marks.ts';
+import type { RouteMtu, TunnelRoutes, WireGuard, WireGuardPeers } from '../../../../src/kernel/objects.ts';
+import { diffRouteMtu } from '../../../../src/kernel/route-mtu.ts';
+import { diffTunnelRoutes, peerChanges, type SeenWireGuard, wireGuardOf } from '../../../../src/kernel/wireguard.ts';
+import { wireGuardAddress } from '../../../../src/net/internal-ranges.ts';
+import { CommandError, runCommand } from '../../host/command.ts';
+import type { Driver, Step } from '../driver.ts';
+import { showDevice } from './ip.ts';
+
+/** Reads a device; `undefined` if there is none of this name. @throws {CommandError} */
+export async function showWireGuard(device: string): Promise<SeenWireGuard | undefined> {
+  try {
+    return wireGuardOf(await runCommand('wg', ['show', device, 'dump']));
+  } catch (error) {
+    if (error instanceof CommandError && error.stderr.includes('No such device')) return undefined;
+    throw error;
+  }
+}
+
+/** wg takes a private key only from a file that it can open. A pipe of a shell is one, and the standard input from Node.js is not. */
+const newKey = 'wg genkey | wg set "$0" private-key /dev/stdin';
+
+/** Creates devices. The link driver sets them up, and removes those that no feature wants. */
+export const wireGuardDriver: Driver<WireGuard> = {
+  kinds: ['WireGuard'],
+  creates: true,
+  subjects: ({ name }) => [name],
+  hears: (line) => !line.startsWith('[ROUTE]'),
+  async plan(_place, wanted) {
+    const steps: Step[] = [];
+    for (const object of wanted) {
+      const { name, port } = object;
+      const link = (await showDevice(name))?.link;
+      const seen = link && (await showWireGuard(name));
+      const hasAddress = link?.addr_info?.some(({ local }) => local === wireGuardAddress);
+      const commands = [
+        ...(link ? [] : [['ip', 'link', 'add', 'name', name, 'type', 'wireguard']]),
+        ...(hasAddress ? [] : [['ip', 'address', 'replace', `${wireGuardAddress}/32`, 'dev', name, 'scope', 'host']]),
+        ...(seen?.port === port ? [] : [['wg', 'set', name, 'listen-port', String(port)]]),
+        ...(seen?.publicKey ? [] : [['dash', '-c', newKey, name]]),
+      ];
+      if (commands.length > 0) steps.push({ object, text: `set up ${name}`, run: () => runAll(commands) });
+    }
+    return steps;
+  },
+};
+
+async function runAll(commands: readonly (readonly string[])[]): Promise<void> {
+  for (const [program = '', ...args] of commands) await runCommand(program, args);
+}
+
+/** Peers in one command line. */
+const PEERS_AT_ONCE = 500;
+
+/** Peers come last: a handshake tells the other node that this one is ready to receive. The kernel does not announce their changes. */
+export const wireGuardPeersDriver: Driver<WireGuardPeers> = {
+  kinds: ['WireGuardPeers'],
+  subjects: ({ device }) => [device],
+  hears: (line) => line.startsWith('[LINK]'),
+  async plan(_place, wanted) {
+    const steps: Step[] = [];
+    for (const object of wanted) {
+      const { device } = object;
+      const seen = await showWireGuard(device);
+      const changes = seen ? peerChanges(object, seen) : [];
+      for (let first = 0; first < changes.length; first += PEERS_AT_ONCE) {
+        const some = changes.slice(first, first + PEERS_AT_ONCE);
+        const run = () => runCommand('wg', ['set', device, ...some.flat()]);
+        steps.push({ object, text: `change ${some.length} peers of ${device}`, run });
+      }
+    }
+    return steps;
+  },
+};
+
+/** The routes through these devices. */
+export const tunnelRoutesDriver: Driver<TunnelRoutes> = {
+  kinds: ['TunnelRoutes'],
+  // The kernel deletes routes with their device or their source address, and does not announce that.
+  subjects: ({ routes }) => [
+    ...Object.values(encryptionTables).map(String),
+    ...new Set(routes.map(({ device }) => device)),
+    'ADDR',
+  ],
+  plan: async (place, [object]) => diffTunnelRoutes(object, await place.network()),
+};
+
+/** The MTU of routes, on the node and in pods. */
+export const routeMtuDriver: Driver<RouteMtu> = {
+  kinds: ['RouteMtu'],
+  subjects: ({ device }) => [device],
+  async plan(place, wanted) {
+    if (wanted.length === 0) return [];
+    const routes = parseList<RouteJson>(await place.run('ip', ['-j', 'route', 'show', 'table', 'all']));
+    return wanted.flatMap((object) => diffRouteMtu(object, routes));
+  },
+};

@@ -1,0 +1,30 @@
+/** What `subnetes status` says about encryption. */
+import { findCondition, type NetworkConfig, type NetworkConfigEncryption } from '../../../src/api/index.ts';
+import { marked } from '../report.ts';
+
+/** The state of encryption. */
+export interface EncryptionStatus extends Pick<NetworkConfigEncryption, 'pairs' | 'failing'> {
+  /** Whether it is enforced, and all pairs of Ready nodes work. */
+  readonly ready: boolean;
+  readonly phase: NetworkConfigEncryption['phase'] | undefined;
+  readonly message: string;
+}
+
+/** `undefined` while it is off and stays so. */
+export function encryptionOf(config: NetworkConfig | undefined): EncryptionStatus | undefined {
+  const { phase, pairs, failing } = config?.status?.encryption ?? {};
+  if (!config || (phase === undefined && config.spec.encryption !== 'Enabled')) return undefined;
+  const { reason, message = '', observedGeneration } = findCondition(config.status?.conditions, 'Ready') ?? {};
+  const isCurrent = observedGeneration === config.metadata.generation;
+  const ready = isCurrent && phase === 'Enforced' && reason === 'Ready';
+  return { ready, phase, message, ...(pairs ? { pairs } : {}), ...(failing ? { failing } : {}) };
+}
+
+/** Its lines of the screen. */
+export function encryptionLines({ ready, phase, pairs, failing = [], message }: EncryptionStatus): readonly string[] {
+  const counted = pairs === undefined ? '' : `, ${pairs.replace('/', ' of ')} pairs of nodes are encrypted`;
+  return [
+    marked(ready ? 'ok' : 'error', `encryption: ${phase ?? 'not begun'}${counted}${message ? `. ${message}` : ''}`),
+    ...failing.map(({ nodes, reason }) => `    ${nodes.join(' and ')}: ${reason}`),
+  ];
+}

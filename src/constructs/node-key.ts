@@ -1,0 +1,53 @@
+// Generated from crds/schemas by `make generate`: do not edit.
+import type { ApiObjectMetadata } from 'cdk8s';
+import type { Construct } from 'constructs';
+import { apiVersion } from '../api/group.ts';
+
+import { NetworkResource } from './network-resource.ts';
+
+/**
+ * What the node's agent reported and the controller accepted.
+ */
+export interface NodeKeySpecProps {
+  /**
+   * The address of the node's tunnels.
+   */
+  readonly address: string;
+  /**
+   * The node's public keys, the oldest first.
+   */
+  readonly keys: readonly NodePublicKeyProps[];
+}
+
+/**
+ * One public key.
+ */
+export interface NodePublicKeyProps {
+  /**
+   * The generation that the key belongs to.
+   */
+  readonly generation: number;
+  /**
+   * The public key of WireGuard, in Base64.
+   */
+  readonly publicKey: string;
+}
+
+/** What a {@link NodeKey} is made of. */
+export interface NodeKeyProps {
+  /** Name, namespace, labels and annotations. The name is the construct's id unless it is given here. */
+  readonly metadata?: ApiObjectMetadata;
+  /** What the node's agent reported and the controller accepted. */
+  readonly spec: NodeKeySpecProps;
+}
+
+/** The public keys with which other nodes encrypt to one node, written by the controller. */
+export class NodeKey extends NetworkResource {
+  /**
+   * @param scope the chart that it belongs to
+   * @param id unique in the scope; also the resource's name unless `metadata.name` is given
+   */
+  constructor(scope: Construct, id: string, props: NodeKeyProps) {
+    super(scope, id, { apiVersion, kind: 'NodeKey' }, props);
+  }
+}

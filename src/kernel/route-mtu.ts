@@ -1,0 +1,44 @@
+/** Sets and lifts a limit for the size of packets on the routes of an interface (ip-route(8)). */
+import type { IpStep } from './link-diff.ts';
+import { mtuOf, type RouteJson } from './listings.ts';
+import { agentProtocol } from './marks.ts';
+import type { RouteMtu } from './objects.ts';
+
+/** @param routes what `ip -j route show table all` prints in the object's namespace */
+export function diffRouteMtu(object: RouteMtu, routes: readonly RouteJson[]): readonly IpStep[] {
+  const { device, mtu, isLifted } = object;
+  const slots = new Set<string>();
+  return routes.flatMap((route) => {
+    const { dst = 'default', pref, table = 'main', metric, gateway, protocol = 'boot', scope, prefsrc } = route;
+    const to = dst === 'default' ? (pref === undefined ? '0.0.0.0/0' : '::/0') : dst;
+    // `change` means the first route of these three, whatever its interface.
+    const slot = `${to} ${table} ${metric}`;
+    const isFirst = !slots.has(slot);
+    slots.add(slot);
+    const present = mtuOf(route);
+    const isRight = isLifted ? present !== mtu : present !== undefined && present <= mtu;
+    // In a pod, the agent's own routes have their MTU from the start.
+    const isPodRoute = object.in !== undefined && String(protocol) === agentProtocol;
+    if (route.dev !== device || !isFirst || isRight || isPodRoute || !isPlain(route)) return [];
+    const ip = [
+      ...['route', 'change', to, ...(gateway === undefined ? [] : ['via', gateway]), 'dev', device],
+      ...['table', table, 'proto', String(protocol)],
+      ...(scope === undefined ? [] : ['scope', String(scope)]),
+      ...(prefsrc === undefined ? [] : ['src', prefsrc]),
+      ...(metric === undefined ? [] : ['metric', String(metric)]),
+      ...(route.flags?.includes('onlink') ? ['onlink'] : []),
+      ...(isLifted ? [] : ['mtu', String(mtu)]),
+    ];
+    return [{ object, ip }];
+  });
+}
+
+const written: ReadonlySet<string> = new Set([
+  ...['dst', 'gateway', 'dev', 'table', 'protocol', 'scope', 'prefsrc', 'metric', 'flags', 'pref', 'metrics'],
+]);
+
+/** Whether the command above keeps all that a route has. Others stay as they are, and their large packets travel in fragments. */
+const isPlain = (route: RouteJson): boolean =>
+  !/^fe[89ab]/.test(route.dst ?? '') &&
+  Object.keys(route).every((field) => written.has(field)) &&
+  (route.metrics ?? []).every((each) => Object.keys(each).join() === 'mtu');

@@ -1,0 +1,52 @@
+/** What the condition Ready of the NetworkConfig says about encryption. */
+import type { Verdict } from '../../api/index.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { portOfGeneration } from '../../net/wireguard.ts';
+import type { World } from '../../store/store.ts';
+import { encryptedPairs, obstacleOf } from '../../topology/encryption/pairs.ts';
+import { laggards, type Member } from '../../topology/encryption/phases.ts';
+import { encryptionSituation } from '../../topology/encryption/situation.ts';
+import { newestGeneration } from '../../topology/encryption/state.ts';
+
+/** The verdict; `undefined` while encryption is off. It is True only when every Ready node drops clear tunnel packets. */
+export function encryptionVerdict(world: World<Inputs>): Verdict | undefined {
+  const situation = world.derive(encryptionSituation, '');
+  if (!situation) return undefined;
+  const { state, members, isWanted } = situation;
+  const late = laggards(situation);
+  const waits = (nodes: readonly Member[]) => (nodes.length === 0 ? [] : [`Waiting for ${named(nodes)}.`]);
+  if (!isWanted) return verdictOf('False', 'EncryptionPending', ['Encryption is being switched off.', ...waits(late)]);
+  const pairs = world.derive(encryptedPairs, '');
+  const firstObstacle = (nodes: readonly Member[]) =>
+    nodes.flatMap((member) => obstacleOf(world, member) ?? []).slice(0, 1);
+  const failing = (pairs?.failing ?? []).slice(0, 1).map(({ reason }) => reason);
+  const open = members.filter(({ report }) => report?.phase !== 'Enforced');
+  const holding = state?.phase === 'Enforced' ? open.filter(({ ready }) => ready) : late;
+  if (state?.phase !== 'Enforced' || holding.length > 0)
+    return verdictOf('False', 'EncryptionPending', [
+      'Encryption is not enforced yet, and some traffic between nodes may be clear.',
+      ...waits(holding),
+      ...[...firstObstacle(holding), ...failing].slice(0, 1),
+    ]);
+  const port = portOfGeneration(newestGeneration(state));
+  const notes = [
+    ...(state.generations.length > 1 ? [`Keys are being replaced, on UDP ${port}.`, ...waits(late)] : []),
+    ...(open.length > 0 ? [`Not Ready, and not known to enforce encryption: ${named(open)}.`] : []),
+    ...firstObstacle(open.filter(({ report }) => report)),
+  ];
+  if (!pairs || pairs.encrypted === pairs.total) return verdictOf('True', 'Ready', notes);
+  const down = `${pairs.total - pairs.encrypted} of ${pairs.total} pairs of nodes have no encrypted path, and drop their traffic.`;
+  return verdictOf('True', 'PairsDown', [down, ...failing, ...notes]);
+}
+
+const verdictOf = (status: Verdict['status'], reason: Verdict['reason'], sentences: readonly string[]): Verdict => ({
+  status,
+  reason,
+  message: sentences.join(' '),
+});
+
+/** Without their number, so that the message does not change with each node of a large cluster. */
+function named(nodes: readonly Member[]): string {
+  const names = nodes.slice(0, 3).map(({ name }) => name);
+  return `${nodes.length === 1 ? 'node' : 'nodes'} ${names.join(', ')}${nodes.length > names.length ? ' and others' : ''}`;
+}

@@ -1,0 +1,132 @@
+/**
+ * WireGuard under the tunnels. Rules send the tunnels' packets to a routing table with one route for each peer. Each generation of keys has
+ * its own device, and a peer's route moves there after a handshake.
+ */
+import { encryptionTables, guardTable, wireGuardPrefix } from '../../kernel/marks.ts';
+import { canonicalAddress, type KernelObject, link, type Rule, sysctl } from '../../kernel/objects.ts';
+import { type Family, familyOf } from '../../net/address.ts';
+import { isPublicKey, portOfGeneration } from '../../net/wireguard.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { encryptionState, keyOf } from '../../topology/encryption/state.ts';
+import { type AgentInputs, handshakeKey, local } from '../facts.ts';
+import { encapsulationOf, tunnelAddressOf } from '../host/chassis.ts';
+import { bypassOf, guardedPorts, isPhaseUnknown } from '../host/tunnel-guard.ts';
+import { encryptedPorts, guardOf, intakeTable } from './tables.ts';
+
+type Groups = ReadonlyMap<string, readonly KernelObject[]>;
+
+/** The priority of the first routing rule: before those of other programs that catch everything. */
+const FIRST_PRIORITY = 90;
+
+/** The device of a generation. */
+export const deviceOfGeneration = (generation: number): string => `${wireGuardPrefix}${generation}`;
+
+/** The owner of that device. */
+export const deviceOwner = (generation: number): string => `encryption/${generation}`;
+
+/** The owner of the rules and routes. */
+export const routesOwner = 'encrypted-routes';
+
+/** The node's end of the tunnels; `undefined` while it is not known. */
+const ownEnd: Derivation<AgentInputs, { address: string; family: Family; mtu: number | undefined } | undefined> = {
+  name: 'encryptedEnd',
+  compute(world, node) {
+    const address = canonicalAddress(tunnelAddressOf(world, node) ?? '');
+    const family = familyOf(address);
+    const mtu = world.get('Host', local)?.addresses.find((each) => each.address === address)?.mtu;
+    return family && { address, family, mtu };
+  },
+};
+
+/** The other nodes that have a key of a generation; `undefined` while they are not known. */
+export const peersOf: Derivation<
+  AgentInputs,
+  readonly { readonly publicKey: string; readonly address: string }[] | undefined,
+  [node: string, generation: string]
+> = {
+  name: 'wireGuardPeers',
+  compute(world, node, generation) {
+    const own = world.derive(ownEnd, node);
+    if (!own || !world.get('NodeKeys', local)) return undefined;
+    return world.all('NodeKey').flatMap((name) => {
+      const { address, keys } = world.get('NodeKey', name)!.spec;
+      const publicKey = keyOf(keys, Number(generation));
+      const isUsable = name !== node && publicKey && isPublicKey(publicKey) && familyOf(address) === own.family;
+      return isUsable ? [{ publicKey, address: canonicalAddress(address) }] : [];
+    });
+  },
+};
+
+/** The devices with their peers, by generation. */
+export function wireGuardKernel(world: World<AgentInputs>, node: string): Groups | undefined {
+  if (isPhaseUnknown(world)) return undefined;
+  const state = world.derive(encryptionState, '');
+  if (!state || bypassOf(world, node) !== undefined) return new Map();
+  // That of the NIC: a packet from before the switch must still enter, and then travels in fragments.
+  const mtu = world.derive(ownEnd, node)?.mtu;
+  return new Map(
+    state.generations.map((generation): [string, readonly KernelObject[]] => {
+      const [name, port] = [deviceOfGeneration(generation), portOfGeneration(generation)];
+      const peers = world.derive(peersOf, node, String(generation));
+      return [
+        String(generation),
+        [
+          { kind: 'WireGuard', name, port },
+          intakeTable,
+          // The main table leads to a peer through the NIC.
+          sysctl(`net/ipv4/conf/${name}/rp_filter`, 2),
+          link({ name, ...(mtu === undefined ? {} : { mtu }) }),
+          ...(peers ? [{ kind: 'WireGuardPeers', device: name, port, peers } as const] : []),
+        ],
+      ];
+    }),
+  );
+}
+
+/** The rules and routes. */
+export function encryptedRoutesKernel(
+  world: World<AgentInputs>,
+  node: string,
+): readonly KernelObject[] | Groups | undefined {
+  if (isPhaseUnknown(world)) return undefined;
+  const state = world.derive(encryptionState, '');
+  if (!state) return new Map();
+  if (state.phase === 'Stopping' || bypassOf(world, node) !== undefined) return [];
+  const [own, handshakes] = [world.derive(ownEnd, node), world.get('WireGuard', local)?.handshakes];
+  if (!own || !handshakes) return undefined;
+  const chosen = new Map<string, { readonly device: string; readonly isRecent: boolean }>();
+  for (const generation of state.generations) {
+    const peers = world.derive(peersOf, node, String(generation));
+    if (!peers) return undefined;
+    for (const { address, publicKey } of peers) {
+      const isRecent = handshakes.get(handshakeKey(generation, publicKey));
+      // The newest generation that works. A peer that fell silent keeps its route, and gets nothing clear.
+      if (isRecent !== undefined && (isRecent || !chosen.get(address)?.isRecent))
+        chosen.set(address, { device: deviceOfGeneration(generation), isRecent });
+    }
+  }
+  const { family, address: source } = own;
+  const closed = guardedPorts(world, encapsulationOf(world, node));
+  const rules = (ports: readonly number[], table: number, first: number): readonly Rule[] =>
+    ports.map((udpPort) => ({
+      kind: 'Rule',
+      family,
+      priority: first + encryptedPorts.indexOf(udpPort),
+      table,
+      udpPort,
+    }));
+  const routes = [...chosen].map(([address, { device }]) => ({ address, device }));
+  return [
+    ...rules(encryptedPorts, encryptionTables.peers, FIRST_PRIORITY),
+    // A second guard, for the moment after a firewall has flushed all tables of nftables.
+    ...rules(closed, encryptionTables.closed, FIRST_PRIORITY + encryptedPorts.length),
+    { kind: 'TunnelRoutes', family, source, routes, isClosed: closed.length > 0 },
+  ];
+}
+
+/** The table that drops clear tunnel packets. After a reboot it follows from the local database, before the API server answers. */
+export function guardKernel(world: World<AgentInputs>, node: string): Groups | undefined {
+  if (isPhaseUnknown(world) && !world.get('OpenVSwitch', local)) return undefined;
+  const ports = guardedPorts(world, encapsulationOf(world, node));
+  return new Map(ports.length === 0 ? [] : [[guardTable, [guardOf(ports)]]]);
+}

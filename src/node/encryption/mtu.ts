@@ -1,0 +1,30 @@
+/** Lowers the MTU of the routes into the tunnels. Links keep theirs: a link drops larger packets, which other senders may still have on the way. */
+import type { KernelObject, RouteMtu } from '../../kernel/objects.ts';
+import { isPhysical } from '../../model/physical.ts';
+import type { World } from '../../store/store.ts';
+import { encryptionState } from '../../topology/encryption/state.ts';
+import { nodeAttachments } from '../attachments/node-attachments.ts';
+import type { AgentInputs } from '../facts.ts';
+import { ipOfSandbox } from '../pods/sandbox-ip.ts';
+
+/** The objects, by the key of the sandbox or the node's interface. */
+export function encryptedMtuKernel(
+  world: World<AgentInputs>,
+  node: string,
+): ReadonlyMap<string, readonly KernelObject[]> {
+  const { mtu, phase } = world.derive(encryptionState, '') ?? {};
+  const groups = new Map<string, readonly RouteMtu[]>();
+  if (mtu === undefined) return groups;
+  const limit = { kind: 'RouteMtu', mtu, isLifted: phase === 'Stopping' } as const;
+  for (const { interface: device, mtu: ofLink } of world.derive(nodeAttachments, node) ?? [])
+    if (ofLink > mtu) groups.set(device, [{ ...limit, device }]);
+  for (const key of world.all('Sandbox')) {
+    const sandbox = world.get('Sandbox', key)!;
+    const subnet = world.get('Subnet', world.get('IP', ipOfSandbox(sandbox))?.spec.subnet ?? '');
+    // On a physical network only the agent's own routes lead into the tunnels.
+    if (!subnet || isPhysical(subnet) || sandbox.vhostSocket !== undefined || sandbox.mtu <= mtu) continue;
+    const peer = sandbox.virtualFunction === undefined ? { peer: sandbox.hostInterface } : {};
+    groups.set(key, [{ ...limit, in: sandbox.netns, device: sandbox.ifname, ...peer }]);
+  }
+  return groups;
+}

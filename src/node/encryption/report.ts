@@ -1,0 +1,123 @@
+/** What an agent reports of encryption. It follows from what the kernel has, never from what is wanted. */
+import type { NodeNetworkEncryption } from '../../api/index.ts';
+import type { EncryptionState } from '../../model/encryption.ts';
+import type { Finding } from '../../model/verdict.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { cannotEncrypt } from '../../topology/encryption/phases.ts';
+import {
+  awaitsKeys,
+  encryptionState,
+  isEncryptionWanted,
+  keyHolders,
+  keyOf,
+  keysDigest,
+  newestGeneration,
+} from '../../topology/encryption/state.ts';
+import { type AgentInputs, handshakeKey, local, type WireGuardFacts } from '../facts.ts';
+import { bypassOf, guardOwner, isGuarded } from '../host/tunnel-guard.ts';
+import { guardedPortsKey } from '../ownership.ts';
+import { deviceOwner, routesOwner } from './kernel.ts';
+
+/** Entries of `unreached`, and characters of `problem`. */
+const [MOST_UNREACHED, LONGEST_PROBLEM] = [16, 1024];
+
+/** Every field is present, so that a merge patch removes those without a value. */
+type Report = { readonly [field in keyof NodeNetworkEncryption]-?: NodeNetworkEncryption[field] | undefined };
+
+/** Whether the agent knows enough to report on its node. */
+export const isEncryptionChecked = (world: World<AgentInputs>): boolean =>
+  world.derive(encryptionState, '')
+    ? world.get('WireGuard', local) !== undefined && world.get('NodeKeys', local) !== undefined
+    : !isEncryptionWanted(world);
+
+/** `NodeNetwork.status.encryption`; `undefined` while encryption is off. */
+export const encryptionReport: Derivation<AgentInputs, Partial<Report> | undefined> = {
+  name: 'encryptionReport',
+  compute(world, node) {
+    const state = world.derive(encryptionState, '');
+    const seen = world.get('WireGuard', local);
+    // Unknown is not absent: other nodes would drop this one's key.
+    if (!isEncryptionChecked(world)) return world.get('NodeNetwork', node)?.encryption;
+    if (!state || !seen) return undefined;
+    const bypass = bypassOf(world, node);
+    const keys = (bypass === undefined ? state.generations : []).flatMap((generation) => {
+      const publicKey = seen.keys.get(generation);
+      return publicKey === undefined ? [] : [{ generation, publicKey }];
+    });
+    const isApplied = hasApplied(world, node, state, seen);
+    const unreached = keys.length === 0 || state.phase === 'Stopping' ? [] : unreachedNodes(world, node, seen);
+    return {
+      phase: isApplied ? state.phase : undefined,
+      revision: isApplied ? state.revision : undefined,
+      keys,
+      confirmed: confirmation(world, node, state, seen),
+      unreached: unreached.length === 0 ? undefined : unreached.slice(0, MOST_UNREACHED),
+      unreachedCount: unreached.length || undefined,
+      problem: (bypass ?? kernelProblem(world, state))?.slice(0, LONGEST_PROBLEM),
+    } satisfies Report;
+  },
+};
+
+function hasApplied(world: World<AgentInputs>, node: string, state: EncryptionState, seen: WireGuardFacts): boolean {
+  if (state.phase === 'Starting') return true;
+  // The note decides what the node does after a reboot.
+  const isNoted = world.get('OpenVSwitch', local)?.present[guardedPortsKey] !== undefined;
+  if (state.phase === 'Enforced') return isNoted && isGuarded(world, node);
+  return (
+    seen.revision === state.revision &&
+    !seen.isClosed &&
+    !isNoted &&
+    (state.phase === 'Opening' || seen.routes.size === 0)
+  );
+}
+
+/** Also Ready nodes of which no key is known. Windows nodes have no agent. */
+function unreachedNodes(world: World<AgentInputs>, node: string, { reached }: WireGuardFacts): readonly string[] {
+  // Without its rules, a route leads nothing into WireGuard.
+  const isSteered = world.get('Kernel', routesOwner)?.problem === undefined;
+  return world.all('Node').filter((name) => {
+    const { ready, labels } = world.get('Node', name)!;
+    if (name === node || !ready || labels['kubernetes.io/os'] === 'windows') return false;
+    return !isSteered || !reached.has(world.get('NodeKey', name)?.spec.address ?? '');
+  });
+}
+
+/** The digest of the newest keys, once the node sends to all Ready nodes with them. */
+function confirmation(
+  world: World<AgentInputs>,
+  node: string,
+  state: EncryptionState,
+  seen: WireGuardFacts,
+): string | undefined {
+  if (!awaitsKeys(state) || seen.revision !== state.revision) return undefined;
+  const generation = newestGeneration(state);
+  const hasFailed = (owner: string) => world.get('Kernel', owner)?.problem !== undefined;
+  if (hasFailed(routesOwner) || hasFailed(deviceOwner(generation)) || !seen.keys.has(generation)) return undefined;
+  const isComplete = keyHolders(world, generation).every((name) => {
+    const { address, keys } = world.get('NodeKey', name)!.spec;
+    const key = keyOf(keys, generation)!;
+    if (name === node) return key === seen.keys.get(generation);
+    return seen.routes.get(address) === generation && seen.handshakes.get(handshakeKey(generation, key)) === true;
+  });
+  return isComplete ? world.derive(keysDigest, String(generation)) : undefined;
+}
+
+function kernelProblem(world: World<AgentInputs>, { generations }: EncryptionState): string | undefined {
+  const [problem] = [guardOwner, ...generations.map(deviceOwner), routesOwner].flatMap(
+    (owner) => world.get('Kernel', owner)?.problem ?? [],
+  );
+  return problem && encryptionNote(problem);
+}
+
+/** A failure of the kernel, with its cure if the module is missing. */
+export const encryptionNote = (problem: string): string =>
+  /Unknown device type|not supported/.test(problem) ? `${problem} Install the kernel module wireguard.` : problem;
+
+/** Why the node must not get pods. */
+export function encryptionFinding(world: World<AgentInputs>, node: string): Finding | undefined {
+  if (world.derive(encryptionState, '')?.phase !== 'Enforced') return undefined;
+  const report = world.derive(encryptionReport, node);
+  if (report?.problem === undefined || (isGuarded(world, node) && !cannotEncrypt(report))) return undefined;
+  const message = `Encryption is enforced, and node ${node} cannot encrypt. ${report.problem}`;
+  return { reason: 'EncryptionUnsupported', message };
+}

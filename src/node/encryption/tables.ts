@@ -1,0 +1,36 @@
+/** The nftables tables of encryption (nft(8)). */
+import { guardTable, wireGuardPrefix } from '../../kernel/marks.ts';
+import { chain, set } from '../../kernel/nft.ts';
+import { type Table, table } from '../../kernel/objects.ts';
+import { relayUdpPort, tunnelPorts } from '../../net/tunnel.ts';
+
+/** The UDP ports whose packets go through WireGuard. Both encapsulations, because a node sends in the one that the receiver has chosen. */
+export const encryptedPorts: readonly number[] = [tunnelPorts.Geneve, relayUdpPort, tunnelPorts.VXLAN];
+
+const devices = `"${wireGuardPrefix}*"`;
+
+/** Other nodes can send anything through WireGuard, past the firewalls between them. Only tunnel packets are let in. */
+export const intakeTable: Table = table('subnetes-wireguard', [
+  ...chain('input', 'type filter hook input priority raw; policy accept;', [
+    `iifname ${devices} udp dport ${set(encryptedPorts.map(String))} accept`,
+    `iifname ${devices} drop`,
+  ]),
+  ...chain('forward', 'type filter hook forward priority raw; policy accept;', [`iifname ${devices} drop`]),
+]);
+
+/** Drops the clear packets of some UDP ports, in both directions. */
+export function guardOf(ports: readonly number[]): Table {
+  const closed = set(ports.map(String));
+  const outside = (side: string): string => `${side} != ${devices} ${side} != "lo"`;
+  return table(guardTable, [
+    ...chain('input', 'type filter hook input priority raw; policy accept;', [
+      `udp dport ${closed} ${outside('iifname')} drop`,
+    ]),
+    ...chain('output', 'type filter hook output priority 300; policy accept;', [
+      `udp dport ${closed} ${outside('oifname')} drop`,
+      // An ICMP error quotes the decrypted packet that caused it. The two fields are its protocol and its destination port.
+      `icmp type { destination-unreachable, time-exceeded, parameter-problem } @th,136,8 17 @th,240,16 ${closed} oifname != "lo" drop`,
+      `icmpv6 type { destination-unreachable, time-exceeded, parameter-problem } @th,112,8 17 @th,400,16 ${closed} oifname != "lo" drop`,
+    ]),
+  ]);
+}

@@ -1,0 +1,71 @@
+/** How many pairs of Ready nodes are encrypted, and why the others are not. In doubt a pair does not count. */
+import type { NetworkConfigFailingPair } from '../../api/index.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { portOfGeneration } from '../../net/wireguard.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import type { Member } from './phases.ts';
+import { keyDecisions } from './published-keys.ts';
+import { encryptionSituation } from './situation.ts';
+
+/** The pairs of a cluster. */
+export interface Pairs {
+  readonly encrypted: number;
+  readonly total: number;
+  /** The first of the others. */
+  readonly failing: readonly NetworkConfigFailingPair[];
+}
+
+/** Entries of `status.encryption.failing`, and characters of a reason. */
+const [MOST_FAILING, LONGEST_REASON] = [16, 1024];
+
+const pairsAmong = (count: number): number => (count * Math.max(0, count - 1)) / 2;
+
+/** `undefined` while encryption is off. */
+export const encryptedPairs: Derivation<Inputs, Pairs | undefined> = {
+  name: 'encryptedPairs',
+  compute(world) {
+    const { state, members = [] } = world.derive(encryptionSituation, '') ?? {};
+    if (!state) return undefined;
+    const ready = members.filter((member) => member.ready);
+    const total = pairsAmong(ready.length);
+    if (state.phase === 'Stopping') return { encrypted: 0, total, failing: [] };
+    const able = new Map<string, Member>();
+    const failing = new Map<string, NetworkConfigFailingPair>();
+    const add = (one: string, other: string, reason: string): void => {
+      const nodes = [one, other].sort();
+      failing.set(nodes.join(), { nodes, reason: reason.slice(0, LONGEST_REASON) });
+    };
+    for (const member of ready) {
+      const obstacle = obstacleOf(world, member);
+      if (obstacle === undefined) able.set(member.name, member);
+      else
+        for (const { name } of ready.slice(0, Math.max(0, MOST_FAILING + 1 - failing.size)))
+          if (name !== member.name) add(member.name, name, obstacle);
+    }
+    const before = failing.size;
+    const ports = state.generations.map(portOfGeneration).join(' or ');
+    let unnamed = 0;
+    for (const { name, report } of able.values()) {
+      const { unreached = [], unreachedCount = 0, problem } = report ?? {};
+      unnamed += Math.max(0, unreachedCount - unreached.length);
+      for (const other of unreached.filter((each) => each !== name && able.has(each))) {
+        const between = [name, other].sort().join(' and ');
+        const question = `No handshake: is UDP ${ports} open between ${between}, and do their agents run?`;
+        add(name, other, problem ?? able.get(other)?.report?.problem ?? question);
+      }
+    }
+    const encrypted = Math.max(0, pairsAmong(able.size) - (failing.size - before) - unnamed);
+    return { encrypted, total, failing: [...failing.values()].slice(0, MOST_FAILING) };
+  },
+};
+
+/** Why a node encrypts to no other, as a sentence. */
+export function obstacleOf(world: World<Inputs>, { name, report, published }: Member): string | undefined {
+  if (!report) return `Node ${name} has not begun to encrypt: check that its agent runs, and is of this version.`;
+  const generations = world.derive(encryptionSituation, '')?.state?.generations ?? [];
+  const refusal = world.derive(keyDecisions, '')?.refusals.get(name);
+  if (published.some((generation) => generations.includes(generation)))
+    return refusal && `The key of node ${name} is refused. ${refusal}`;
+  if (report.problem !== undefined) return `Node ${name} cannot encrypt. ${report.problem}`;
+  return refusal ? `The key of node ${name} is refused. ${refusal}` : `Node ${name} has not published its key yet.`;
+}

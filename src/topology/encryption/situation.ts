@@ -1,0 +1,62 @@
+/** What the controller knows of encryption on all nodes. */
+import type { Inputs } from '../../model/facts.ts';
+import { familyOf } from '../../net/address.ts';
+import { tunnelOverhead } from '../../net/tunnel.ts';
+import { wireGuardRoom } from '../../net/wireguard.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { configOf } from '../addressing/join-network.ts';
+import type { Member, Situation } from './phases.ts';
+import { awaitsKeys, encryptionState, isEncryptionWanted, keyOf, keysDigest, newestGeneration } from './state.ts';
+
+/** `undefined` while encryption is off and stays so: then no node is read. */
+export const encryptionSituation: Derivation<Inputs, Situation | undefined> = {
+  name: 'encryptionSituation',
+  compute(world) {
+    const state = world.derive(encryptionState, '');
+    const isWanted = isEncryptionWanted(world);
+    if (!state && !isWanted) return undefined;
+    return {
+      isWanted,
+      edition: configOf(world)?.meta.generation ?? 1,
+      rotationRequest: configOf(world)?.rotationRequest,
+      state,
+      members: world.all('NodeNetwork').flatMap((name) => world.derive(memberOf, name) ?? []),
+      digest: state && awaitsKeys(state) ? world.derive(keysDigest, String(newestGeneration(state))) : undefined,
+    };
+  },
+};
+
+const memberOf: Derivation<Inputs, Member | undefined> = {
+  name: 'encryptionMember',
+  compute(world, name) {
+    const [node, network] = [world.get('Node', name), world.get('NodeNetwork', name)];
+    if (!node || !network) return undefined;
+    const known = world.get('NodeKey', name)?.spec.keys;
+    const published = (network.encryption?.keys ?? [])
+      .filter(({ generation, publicKey }) => keyOf(known, generation) === publicKey)
+      .map(({ generation }) => generation);
+    return {
+      name,
+      ready: node.ready,
+      isConfigured: network.chassis !== undefined,
+      report: network.encryption,
+      published,
+    };
+  },
+};
+
+/** IPv6 needs this much (RFC 8200). On smaller networks WireGuard sends fragments. */
+const LEAST_MTU = 1280;
+
+/** The largest packet of a pod that all nodes encrypt without fragments; `undefined` while no node has told its MTU. */
+export function roomUnderEncryption(world: World<Inputs>): number | undefined {
+  const config = configOf(world)?.spec;
+  const rooms = world.all('NodeNetwork').flatMap((name) => {
+    const { spec, tunnelMtu, tunnelAddress } = world.get('NodeNetwork', name)!;
+    const family = familyOf(tunnelAddress ?? '');
+    if (!config || !family || tunnelMtu === undefined) return [];
+    const tunnel = tunnelOverhead[spec.tunnel?.encapsulation ?? config.encapsulation][family];
+    return wireGuardRoom(Math.min(tunnelMtu + tunnel, config.mtu ?? Number.POSITIVE_INFINITY), family) - tunnel;
+  });
+  return rooms.length === 0 ? undefined : Math.max(LEAST_MTU, Math.min(...rooms));
+}

@@ -1,0 +1,54 @@
+/** The state of encryption as controller and agents read it. */
+import { createHash } from 'node:crypto';
+import { defaultName, type NodeKeySpec } from '../../api/index.ts';
+import type { EncryptionState } from '../../model/encryption.ts';
+import type { Inputs } from '../../model/facts.ts';
+import type { Derivation, World } from '../../store/store.ts';
+
+/** What the controller has decided; `undefined` while encryption is off. */
+export const encryptionState: Derivation<Inputs, EncryptionState | undefined> = {
+  name: 'encryptionState',
+  compute: (world) => world.get('NetworkConfig', defaultName)?.encryption,
+};
+
+/** Whether users ask for encryption. */
+export const isEncryptionWanted = (world: World<Inputs>): boolean =>
+  world.get('NetworkConfig', defaultName)?.spec.encryption === 'Enabled';
+
+const encryptedMtu: Derivation<Inputs, number | undefined> = {
+  name: 'encryptedMtu',
+  compute: (world) => world.derive(encryptionState, '')?.mtu,
+};
+
+/** An MTU, lowered to what the encrypted tunnels carry without fragments. For routes and what senders are told: links keep their MTU. */
+export const throughTunnels = (world: World<Inputs>, mtu: number): number =>
+  Math.min(mtu, world.derive(encryptedMtu, '') ?? mtu);
+
+/** The generation that all nodes must reach. */
+export const newestGeneration = ({ generations }: Pick<EncryptionState, 'generations'>): number => generations.at(-1)!;
+
+/** Whether the controller waits until all nodes encrypt with the newest keys. */
+export const awaitsKeys = ({ phase, generations }: Pick<EncryptionState, 'phase' | 'generations'>): boolean =>
+  phase === 'Starting' || (phase === 'Enforced' && generations.length > 1);
+
+/** A node's key of one generation. */
+export const keyOf = (keys: NodeKeySpec['keys'] | undefined, generation: number): string | undefined =>
+  keys?.find((each) => each.generation === generation)?.publicKey;
+
+/** The Ready nodes that have published a key of a generation, sorted. */
+export const keyHolders = (world: World<Inputs>, generation: number): readonly string[] =>
+  world
+    .all('NodeKey')
+    .filter((node) => world.get('Node', node)?.ready && keyOf(world.get('NodeKey', node)?.spec.keys, generation));
+
+/** Stands for the keys of all those nodes. An agent confirms with it which keys it uses, whatever the size of the cluster. */
+export const keysDigest: Derivation<Inputs, string, [generation: string]> = {
+  name: 'keysDigest',
+  compute(world, generation) {
+    const lines = keyHolders(world, Number(generation)).map((node) => {
+      const { address, keys } = world.get('NodeKey', node)!.spec;
+      return `${address} ${keyOf(keys, Number(generation))}\n`;
+    });
+    return createHash('sha256').update(lines.join('')).digest('hex').slice(0, 32);
+  },
+};

@@ -1,0 +1,3 @@
+rows: {}
+reports:
+  NodeKey/n1: nothing to say

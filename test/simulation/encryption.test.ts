@@ -1,0 +1,214 @@
+// The phases of encryption with the real controllers and agents, while people change their minds and programs fail.
+import assert from 'node:assert/strict';
+import fc from 'fast-check';
+import { rotateKeysAnnotation } from '../../src/api/group.ts';
+import { findCondition, type NetworkConfig } from '../../src/api/index.ts';
+import { sources } from '../../src/model/sources.ts';
+import { Cluster } from './cluster.ts';
+import { harmlessToPackets, Stage, Step, scripts } from './steps.ts';
+import { fateOfPacket } from './wireguard.ts';
+
+const configOf = ({ api }: Cluster) => api.all('NetworkConfig').get('default') as unknown as NetworkConfig | undefined;
+const readyOf = (cluster: Cluster) => findCondition(configOf(cluster)?.status?.conditions, 'Ready');
+const fates = ({ nodes: [a, b] }: Cluster) => [fateOfPacket(a!.host, b!.host), fateOfPacket(b!.host, a!.host)];
+
+function patch(
+  cluster: Cluster,
+  change: { readonly spec?: object; readonly annotations?: Record<string, string> },
+): void {
+  const metadata = { name: 'default', annotations: change.annotations ?? {} };
+  if (cluster.apiRuns && configOf(cluster))
+    cluster.api.call('PATCH', sources.NetworkConfig.type, { metadata, spec: change.spec ?? {} });
+}
+
+const set = (cluster: Cluster, encryption: string) => patch(cluster, { spec: { encryption } });
+
+/** Whether a user who reads the NetworkConfig believes that nothing is clear. */
+function claimsEncryption(cluster: Cluster): boolean {
+  const [config, ready] = [configOf(cluster), readyOf(cluster)];
+  return (
+    config?.spec.encryption === 'Enabled' &&
+    ready?.status === 'True' &&
+    ready.observedGeneration === config.metadata.generation
+  );
+}
+
+/** What is not as the field says. */
+function unsettled(cluster: Cluster): readonly string[] {
+  const isOn = configOf(cluster)?.spec.encryption === 'Enabled';
+  const { phase, pairs, generations } = configOf(cluster)?.status?.encryption ?? {};
+  const devices = cluster.nodes.map(({ host }) => host.wireGuard.devices.size);
+  const now = [
+    phase,
+    pairs,
+    generations?.length,
+    readyOf(cluster)?.reason,
+    cluster.api.all('NodeKey').size,
+    devices,
+    fates(cluster),
+  ];
+  const wanted = isOn ? 'Enforced 1/1 1 Ready 2 1,1 encrypted,encrypted' : '   Ready 0 0,0 clear,clear';
+  return [
+    ...cluster.problems(),
+    ...(now.join(' ') === wanted ? [] : [`${now.join(' ')}: ${readyOf(cluster)?.message}`]),
+  ];
+}
+
+async function simulate(
+  seed: number,
+  story: (cluster: Cluster) => Promise<void>,
+  prepare?: (cluster: Cluster) => void,
+) {
+  const cluster = new Cluster(seed);
+  prepare?.(cluster);
+  try {
+    await cluster.time.run(async () => {
+      cluster.start();
+      await cluster.time.sleep(5_000);
+      await story(cluster);
+      assert.deepEqual(cluster.violations, []);
+    });
+  } catch (error) {
+    if (process.env.STORY) process.stdout.write(`${cluster.story.join('\n')}\n`);
+    throw error;
+  }
+}
+
+async function settle(cluster: Cluster): Promise<void> {
+  for (let waited = 0; unsettled(cluster).length > 0 && waited < 300_000; waited += 2_000)
+    await cluster.time.sleep(2_000);
+  assert.deepEqual(unsettled(cluster), []);
+}
+
+const wishes = fc.array(
+  fc
+    .tuple(
+      fc.oneof(fc.nat(3_000), fc.nat(15_000)),
+      fc.constantFrom('Enabled', 'Enabled', 'Disabled', 'new keys'),
+      fc.nat(),
+    )
+    .map(([after, wish, value]) => {
+      const rotate = (cluster: Cluster) => patch(cluster, { annotations: { [rotateKeysAnnotation]: String(value) } });
+      return new Step(after, [wish, ({ cluster }) => (wish === 'new keys' ? rotate(cluster) : set(cluster, wish))]);
+    }),
+  { minLength: 2, maxLength: 8 },
+);
+
+/** Plays wishes and faults side by side, from a cluster with or without encryption. After each change of a node, `forbidden` is asked. */
+function play(faults: fc.Arbitrary<readonly Step[]>, forbidden: (cluster: Cluster) => boolean): Promise<void> {
+  const property = fc.asyncProperty(fc.noShrink(fc.nat()), fc.boolean(), wishes, faults, (seed, isOn, ...both) =>
+    simulate(seed, async (cluster) => {
+      const stage = new Stage(cluster);
+      if (isOn) set(cluster, 'Enabled');
+      await settle(cluster);
+      const watch = (): void => {
+        if (cluster.violations.length > 0 || !forbidden(cluster)) return;
+        cluster.tell('forbidden');
+        cluster.violations.push(
+          `at ${cluster.time.now}: ${fates(cluster)}, ${JSON.stringify(configOf(cluster)?.status?.encryption)}`,
+        );
+      };
+      for (const { host } of cluster.nodes) host.onCommand = watch;
+      cluster.time.every(500, cluster.time.world, watch);
+      await Promise.all(
+        both.map(async (script) => {
+          for (const step of script) {
+            await cluster.time.sleep(step.afterMs);
+            cluster.tell(`--- ${step.text}`);
+            step.run(stage);
+          }
+        }),
+      );
+      await cluster.time.sleep(65_000);
+      await settle(cluster);
+    }),
+  );
+  const replay = process.env.REPLAY === undefined ? {} : { path: process.env.REPLAY };
+  const numRuns = Math.ceil(Number(process.env.SIMULATIONS ?? 50) / 10);
+  return fc.assert(property, { seed: Number(process.env.SEED ?? 1), numRuns, endOnFailure: true, ...replay });
+}
+
+describe('encryption in a simulated cluster', function () {
+  this.timeout(600_000);
+  const lies = (cluster: Cluster) =>
+    claimsEncryption(cluster) && fates(cluster).some((fate) => fate === 'clear' || fate === 'exposed');
+
+  it('drops no packet while programs are killed, suspended and cut off', () =>
+    play(
+      harmlessToPackets,
+      (cluster) => lies(cluster) || fates(cluster).some((fate) => fate === 'dropped' || fate === 'exposed'),
+    ));
+
+  it('never claims more than is true, also while nodes reboot', () =>
+    play(
+      scripts.map((all) => all.filter(({ text }) => !/etcd/.test(text))),
+      lies,
+    ));
+
+  it('ends as the field says, also after restores of etcd', () => play(scripts, () => false));
+
+  it('replaces the keys after 30 days', () =>
+    simulate(1, async (cluster) => {
+      set(cluster, 'Enabled');
+      await settle(cluster);
+      const [first = 0] = configOf(cluster)?.status?.encryption?.generations ?? [];
+      for (const [days, generation] of [
+        [29, first],
+        [2, first + 1],
+      ] as const) {
+        for (const { name, process } of cluster.programs)
+          if (name.startsWith('controller')) process.wallOffset += days * 86_400_000;
+        await cluster.time.sleep(620_000);
+        assert.deepEqual(configOf(cluster)?.status?.encryption?.generations, [generation]);
+      }
+      await settle(cluster);
+    }));
+
+  it('waits for a node without the module, names it, and goes on when it has one', () =>
+    simulate(1, async (cluster) => {
+      const { wireGuard } = cluster.nodes[1]!.host;
+      wireGuard.hasModule = false;
+      set(cluster, 'Enabled');
+      await cluster.time.sleep(30_000);
+      assert.equal(readyOf(cluster)?.reason, 'EncryptionPending');
+      assert.match(readyOf(cluster)!.message, /Node n2 cannot encrypt.*Install the kernel module wireguard/);
+      assert.deepEqual(fates(cluster), ['clear', 'clear']);
+      wireGuard.hasModule = true;
+      await settle(cluster);
+    }));
+
+  it('keeps pods from a node that has lost the module, and lets it send nothing', () =>
+    simulate(1, async (cluster) => {
+      set(cluster, 'Enabled');
+      await settle(cluster);
+      const node = cluster.nodes[1]!;
+      node.host.wireGuard.hasModule = false;
+      cluster.reboot('n2', 1_000);
+      await cluster.time.sleep(30_000);
+      const ready = findCondition(cluster.api.all('NodeNetwork').get('n2')?.status?.conditions, 'Ready');
+      assert.equal(ready?.reason, 'EncryptionUnsupported');
+      assert.equal(readyOf(cluster)?.reason, 'PairsDown');
+      assert.deepEqual(fates(cluster), ['dropped', 'dropped']);
+      cluster.createPod('p1', 'n2');
+      await cluster.time.sleep(30_000);
+      assert.deepEqual(node.running, []);
+      node.host.wireGuard.hasModule = true;
+      await settle(cluster);
+    }));
+
+  it('gives no tunnels to a node with the userspace datapath in a cluster that starts with encryption', async () => {
+    const cluster = new Cluster(1);
+    cluster.nodes[1]!.host.hasDatapath = false;
+    await cluster.time.run(async () => {
+      cluster.start();
+      set(cluster, 'Enabled');
+      await cluster.time.sleep(30_000);
+      assert.deepEqual(
+        cluster.nodes.map((node) => node.setting('ovn-encap-ip')),
+        ['192.0.2.11', undefined],
+      );
+      assert.equal(readyOf(cluster)?.reason, 'EncryptionPending');
+      assert.match(readyOf(cluster)!.message, /Node n2 cannot encrypt. The userspace datapath/);
+    });
+  });
+});
