@@ -2,8 +2,8 @@
 // an image for arm64 can be made on an amd64 machine.
 
 import { createHash } from 'node:crypto';
-import { access, copyFile, mkdir, readdir, realpath } from 'node:fs/promises';
-import { basename, dirname, join } from 'node:path';
+import { copyFile, lstat, mkdir, readdir, readlink } from 'node:fs/promises';
+import { basename, dirname, join, resolve } from 'node:path';
 import { cachePath, madeOnce } from './cached-folder.ts';
 import { run } from './command.ts';
 import { DebianSuite } from './debian-suite.ts';
@@ -17,6 +17,9 @@ export const ownArchitecture: Architecture = process.arch === 'arm64' ? 'arm64' 
 /** Debian releases that images are made of. */
 export type ImageSuite = 'bookworm' | 'trixie' | 'sid';
 
+/** Within unpacked packages: has a folder for each package, with its version and the checksums of its files. */
+export const controlFolder = '.control';
+
 const tuples = { amd64: 'x86_64-linux-gnu', arm64: 'aarch64-linux-gnu' } as const;
 
 /** Dependencies that can hold a shared library which a program loads. Interpreters are left out: no program of the images is a script. */
@@ -27,7 +30,7 @@ export class DebianPrograms {
   readonly #tree: string;
   readonly #libraries: string;
 
-  private constructor(tree: string, architecture: Architecture) {
+  constructor(tree: string, architecture: Architecture) {
     this.#tree = tree;
     this.#libraries = join('usr/lib', tuples[architecture]);
   }
@@ -47,7 +50,11 @@ export class DebianPrograms {
       log(`Debian ${suite}, ${architecture}: unpacking ${packages.length} packages into the cache (once) …`);
       const debian = await DebianSuite.open(suite, work, architecture);
       const libraries = [...(await debian.closure(packages))].filter(isLibrary);
-      for (const file of await debian.download([...packages, ...libraries])) await run('dpkg', ['-x', file, unpacked]);
+      await mkdir(join(unpacked, controlFolder));
+      for (const file of await debian.download([...packages, ...libraries])) {
+        await run('dpkg-deb', ['--extract', file, unpacked]);
+        await run('dpkg-deb', ['--control', file, join(unpacked, controlFolder, basename(file))]);
+      }
     });
     return new DebianPrograms(tree, architecture);
   }
@@ -107,7 +114,12 @@ export class DebianPrograms {
   // Packages up to Debian 12 have some files in /bin, /sbin and /lib that the image has in /usr.
   async #find(path: string): Promise<string> {
     for (const place of [path, path.replace(/^usr\//, '')]) {
-      if (await exists(join(this.#tree, place))) return join(this.#tree, place);
+      const file = join(this.#tree, place);
+      const entry = await lstat(file).catch(() => undefined);
+      if (entry === undefined) continue;
+      if (!entry.isSymbolicLink()) return file;
+      // An absolute link, such as that to Debian 12's loader, must not lead to a file of this machine.
+      return this.#find(resolve('/', dirname(place), await readlink(file)).slice(1));
     }
     throw new Error(`no unpacked package has ${path}`);
   }
@@ -136,12 +148,5 @@ async function openedBy(file: string): Promise<readonly string[]> {
 
 async function copyInto(source: string, target: string): Promise<void> {
   await mkdir(dirname(target), { recursive: true });
-  await copyFile(await realpath(source), target);
-}
-
-async function exists(path: string): Promise<boolean> {
-  return access(path).then(
-    () => true,
-    () => false,
-  );
+  await copyFile(source, target);
 }
