@@ -3,18 +3,23 @@
  * proves with packets what reaches what. The cluster stays up for going on by hand; with `--once` it goes, and an earlier demo stays.
  * Ends with code 1 when something is not as it must be.
  */
-import { dirname } from 'node:path';
+import { mkdir, symlink } from 'node:fs/promises';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { apiVersion } from '../src/api/group.ts';
 import { Bed } from '../test/bed/bed.ts';
 import { Cluster } from '../test/bed/cluster.ts';
-import { clusterDns, corednsPath } from '../test/bed/cluster-dns.ts';
+import { clusterDns } from '../test/bed/cluster-dns.ts';
 import { clusterNetworkPolicyCrd, clusterNetworkPolicyCrdName } from '../test/bed/cluster-network-policy-crd.ts';
 import { assertReaches } from '../test/packets/traffic.ts';
-import { corednsBinary } from '../tools/coredns/build.ts';
+import { dist } from '../tools/bundles.ts';
+import { demoImages } from '../tools/demo/images.ts';
+import { findProgram } from '../tools/download.ts';
 import { kubectlProgram } from '../tools/kubectl.ts';
+import { productImage } from '../tools/product-image.ts';
 import { allExamples } from './catalog.ts';
 import { attached } from './demo/attachments.ts';
+import { inspect } from './demo/commands.ts';
 import { byName } from './demo/domain-names.ts';
 import { reachable, unreachable } from './demo/expectations.ts';
 import { startCollector, toldFlows } from './demo/flows.ts';
@@ -38,11 +43,12 @@ const before = once ? [] : await Bed.sweep({ label });
 if (before.length > 0) screen.step(`an earlier demo was up (${before.join(', ')}): removed, this one takes its place`);
 
 screen.step(
-  'a Kubernetes cluster of three nodes on this machine: control plane, kubelets with containerd, OVN, Subnetes (the demo takes about three minutes) …',
+  'a Kubernetes cluster of three nodes on this machine: control plane, kubelets with containerd, OVN, Subnetes (the demo takes about two minutes) …',
 );
-const images = { programs: { [corednsPath]: await corednsBinary(screen.step) }, images: {} };
+// The pods of "subnetes capture" and "subnetes check" use the product's image.
+const images = { ownImages: await demoImages(screen.step), preloaded: [productImage] };
 const options = { nodes: 3, kubelets: true, external: true, controller: { supervised: true } } as const;
-const cluster = await Cluster.up({ ...options, images, log: screen.step }).catch((error: unknown) => {
+const cluster = await Cluster.up({ ...options, ...images, log: screen.step }).catch((error: unknown) => {
   screen.text(`\nThe cluster did not come up: ${error instanceof Error ? error.message : String(error)}`);
   screen.text('Nothing of it is left. A machine that is busy with other things may have been too slow: try again.');
   process.exit(1);
@@ -98,6 +104,7 @@ async function tell(): Promise<number> {
     'kubectl get vprov,vgw,vout,vqos,vmir -A',
     await cluster.kubectl('get', 'vprov,vgw,vout,vqos,vmir', '-A'),
   );
+  unmet += await inspect(cluster, screen);
   await goWrong();
   screen.heading('the end');
   screen.step(unmet === 0 ? 'everything is as it must be' : `${unmet} NOT as it must be, see above`);
@@ -204,12 +211,15 @@ async function goWrong(): Promise<void> {
 
 /** How to go on by hand. */
 async function goOn(): Promise<void> {
-  const folder = dirname(await kubectlProgram());
-  const path = (process.env.PATH ?? '').split(':').includes(folder) ? '' : `\n  export PATH=${folder}:$PATH`;
+  const folder = join(bed.directory, 'bin');
+  await mkdir(folder);
+  const nbctl = findProgram('ovn-nbctl', bed.ovn.env.PATH);
+  const commands = { subnetes: dist('cli/subnetes.js'), kubectl: await kubectlProgram(), 'ovn-nbctl': nbctl };
+  for (const [name, path] of Object.entries(commands)) if (path) await symlink(path, join(folder, name));
   const outside = bed.external.underlayHost;
   screen.text(`
-Go on by hand:
-  export KUBECONFIG=${bed.kube.kubeconfig}${path}
+Go on by hand, as root:
+  export KUBECONFIG=${bed.kube.kubeconfig} PATH=${folder}:$PATH
   kubectl get nodes,pods -A -o wide
   kubectl get vpc,vsub,vaddr,vnode,vconf -A            # "kubectl get ip" is Kubernetes' own kind: write ips or vaddr
   kubectl exec -n red web-1 -- curl -s 10.1.0.2:8080/hostname    # the same with -n blue: another pod answers
@@ -218,9 +228,11 @@ Go on by hand:
   kubectl port-forward -n cafe service/web 8080:80     # and in another terminal: curl localhost:8080/hostname
   kubectl scale -n cafe deployment/web --replicas=10
   kubectl describe vsub red-more                       # the one that goes wrong; red-web comes first
-  dist/cli/subnetes.js trace shop/batch-0 shop/db-0 8080    # who drops the packet
-  dist/cli/subnetes.js why pod web-0 -n shop           # or of anything that is not Ready
-  dist/cli/subnetes.js topology                        # the whole network, as a page in your browser
+  subnetes trace shop/batch-0 shop/db-0 8080           # who drops the packet
+  subnetes why pod web-0 -n shop                       # or of anything that is not Ready
+  subnetes topology                                    # the whole network, as a page in your browser
+  subnetes capture bank/vault-0 --timeout 5s           # its packets, into vault-0.pcap
+  subnetes check connectivity                          # pods, Services, DNS and policies
 Not by kubectl:
   ip netns exec ${outside.netns} curl -s ${bed.node('n1').address.ipv4}:30080/hostname    # the Service, from a host outside
   ${bed.node('n1').machine?.command(['bash']).join(' ')}    # a shell on node n1

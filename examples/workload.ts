@@ -3,8 +3,8 @@ import { ApiObject } from 'cdk8s';
 import type { Construct } from 'constructs';
 
 /**
- * Kubernetes' own image of test servers, in the version that its pinned module names; it also has bash, curl, ping and dig. The
- * demo refuses to start when the nodes have another one.
+ * Kubernetes' own image of test servers, which also has bash, curl, ping and dig. The demo's nodes have a stand-in of this name
+ * (tools/demo/images.ts), and the demo refuses to start when the names differ.
  */
 export const workloadImage = 'registry.k8s.io/e2e-test-images/agnhost:2.63.0';
 

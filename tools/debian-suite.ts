@@ -1,10 +1,14 @@
 // Packages of another Debian release than the machine's own, downloaded by an apt of its own beside the system's: nothing is installed.
+import { mkdtempSync, rmSync } from 'node:fs';
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
-import { userInfo } from 'node:os';
+import { tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import { run } from './command.ts';
 
-/** One Debian release, with its package lists in a work folder of the caller's. */
+/** The package lists that this process has fetched, by release and architecture: the options with which apt uses them. */
+const fetchedLists = new Map<string, Promise<readonly string[]>>();
+
+/** One Debian release, with a work folder of the caller's. */
 export class DebianSuite {
   readonly #apt: readonly string[];
   readonly #folder: string;
@@ -15,36 +19,23 @@ export class DebianSuite {
   }
 
   /**
-   * Fetches the package lists of a release (a few seconds).
+   * Fetches the package lists of a release (a few seconds, once in a process).
    * @param suite the release's name: trixie, sid
-   * @param folder where lists and packages go; it must exist
+   * @param folder where packages go; it must exist
    * @param architecture as Debian names it: amd64, arm64; this machine's when absent
-   * @throws Error when the machine's apt sources name no mirror, CommandError when apt fails
+   * @throws CommandError when apt fails
    */
-  static async open(suite: string, folder: string, architecture?: string): Promise<DebianSuite> {
-    const keyring = '/usr/share/keyrings/debian-archive-keyring.gpg';
-    const uri = await debianMirror();
-    if (uri === undefined) throw new Error('no Debian mirror is named in the apt sources of this machine');
-    await Promise.all(
-      [join('lists', 'partial'), 'apt', 'debs'].map((name) => mkdir(join(folder, name), { recursive: true })),
-    );
-    const sources = join(folder, 'sources.list');
-    await writeFile(sources, `deb [signed-by=${keyring}] ${uri} ${suite} main\n`);
-    // Private sources and lists; an empty status file, so that nothing counts as installed already.
-    const apt = [
-      `-oDir::Etc::SourceList=${sources}`,
-      '-oDir::Etc::SourceParts=/dev/null',
-      `-oDir::State::Lists=${join(folder, 'lists')}`,
-      `-oDir::Cache=${join(folder, 'apt')}`,
-      '-oDir::State::status=/dev/null',
-      `-oAPT::Sandbox::User=${userInfo().username}`,
-      ...(architecture === undefined
-        ? []
-        : [`-oAPT::Architecture=${architecture}`, `-oAPT::Architectures::=${architecture}`]),
-    ];
-    const opened = new DebianSuite(apt, folder);
-    await run('apt-get', [...apt, '-qq', 'update'], opened.#patience);
-    return opened;
+  static async open(
+    suite: string,
+    folder: string,
+    architecture: string = process.arch === 'x64' ? 'amd64' : process.arch,
+  ): Promise<DebianSuite> {
+    await mkdir(join(folder, 'debs'), { recursive: true });
+    const key = `${suite}-${architecture}`;
+    const lists = fetchedLists.get(key) ?? fetchLists(suite, architecture);
+    fetchedLists.set(key, lists);
+    lists.catch(() => fetchedLists.delete(key));
+    return new DebianSuite(await lists, folder);
   }
 
   /** Names of everything that the packages depend on, themselves included. */
@@ -72,16 +63,47 @@ export class DebianSuite {
   }
 }
 
-/** The mirror that this machine installs from: the first of its apt sources, in the deb822 or in the one-line format. */
-export async function debianMirror(): Promise<string | undefined> {
-  const candidates: readonly [string, RegExp][] = [
-    ['/etc/apt/sources.list.d/debian.sources', /^URIs:\s*(\S+)/m],
-    ['/etc/apt/sources.list', /^deb\s+(?:\[[^\]]*\]\s+)?(\S+)/m],
-  ];
-  for (const [file, pattern] of candidates) {
-    const text = await readFile(file, 'utf8').catch(() => '');
-    const uri = pattern.exec(text)?.[1];
-    if (uri !== undefined) return uri;
+let listsFolder: string | undefined;
+
+async function fetchLists(suite: string, architecture: string): Promise<readonly string[]> {
+  if (listsFolder === undefined) {
+    const made = mkdtempSync(join(tmpdir(), 'subnetes-apt-'));
+    process.once('exit', () => rmSync(made, { recursive: true, force: true }));
+    listsFolder = made;
   }
-  return undefined;
+  const folder = join(listsFolder, `${suite}-${architecture}`);
+  for (const name of ['lists/partial', 'cache']) await mkdir(join(folder, name), { recursive: true });
+  const sources = join(folder, 'sources.list');
+  const keyring = '/usr/share/keyrings/debian-archive-keyring.gpg';
+  await writeFile(sources, `deb [signed-by=${keyring} target=Packages] ${await debianMirror()} ${suite} main\n`);
+  // Private sources and lists; an empty status file, so that nothing counts as installed already.
+  const apt = [
+    `-oDir::Etc::SourceList=${sources}`,
+    '-oDir::Etc::SourceParts=/dev/null',
+    `-oDir::State::Lists=${join(folder, 'lists')}`,
+    `-oDir::Cache=${join(folder, 'cache')}`,
+    // Container images switch this file off, and then each call of apt parses the lists again.
+    '-oDir::Cache::pkgcache=pkgcache.bin',
+    '-oDir::State::status=/dev/null',
+    `-oAPT::Sandbox::User=${userInfo().username}`,
+    ...[`-oAPT::Architecture=${architecture}`, `-oAPT::Architectures::=${architecture}`],
+  ];
+  await run('apt-get', [...apt, '-qq', '--error-on=any', 'update'], { timeout: 300_000 });
+  await run('apt-cache', [...apt, 'gencaches'], { timeout: 300_000 });
+  return apt;
+}
+
+/**
+ * A mirror of Debian: that of DEBIAN_MIRROR, else on Debian the first of the machine's apt sources, else Debian's own.
+ * @param etc the folder of the machine's configuration
+ */
+export async function debianMirror(etc = '/etc', environment: NodeJS.ProcessEnv = process.env): Promise<string> {
+  const read = (file: string): Promise<string> => readFile(join(etc, file), 'utf8').catch(() => '');
+  if (environment.DEBIAN_MIRROR) return environment.DEBIAN_MIRROR;
+  // The mirrors of Ubuntu have no release of Debian.
+  const own = /^ID="?debian"?$/m.test(await read('os-release'))
+    ? (/^URIs:\s*(\S+)/m.exec(await read('apt/sources.list.d/debian.sources')) ??
+      /^deb\s+(?:\[[^\]]*\]\s+)?((?!cdrom:)[a-z]\S+)/m.exec(await read('apt/sources.list')))
+    : null;
+  return own?.[1] ?? 'http://deb.debian.org/debian';
 }

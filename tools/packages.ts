@@ -1,33 +1,42 @@
 // Installs the Debian packages that the test bed needs, when they are missing: "make setup" runs this file.
 import { setTimeout as delay } from 'node:timers/promises';
 import { CommandError, run } from './command.ts';
+import { findProgram } from './download.ts';
 import { agentPrograms } from './product-image.ts';
 
-/**
- * Debian packages of the bed: the oldest supported OVN and Open vSwitch (other versions are unpacked beside them), etcd, runc, what the agent
- * calls, and tools.
- */
-export const packages: readonly string[] = [
+/** Packages that the demo needs, by the names that Debian and Ubuntu share: what the agent calls, runc, and tools. */
+export const demoPackages: readonly string[] = [
   ...Object.keys(agentPrograms),
-  ...[
-    'openvswitch-switch',
-    'openvswitch-common',
-    'openvswitch-pki',
-    'ovn-central',
-    'ovn-host',
-    'ovn-common',
-    'etcd-server',
-  ],
   ...['tcpdump', 'iperf3', 'socat', 'openssl', 'python3', 'ca-certificates', 'binutils', 'xz-utils'],
-  // Real nodes (containerd itself is unpacked beside the system), and what goes into the container images of tests.
-  ...['runc', 'catatonit', 'bash', 'dash', 'coreutils', 'curl', 'wget', 'netcat-openbsd'],
-  ...['bind9-dnsutils', 'bind9-host', 'grep', 'sed', 'mawk', 'hostname'],
+  // For the packages that are unpacked beside the system.
+  'debian-archive-keyring',
+  // Real nodes (containerd itself is unpacked beside the system), and what goes into the container images.
+  ...[
+    'runc',
+    'catatonit',
+    'bash',
+    'dash',
+    'coreutils',
+    'curl',
+    'netcat-openbsd',
+    'bind9-dnsutils',
+    'grep',
+    'sed',
+    'hostname',
+  ],
+  // A collector of flows.
+  'nfdump',
+];
+
+/** Debian packages of the tests: also the oldest supported OVN and Open vSwitch (other versions are unpacked beside them), and etcd. */
+export const packages: readonly string[] = [
+  ...demoPackages,
+  ...['openvswitch-switch', 'openvswitch-common', 'openvswitch-pki', 'ovn-central', 'ovn-host', 'ovn-common'],
+  ...['etcd-server', 'wget', 'bind9-host', 'mawk', 'nfdump-sflow'],
   // The topology page is tested in a browser.
   'chromium-headless-shell',
   // Guests load their modules with the programs of this machine.
   'kmod',
-  // Collectors of flows.
-  ...['nfdump', 'nfdump-sflow'],
 ];
 
 /** The packages among `wanted` that are not installed. */
@@ -43,6 +52,8 @@ export async function missingPackages(wanted: readonly string[] = packages): Pro
   const installed = new Set(
     query.stdout.split('\n').flatMap((line) => (line.endsWith(' installed') ? [line.split(' ')[0]] : [])),
   );
+  // Docker's package containerd.io has a runc, and conflicts with the package of that name.
+  if (findProgram('runc') !== undefined) installed.add('runc');
   return wanted.filter((name) => !installed.has(name));
 }
 
@@ -73,7 +84,16 @@ export async function installPackages(
     }
   };
   await apt('-qq', 'update');
-  await apt('-qq', 'install', '-y', '--no-install-recommends', '-o', 'DPkg::Lock::Timeout=120', ...missing);
+  await apt(
+    '-qq',
+    'install',
+    '-y',
+    '--no-install-recommends',
+    '--no-remove',
+    '-o',
+    'DPkg::Lock::Timeout=120',
+    ...missing,
+  );
   const left = await missingPackages(wanted);
   if (left.length > 0)
     throw new Error(`apt-get said it had installed everything, but ${left.join(', ')} are still missing`);

@@ -1,12 +1,14 @@
-// "make setup": everything that the tests and the demo need from outside the repository. Says what it does and how long it took;
+// "make setup": everything that the tests need from outside the repository. Says what it does and how long it took;
 // a second run finds everything there and takes about a second. With --no-real-nodes it leaves out what only clusters with kubelets and the
 // tests of other OVN versions need.
 import { parseArgs } from 'node:util';
 import { ContainerRuntimeUnavailableError, containerRuntime } from './container-runtime.ts';
 import { corednsBinary } from './coredns/build.ts';
+import { demoImages } from './demo/images.ts';
 import { containerImages } from './images.ts';
 import { kubectlProgram } from './kubectl.ts';
-import { clusterPrograms, kubernetesBinaries, missingClusterPrograms } from './kubernetes/build.ts';
+import { kubernetesBinaries, programsToBuild } from './kubernetes/build.ts';
+import { clusterPrograms } from './kubernetes/prebuilt.ts';
 import { chosenOvnVersion, OvnUnavailableError, type OvnVersion, ovnRoot } from './ovn-root.ts';
 import { installPackages } from './packages.ts';
 import { downloadImageParts } from './product-image.ts';
@@ -16,9 +18,9 @@ const started = performance.now();
 
 const { values: options } = parseArgs({ options: { 'no-real-nodes': { type: 'boolean' } } });
 const everything = options['no-real-nodes'] !== true;
-const programs = everything ? clusterPrograms : (['kube-apiserver'] as const);
+const programs = everything ? ([...clusterPrograms, 'agnhost'] as const) : (['kube-apiserver'] as const);
 
-const missing = (await missingClusterPrograms()).filter((name) => programs.some((wanted) => wanted === name));
+const missing = await programsToBuild(programs);
 if (missing.length > 0)
   log(`setup: about ${minutes(missing)} minutes on two cores, once: it compiles parts of Kubernetes`);
 
@@ -26,7 +28,7 @@ if (missing.length > 0)
 const parts = await Promise.allSettled([unpackPackages(), compile()]);
 for (const part of parts) if (part.status === 'rejected') throw part.reason;
 try {
-  if (everything) await containerImages(log);
+  if (everything) await Promise.all([containerImages(log), demoImages(log)]);
 } catch (error) {
   if (!(error instanceof ContainerRuntimeUnavailableError)) throw error;
   log(`${error.message} (tests on real nodes will be skipped)`);

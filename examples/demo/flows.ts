@@ -13,7 +13,7 @@ import type { Screen } from './screen.ts';
 export async function startCollector({ manifest, directory, external }: Bed): Promise<string> {
   const flows = join(directory, 'flows');
   await mkdir(flows, { recursive: true });
-  const command = ['nfcapd', '-t', '2', '-p', '4739', '-l', flows];
+  const command = ['nfcapd', '-t', '2', '-p', '4739', '-w', flows];
   await Daemon.start({ name: 'collector', command, manifest, netns: external.underlayHost.netns });
   return flows;
 }
@@ -22,7 +22,7 @@ export async function startCollector({ manifest, directory, external }: Bed): Pr
 export async function toldFlows(flows: string, screen: Screen, from: DemoPod, to: DemoPod): Promise<number> {
   screen.heading('what a collector outside knows');
   const filter = `src ip ${from.ipv4} and dst ip ${to.ipv4}`;
-  const command = ['-q', '-R', flows, '-A', 'srcip,dstip', '-o', 'fmt:%sa %da %pkt %byt', filter];
+  const command = ['-q', '-R', flows, '-A', 'srcip,dstip', filter];
   const ends = new RegExp(`${from.ipv4} +${to.ipv4} `);
   let said = '';
   const met = await eventually('the flow is told', 60, async () => {
@@ -30,7 +30,10 @@ export async function toldFlows(flows: string, screen: Screen, from: DemoPod, to
     said = await refusalOf(run('nfdump', command).then(({ stdout }) => stdout));
     return ends.test(said);
   }).catch(() => false);
-  screen.command(`nfdump -R flows -A srcip,dstip '${filter}'   # source, destination, packets, bytes`, said);
+  screen.command(
+    `nfdump -R flows -A srcip,dstip '${filter}'   # start, duration, source, destination, packets, bytes`,
+    said,
+  );
   screen.text(`${met ? '✓' : '✗'}  the nodes ${met ? 'told' : 'have NOT told'} what ${from.name} sent to ${to.name}`);
   return met ? 0 : 1;
 }

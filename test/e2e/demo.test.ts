@@ -14,7 +14,7 @@ describe('make demo', function () {
         assert.fail(error instanceof CommandError ? `${error.message}\n${error.stdout}` : String(error)),
     );
     // The demo may prove more, never less.
-    assert.ok((stdout.match(/^✓ /gm)?.length ?? 0) >= 56, stdout);
+    assert.ok((stdout.match(/^✓ /gm)?.length ?? 0) >= 58, stdout);
     assert.doesNotMatch(stdout, /^✗ /m);
     assert.match(stdout, /^node\/n3 +Ready .+ containerd:/m);
     assert.match(stdout, /^pod\/hello-1 +1\/1 +Running .+ 10\.244\.0\.\d+ +n1$/m);
@@ -26,6 +26,7 @@ describe('make demo', function () {
     assert.match(stdout, /^✓ {2}n3 took over: longest gap \d+ ms, \d+ of 160 echo requests lost$/m);
     assert.match(stdout, /after: QoSPolicy render, 10M +\d+\.\d Mbit\/s$/m);
     assert.match(stdout, /^\d\d:\d\d:\d\d\.\d+ 10\.244\S+ > 10\.244\S+: ICMP echo request/m);
+    assert.match(stdout, /vault-0\.pcap: \d+ bytes$/m);
     assert.match(stdout, /has host bits set: write the network itself/);
     assert.match(stdout, /^10\.1\.0\.128\/25 overlaps 10\.1\.0\.0\/24 of subnets\.subnetes\.io red-web/m);
   });

@@ -6,7 +6,7 @@ import type { TestFile } from './schedule.ts';
 
 const needs = [
   { named: /\bhelmBinary\(/, build: helmBinary },
-  { named: /\b(?:productImage|bundledImages|asPods)\b/, build: productImage },
+  { named: /\b(?:productImage|bundledImages|asPods|demo\.ts)\b/, build: productImage },
   { named: /\b(?:ovnImage|bundledImages)\b/, build: ovnImage },
 ] as const;
 

@@ -1,9 +1,14 @@
 // CoreDNS, the DNS of the cluster of real nodes, built once from the pinned Go module beside this file. Its go.mod names the same versions
-// as that of Kubernetes, whose build has compiled most of CoreDNS then.
+// as that of Kubernetes, whose build has compiled most of CoreDNS then. With KUBERNETES=prebuilt it is downloaded, as Kubernetes is.
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { cachePath } from '../cached-folder.ts';
+import { run, searchPath } from '../command.ts';
+import { ownArchitecture } from '../debian-programs.ts';
+import { condaForge, downloadVerified, fetchedOnce, findProgram, type Source } from '../download.ts';
 import { goProgram } from '../go-build.ts';
+import { type Places, wantsPrebuilt } from '../kubernetes/prebuilt.ts';
 
 const module = fileURLToPath(new URL('.', import.meta.url));
 
@@ -17,5 +22,26 @@ export async function corednsBinary(log: (line: string) => void = console.error)
     await readFile(join(module, 'go.mod'), 'utf8'),
   )?.[1];
   if (version === undefined) throw new Error('go.mod requires no CoreDNS');
-  return goProgram({ name: 'coredns', module, cache: 'coredns', source: 'subnetes.io/test/coredns', version }, log);
+  const releases = process.env.COREDNS_RELEASES || 'https://github.com/coredns/coredns/releases/download';
+  const places = { path: searchPath, cache: cachePath('prebuilt', 'coredns'), releases, version };
+  return (
+    (wantsPrebuilt() ? await prebuiltCoredns(places, log) : undefined) ??
+    goProgram({ name: 'coredns', module, cache: 'coredns', source: 'subnetes.io/test/coredns', version }, log)
+  );
+}
+
+/** The path of CoreDNS: in the search path, from conda-forge, or of a release. Undefined if there is none. */
+export async function prebuiltCoredns(places: Places, log: (line: string) => void): Promise<string | undefined> {
+  const { path, cache, releases, version } = places;
+  const installed = findProgram('coredns', path);
+  if (installed !== undefined) return installed;
+  const fetch: Source['fetch'] = async (folder, work) => {
+    const name = `coredns_${version.slice(1)}_linux_${ownArchitecture}.tgz`;
+    await downloadVerified(`${releases}/${version}/${name}`, join(work, name));
+    await run('tar', ['-C', folder, '--no-same-owner', '-xzf', join(work, name), 'coredns']);
+  };
+  // Older ones ask for EndpointSlices in a version that Kubernetes has removed.
+  const sources = [...condaForge(['coredns>=1.8.4'], ['coredns'], path), { name: releases, fetch }];
+  const folder = await fetchedOnce('CoreDNS', cache, sources, log);
+  return folder && join(folder, 'coredns');
 }

@@ -1,12 +1,14 @@
 // The Kubernetes programs that tests run: those of this machine, else built once from the pinned Go module beside this file and kept in
-// the user's cache folder. No package manager has Kubernetes' servers.
+// the user's cache folder. With KUBERNETES=prebuilt, compiling is the last resort: see prebuilt.ts.
 import { execFile } from 'node:child_process';
 import { access, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import { cachePath } from '../cached-folder.ts';
 import { run, searchPath } from '../command.ts';
 import { GoBuildError, type GoModule, type GoProgram, goPrograms, isBuilt } from '../go-build.ts';
+import { prebuiltKubernetes, wantsPrebuilt } from './prebuilt.ts';
 
 /** The packages of the programs that the module in this folder can build. */
 const packages = {
@@ -28,15 +30,6 @@ const packages = {
 /** A program of Kubernetes that the module in this folder can build. */
 export type KubernetesProgram = keyof typeof packages;
 
-/** What a cluster of real nodes needs. */
-export const clusterPrograms = [
-  'kube-apiserver',
-  'kubelet',
-  'kube-controller-manager',
-  'kube-scheduler',
-  'agnhost',
-] as const satisfies readonly KubernetesProgram[];
-
 /** A program of Kubernetes can't be had on this machine; the message says what to do. */
 export class KubernetesUnavailableError extends Error {
   constructor(program: string, reason: string, cause?: unknown) {
@@ -57,15 +50,15 @@ export async function kubernetesBinary(program: KubernetesProgram, log?: (line: 
 }
 
 /**
- * Paths of programs of Kubernetes, in their order: from the folder KUBEBUILDER_ASSETS, else from this machine's search path if the minor
- * version is the pinned one, else built. What has to be built is built together.
+ * Paths of programs of Kubernetes, in their order: from the folder KUBEBUILDER_ASSETS, else prebuilt ones if KUBERNETES asks for
+ * them, else from this machine's search path if the minor version is the pinned one, else built. What has to be built is built together.
  * @throws KubernetesUnavailableError when there is no Go, or when the build fails
  */
 export async function kubernetesBinaries(
   programs: readonly KubernetesProgram[],
   log?: (line: string) => void,
 ): Promise<readonly string[]> {
-  const installed = await Promise.all(programs.map(installedProgram));
+  const installed = await Promise.all(programs.map((name) => installedProgram(name, log)));
   const toBuild = programs.filter((_, index) => installed[index] === undefined);
   try {
     const built = await goPrograms(await goModule(), toBuild.map(goProgram), log);
@@ -77,13 +70,13 @@ export async function kubernetesBinaries(
   }
 }
 
-/** The programs of {@link clusterPrograms} that {@link kubernetesBinaries} would have to build. */
-export async function missingClusterPrograms(): Promise<readonly KubernetesProgram[]> {
+/** Those of the programs that {@link kubernetesBinaries} would have to build. */
+export async function programsToBuild(programs: readonly KubernetesProgram[]): Promise<readonly KubernetesProgram[]> {
   const module = await goModule();
   const there = await Promise.all(
-    clusterPrograms.map(async (name) => (await installedProgram(name)) !== undefined || (await isBuilt(module, name))),
+    programs.map(async (name) => (await installedProgram(name)) !== undefined || (await isBuilt(module, name))),
   );
-  return clusterPrograms.filter((_, index) => !there[index]);
+  return programs.filter((_, index) => !there[index]);
 }
 
 const goProgram = (name: KubernetesProgram): GoProgram => ({
@@ -104,18 +97,34 @@ async function goModule(): Promise<GoModule> {
 const found = new Map<KubernetesProgram, Promise<string | undefined>>();
 
 /** Path of a server that is installed on this machine; undefined if there is none of the right version. */
-function installedProgram(program: KubernetesProgram): Promise<string | undefined> {
+function installedProgram(
+  program: KubernetesProgram,
+  log: (line: string) => void = console.error,
+): Promise<string | undefined> {
   const known = found.get(program);
   if (known !== undefined) return known;
-  const search = findInstalled(program);
+  const search = findInstalled(program, log);
   found.set(program, search);
   return search;
 }
 
-async function findInstalled(program: KubernetesProgram): Promise<string | undefined> {
+let prebuilt: Promise<string | undefined> | undefined;
+
+async function findPrebuilt(log: (line: string) => void): Promise<string | undefined> {
+  const releases = process.env.KUBERNETES_RELEASES || 'https://dl.k8s.io/release';
+  const cache = cachePath('prebuilt', 'kubernetes');
+  return prebuiltKubernetes({ path: searchPath, cache, releases, version: await kubernetesVersion() }, log);
+}
+
+async function findInstalled(program: KubernetesProgram, log: (line: string) => void): Promise<string | undefined> {
   const assets = process.env.KUBEBUILDER_ASSETS;
   if (assets && (await exists(join(assets, program)))) return join(assets, program);
   if (!program.startsWith('kube')) return undefined;
+  if (wantsPrebuilt()) {
+    prebuilt ??= findPrebuilt(log);
+    const folder = await prebuilt;
+    if (folder !== undefined && (await exists(join(folder, program)))) return join(folder, program);
+  }
   const wanted = `Kubernetes ${(await kubernetesVersion()).replace(/\d+$/, '')}`;
   for (const place of searchPath.split(':').filter(Boolean)) {
     const path = join(place, program);
@@ -126,7 +135,7 @@ async function findInstalled(program: KubernetesProgram): Promise<string | undef
   return undefined;
 }
 
-/** Version of the programs, as v1.36.3. */
+/** The pinned version, as v1.36.3. */
 export async function kubernetesVersion(): Promise<string> {
   return versionIn(await readFile(join(folder, 'go.mod'), 'utf8'));
 }
@@ -134,8 +143,8 @@ export async function kubernetesVersion(): Promise<string> {
 /** Folder of the sources of k8s.io/kubernetes, which hold more than programs: the certificates of a test server, the version of an image. */
 export async function kubernetesSources(): Promise<string> {
   const options = { cwd: folder, env: { ...process.env, GOFLAGS: '' } };
-  const { stdout } = await promisify(execFile)('go', ['list', '-m', '-f', '{{.Dir}}', 'k8s.io/kubernetes'], options);
-  return stdout.trim();
+  const { stdout } = await promisify(execFile)('go', ['mod', 'download', '-json', 'k8s.io/kubernetes'], options);
+  return (JSON.parse(stdout) as { readonly Dir: string }).Dir;
 }
 
 /** The version of k8s.io/kubernetes that go.mod requires. */

@@ -1,0 +1,3 @@
+module subnetes.io/demo/server
+
+go 1.24

@@ -1,0 +1,89 @@
+// Programs that others have compiled: from this machine's search path, from conda-forge, or from their makers' releases.
+import { createHash } from 'node:crypto';
+import { createReadStream, existsSync } from 'node:fs';
+import { rename, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { pipeline } from 'node:stream/promises';
+import { madeOnce } from './cached-folder.ts';
+import { run, searchPath } from './command.ts';
+
+/** The path of a program in the search path. */
+export const findProgram = (name: string, path: string = searchPath): string | undefined =>
+  path
+    .split(':')
+    .filter(Boolean)
+    .map((folder) => join(folder, name))
+    .find((file) => existsSync(file));
+
+export async function sha256Of(file: string): Promise<string> {
+  const hash = createHash('sha256');
+  await pipeline(createReadStream(file), hash);
+  return hash.digest('hex');
+}
+
+/**
+ * Downloads a file, and checks it against the checksum that is published at the same address with `.sha256` appended.
+ * @throws Error when one of them is missing or they differ; the file is not there then
+ */
+export async function downloadVerified(url: string, file: string): Promise<void> {
+  // Unlike fetch, curl uses the machine's proxy.
+  const curl = ['--fail', '--silent', '--show-error', '--location', '--connect-timeout', '10'];
+  const { stdout } = await run('curl', [...curl, '--url', `${url}.sha256`]);
+  const published = /^[0-9a-f]{64}(?=\s|$)/.exec(stdout)?.[0];
+  if (published === undefined) throw new Error(`${url}.sha256 holds no checksum`);
+  const unchecked = `${file}.unchecked`;
+  try {
+    await run('curl', [...curl, '--output', unchecked, '--url', url], { timeout: 1_800_000 });
+    const found = await sha256Of(unchecked);
+    if (found !== published) throw new Error(`${url} has the checksum ${found}, not the published ${published}`);
+    await rename(unchecked, file);
+  } finally {
+    await rm(unchecked, { force: true });
+  }
+}
+
+/** One way to get programs. */
+export interface Source {
+  readonly name: string;
+  /** Puts the programs into `folder`; `work` is for what it needs only meanwhile. */
+  readonly fetch: (folder: string, work: string) => Promise<void>;
+}
+
+/** Programs of packages of conda-forge, if micromamba is in the search path. It checks what it downloads against the channel's index. */
+export function condaForge(packages: readonly string[], programs: readonly string[], path?: string): readonly Source[] {
+  const micromamba = findProgram('micromamba', path);
+  if (micromamba === undefined) return [];
+  const fetch: Source['fetch'] = async (folder, work) => {
+    const prefix = join(work, 'environment');
+    const channel = ['--override-channels', '--channel', 'conda-forge'];
+    await run(micromamba, ['create', '--yes', '--quiet', '--prefix', prefix, ...channel, ...packages], {
+      // The user's own environments stay as they are.
+      env: { MAMBA_ROOT_PREFIX: work, CONDA_PKGS_DIRS: join(work, 'packages'), MAMBA_REGISTER_ENVS: 'false' },
+      timeout: 1_800_000,
+    });
+    for (const name of programs) await rename(join(prefix, 'bin', name), join(folder, name));
+  };
+  return [{ name: 'conda-forge', fetch }];
+}
+
+/** Returns `folder`, and fills it first from the first source that works. Undefined if none does. */
+export async function fetchedOnce(
+  what: string,
+  folder: string,
+  sources: readonly Source[],
+  log: (line: string) => void,
+): Promise<string | undefined> {
+  for (const { name, fetch } of sources) {
+    try {
+      return await madeOnce(folder, async (result, work) => {
+        const started = performance.now();
+        log(`${what}: downloading from ${name} (once) …`);
+        await fetch(result, work);
+        log(`${what}: ready after ${((performance.now() - started) / 1000).toFixed(1)} s`);
+      });
+    } catch (error) {
+      log(`${what}: not from ${name}: ${error instanceof Error ? error.message : String(error)}`);
+    }
+  }
+  return undefined;
+}

@@ -1,0 +1,77 @@
+// Kubernetes' servers without the compiler, for KUBERNETES=prebuilt: the demo's default, and a second version for the tests.
+import { chmod } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { run } from '../command.ts';
+import { ownArchitecture } from '../debian-programs.ts';
+import { condaForge, downloadVerified, fetchedOnce, findProgram, type Source } from '../download.ts';
+
+/** What a cluster of real nodes runs. */
+export const clusterPrograms = ['kube-apiserver', 'kubelet', 'kube-controller-manager', 'kube-scheduler'] as const;
+
+const programs = [...clusterPrograms, 'kubectl'];
+
+/** The oldest minor version that Subnetes supports. */
+const oldestMinor = 32;
+
+/** Whether the variable KUBERNETES asks for programs that others have compiled. */
+export function wantsPrebuilt(environment: NodeJS.ProcessEnv = process.env): boolean {
+  const wanted = environment.KUBERNETES || 'pinned';
+  if (wanted !== 'pinned' && wanted !== 'prebuilt')
+    throw new Error(`KUBERNETES=${wanted} is not known; set KUBERNETES to pinned or prebuilt`);
+  return wanted === 'prebuilt';
+}
+
+/** Where {@link prebuiltKubernetes} looks. */
+export interface Places {
+  /** The search path. */
+  readonly path: string;
+  /** The folder that keeps what is downloaded. */
+  readonly cache: string;
+  /** Address of Kubernetes' releases, and the one to take: v1.36.3. */
+  readonly releases: string;
+  readonly version: string;
+}
+
+/** The folder of the {@link clusterPrograms}, all of one version: in the search path, from conda-forge, or of a release. Undefined if there is none. */
+export async function prebuiltKubernetes(places: Places, log: (line: string) => void): Promise<string | undefined> {
+  for (const folder of places.path.split(':')) {
+    const server = findProgram('kube-apiserver', folder);
+    if (server === undefined) continue;
+    try {
+      await requireOneVersion(dirname(server));
+      return dirname(server);
+    } catch (error) {
+      log(`Kubernetes: not from ${folder}: ${error instanceof Error ? error.message : String(error)}`);
+    }
+  }
+  const packages = [`kubernetes-server>=1.${oldestMinor}`, 'kubernetes-node', 'kubernetes-client'];
+  const sources = [...condaForge(packages, programs, places.path), release(places)].map(
+    ({ name, fetch }): Source => ({
+      name,
+      fetch: async (folder, work) => {
+        await fetch(folder, work);
+        await requireOneVersion(folder);
+      },
+    }),
+  );
+  return fetchedOnce('Kubernetes', places.cache, sources, log);
+}
+
+function release({ releases, version }: Places): Source {
+  const fetch: Source['fetch'] = async (folder) => {
+    for (const name of programs) {
+      await downloadVerified(`${releases}/${version}/bin/linux/${ownArchitecture}/${name}`, join(folder, name));
+      await chmod(join(folder, name), 0o755);
+    }
+  };
+  return { name: releases, fetch };
+}
+
+async function requireOneVersion(folder: string): Promise<void> {
+  const missing = clusterPrograms.filter((name) => findProgram(name, folder) === undefined);
+  if (missing.length > 0) throw new Error(`it lacks ${missing.join(', ')}`);
+  const answers = await Promise.all(clusterPrograms.map((name) => run(join(folder, name), ['--version'])));
+  const [minor = 0, ...others] = new Set(answers.map(({ stdout }) => Number(/ v1\.(\d+)\./.exec(stdout)?.[1] ?? 0)));
+  if (others.length > 0) throw new Error('its programs are of different minor versions');
+  if (minor < oldestMinor) throw new Error(`${answers[0]?.stdout.trim()} is older than 1.${oldestMinor}`);
+}
