@@ -1,39 +1,31 @@
-# The same content as `make image`, for those who have Docker: docker build -f operator/install/Dockerfile -t subnetes:0.2.0 .
-FROM node:24-bookworm AS build
-COPY --from=golang:1.26-bookworm /usr/local/go /usr/local/go
-ENV PATH=$PATH:/usr/local/go/bin
+# Both images for those who have Docker, also on a Mac. The code of "make image" fills them, so they have the same files.
+#   docker build -f operator/install/Dockerfile --target subnetes -t subnetes:VERSION .
+#   docker build -f operator/install/Dockerfile --target subnetes-ovn -t subnetes-ovn:VERSION .
+# No program of the target runs, so --platform needs no emulator.
+FROM --platform=$BUILDPLATFORM golang:1.26-trixie AS go
+
+FROM --platform=$BUILDPLATFORM node:24-trixie AS build
+COPY --from=go /usr/local/go /usr/local/go
+ENV PATH=/usr/local/go/bin:$PATH
 WORKDIR /src
-COPY package.json package-lock.json ./
-RUN npm ci --no-audit --no-fund
+COPY package.json package-lock.json .npmrc ./
+COPY tools/prepare.js tools/
+RUN npm ci
 COPY . .
 RUN node --import tsx tools/build.ts
 
-# The controller's ovn-trace, with its own libraries and loader.
-FROM debian:trixie-slim AS ovn
-RUN apt-get update && apt-get install -y --no-install-recommends ovn-common \
- && for file in /usr/bin/ovn-trace $(ldd /usr/bin/ovn-trace | grep -o '/[^ ]*'); do \
-      install -D "$(realpath "$file")" "/ovn/usr/${file#/usr/}"; \
-    done
+FROM build AS subnetes-ovn-files
+ARG TARGETARCH
+RUN --mount=type=cache,target=/root/.cache,sharing=locked node --import tsx tools/image-folder.ts subnetes-ovn $TARGETARCH /image
 
-# The same for flows of a newer OVN.
-FROM debian:sid-slim AS ovn-newest
-RUN apt-get update && apt-get install -y --no-install-recommends ovn-common \
- && for file in /usr/bin/ovn-trace $(ldd /usr/bin/ovn-trace | grep -o '/[^ ]*'); do \
-      install -D "$(realpath "$file")" "/ovn/usr/${file#/usr/}"; \
-    done
+FROM scratch AS subnetes-ovn
+COPY --from=subnetes-ovn-files /image /
+ENV PATH=/usr/sbin:/usr/bin:/sbin:/bin
 
-# For nodes whose own nft is newer than the agent's.
-FROM debian:trixie-slim AS nft
-RUN apt-get update && apt-get install -y --no-install-recommends nftables \
- && for file in /usr/sbin/nft $(ldd /usr/sbin/nft | grep -o '/[^ ]*'); do \
-      install -D "$(realpath "$file")" "/nft/usr/${file#/usr/}"; \
-    done
+FROM build AS subnetes-files
+ARG TARGETARCH
+RUN --mount=type=cache,target=/root/.cache,sharing=locked node --import tsx tools/image-folder.ts subnetes $TARGETARCH /image
 
-FROM node:24-bookworm-slim
-RUN apt-get update \
- && apt-get install -y --no-install-recommends iproute2 iputils-ping conntrack nftables iptables ipvsadm ethtool procps util-linux mount tcpdump \
- && rm -rf /var/lib/apt/lists/*
-COPY --from=build /src/dist/*.js /src/dist/*.js.map /src/dist/cni /usr/lib/subnetes/
-COPY --from=nft /nft /usr/lib/subnetes/nft
-COPY --from=ovn /ovn /usr/lib/subnetes/ovn
-COPY --from=ovn-newest /ovn /usr/lib/subnetes/ovn-newest
+FROM scratch AS subnetes
+COPY --from=subnetes-files /image /
+ENV PATH=/usr/sbin:/usr/bin:/sbin:/bin
