@@ -65,11 +65,20 @@ conformance: setup build ## run upstream's tests of sig-network and ClusterNetwo
 endurance: setup build ## what a real cluster survives under traffic, an upgrade and the way back included, and that scaling leaves nothing; SURVIVAL_SECONDS=600 ROUNDS=20 PODS=100 is the whole proof
 	@FUZZ_RUNS=20000 node_modules/.bin/mocha 'test/endurance/*.test.ts' 'test/fuzz/*.test.ts'
 
-demo: setup build ## bring up a Kubernetes cluster of three nodes, apply the examples, show what reaches what; it stays up until make demo-down
-	@$(RUN) examples/demo.ts
+demo: ## bring up a Kubernetes cluster of three nodes, apply the examples, show what reaches what; it stays up until make demo-down
+	@sh tools/demo/needs.sh
+	@$(MAKE) --no-print-directory --silent node_modules/.package-lock.json
+	@KUBERNETES=$${KUBERNETES:-prebuilt} $(RUN) tools/demo/setup.ts
+	@KUBERNETES=$${KUBERNETES:-prebuilt} $(RUN) examples/demo.ts
 
 demo-down: node_modules/.package-lock.json ## remove the demo
 	@$(RUN) test/run/sweep.ts demo
+
+kind: ## build the images with Docker, create a kind cluster and install Subnetes there; "kind delete cluster --name subnetes" removes it
+	@sh tools/kind/up.sh
+
+release: ## build the last commit into dist/release: package, chart, plugin for krew, images for both architectures, checksums, SBOM; publishes nothing
+	@sh tools/release/release.sh
 
 image: build ## write the container image to dist/subnetes-image.tar, without Docker (about ten seconds)
 	@$(RUN) tools/write-image.ts
@@ -85,4 +94,4 @@ sweep: node_modules/.package-lock.json ## remove test beds that crashed runs or 
 clean: ## remove what make built in this folder (the cache outside stays)
 	@rm -rf dist
 
-.PHONY: help endurance image setup build generate golden lint format verify test test-all test-unit test-e2e test-kernel conformance demo demo-down bench sweep clean
+.PHONY: help kind release endurance image setup build generate golden lint format verify test test-all test-unit test-e2e test-kernel conformance demo demo-down bench sweep clean

@@ -1,6 +1,6 @@
 // "make build": bundles the programs and the command `subnetes` into dist/, where they need nothing but Node.js, and builds the CNI plugin
 // for this machine.
-import { chmod, rm } from 'node:fs/promises';
+import { chmod, rm, writeFile } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type BuildOptions, build } from 'esbuild';
@@ -50,6 +50,8 @@ const [{ metafile }] = await Promise.all([bundling, buildPlugin(dist('cni')), bu
 const written = new Set(Object.keys(metafile.outputs).map((file) => basename(file)));
 const old = (await bundles()).filter((file) => !written.has(file));
 await Promise.all(old.map((file) => rm(dist(file))));
+// For the bill of materials of a release.
+await writeFile(dist('sources.json'), JSON.stringify(Object.keys(metafile.inputs)));
 const executables = programs.map((name) => `dist/${name}.js`);
 await Promise.all(executables.map((file) => chmod(path(file), 0o755)));
 const made = [...executables, 'dist/cni', 'dist/cli/subnetes.js'].join(', ');

@@ -8,9 +8,9 @@ import { embedded, embeddedPrograms } from '../operator/cli/embedded.ts';
 const root = fileURLToPath(new URL('../', import.meta.url));
 const folder = join(root, 'dist/cli');
 
-/** Writes dist/cli. Each file is replaced as a whole, so a command that runs meanwhile goes on. */
-export async function bundleCommand(): Promise<void> {
-  const { outputFiles } = await build({
+/** Writes dist/cli, and answers the paths of its sources. Each file is replaced as a whole, so a command that runs meanwhile goes on. */
+export async function bundleCommand(): Promise<readonly string[]> {
+  const { outputFiles, metafile } = await build({
     bundle: true,
     platform: 'node',
     format: 'esm',
@@ -20,6 +20,7 @@ export async function bundleCommand(): Promise<void> {
     entryPoints: { subnetes: 'operator/cli/main.ts' },
     outdir: 'dist/cli',
     write: false,
+    metafile: true,
     // What a command imports when it runs is in files of its own. Node reads less, and less text, before the first answer.
     splitting: true,
     minifyWhitespace: true,
@@ -39,6 +40,7 @@ export async function bundleCommand(): Promise<void> {
   await Promise.all([...files].map(([name, contents]) => replace(name, contents)));
   const old = (await readdir(folder)).filter((name) => !files.has(name));
   await Promise.all(old.map((name) => rm(join(folder, name), { recursive: true, force: true })));
+  return Object.keys(metafile.inputs);
 }
 
 async function replace(name: string, contents: Uint8Array): Promise<void> {

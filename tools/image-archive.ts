@@ -20,8 +20,8 @@ export interface ImageOptions {
   readonly architecture?: string;
 }
 
-// The same folder makes the same bytes: names in order, no times, everything root's.
-const neutral = ['--sort=name', '--mtime=@0', '--owner=0', '--group=0', '--numeric-owner'];
+/** Options of tar with which the same folder makes the same bytes: names in order, no times, everything root's. */
+export const neutralTar = ['--sort=name', '--mtime=@0', '--owner=0', '--group=0', '--numeric-owner'];
 
 /** Writes an archive of images; the file appears when it is whole. */
 export async function writeImageArchive(file: string, images: readonly ImageOptions[]): Promise<void> {
@@ -45,7 +45,7 @@ export async function writeImageArchive(file: string, images: readonly ImageOpti
       manifest.push({ Config: name, RepoTags: image.names, Layers: [`${digest}.tar`] });
     }
     await writeFile(join(work, 'manifest.json'), JSON.stringify(manifest));
-    await run('tar', ['-C', work, ...neutral, '-cf', join(work, 'archive'), 'manifest.json', ...parts]);
+    await run('tar', ['-C', work, ...neutralTar, '-cf', join(work, 'archive'), 'manifest.json', ...parts]);
     await rename(join(work, 'archive'), file);
   } finally {
     await rm(work, { recursive: true, force: true });
@@ -54,7 +54,7 @@ export async function writeImageArchive(file: string, images: readonly ImageOpti
 
 async function writeLayer(work: string, root: string): Promise<string> {
   const layer = join(work, 'layer');
-  await run('tar', ['-C', root, ...neutral, '-cf', layer, '.']);
+  await run('tar', ['-C', root, ...neutralTar, '-cf', layer, '.']);
   const hash = createHash('sha256');
   await pipeline(createReadStream(layer), hash);
   const digest = hash.digest('hex');

@@ -4,6 +4,7 @@ import { createHash } from 'node:crypto';
 import { mkdir, mkdtemp, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { run } from './command.ts';
+import { neutralTar } from './image-archive.ts';
 
 interface Descriptor {
   readonly mediaType: string;
@@ -59,7 +60,7 @@ export async function writeImageIndex(file: string, archives: readonly string[])
     const index = { ...(await addDocument('index.v1+json', { manifests })), annotations };
     await writeFile(join(work, 'index.json'), JSON.stringify({ schemaVersion: 2, manifests: [index] }));
     await writeFile(join(work, 'oci-layout'), JSON.stringify({ imageLayoutVersion: '1.0.0' }));
-    await run('tar', ['-C', work, '-cf', join(work, 'archive'), 'oci-layout', 'index.json', 'blobs']);
+    await run('tar', ['-C', work, ...neutralTar, '-cf', join(work, 'archive'), 'oci-layout', 'index.json', 'blobs']);
     await rename(join(work, 'archive'), file);
   } finally {
     await rm(work, { recursive: true, force: true });

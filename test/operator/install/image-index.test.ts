@@ -38,6 +38,8 @@ describe('the image for several architectures', () => {
       join(folder, 'all.tar'),
       architectures.map((one) => join(folder, `${one}.tar`)),
     );
+    const listing = await run('tar', ['--utc', '--numeric-owner', '-tvf', join(folder, 'all.tar')]);
+    for (const line of listing.stdout.trim().split('\n')) assert.match(line, / 0\/0 .* 1970-01-01 00:00 /);
     await run('tar', ['-C', folder, '-xf', join(folder, 'all.tar')]);
     const [image, ...others] = JSON.parse(await readFile(join(folder, 'index.json'), 'utf8')).manifests;
     assert.deepEqual([image.annotations['io.containerd.image.name'], others], [name, []]);

@@ -1,0 +1,101 @@
+# Runs the tests on the runner's kernel datapath. A tag vVERSION also publishes a release: docs/releasing.md.
+name: ci
+
+on:
+  push:
+    branches: [main]
+    tags: ['v*']
+  pull_request:
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 150
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v6
+        with:
+          go-version: '1.26'
+          cache: false
+      - name: Keep the compiled servers
+        uses: actions/cache@v4
+        with:
+          path: |
+            ~/.cache/subnetes/kubernetes
+            ~/.cache/subnetes/coredns
+            ~/.cache/subnetes/helm
+          key: servers-${{ hashFiles('tools/*/go.sum', 'tools/*/main.go') }}
+      - name: Prepare the kernel
+        run: |
+          if ! sudo modprobe --all openvswitch vport-geneve vport-vxlan sctp; then
+            sudo apt-get update
+            sudo apt-get install -y "linux-modules-extra-$(uname -r)"
+            sudo modprobe --all openvswitch vport-geneve vport-vxlan sctp
+          fi
+          sudo sysctl fs.inotify.max_user_instances=1024
+      # The tests take their oldest OVN from the packages of Debian 12. /tmp and the cache are volumes, because overlays do not nest.
+      - name: Test
+        run: |
+          mkdir -p ~/.cache/subnetes
+          docker run --rm --init --privileged --cgroupns=host --shm-size 1g --env DATAPATH=kernel \
+            --volume /tmp --volume /lib/modules:/lib/modules:ro --volume ~/.cache/subnetes:/root/.cache/subnetes \
+            --volume "$(go env GOROOT):/usr/local/go:ro" --volume "$PWD:/src" --workdir /src node:20-bookworm \
+            sh -c 'git config --global safe.directory /src && PATH=/usr/local/go/bin:$PATH .ci/run'
+
+  build:
+    runs-on: ubuntu-24.04
+    container: node:24-bookworm
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v6
+        with:
+          go-version: '1.26'
+          cache: false
+      - name: Build the release
+        shell: bash
+        run: |
+          git config --global safe.directory "$PWD"
+          REGISTRY="ghcr.io/${GITHUB_REPOSITORY_OWNER,,}" REPOSITORY="$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" make release
+      - if: github.ref_type == 'tag'
+        uses: actions/upload-artifact@v4
+        with:
+          name: release
+          path: dist/release
+
+  publish:
+    if: github.ref_type == 'tag'
+    needs: [test, build]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    permissions:
+      contents: write
+      packages: write
+    steps:
+      - uses: actions/download-artifact@v4
+        with:
+          name: release
+      - name: Check that the tag is the version
+        run: |
+          sha256sum --check SHA256SUMS
+          test -f "subnetes-${GITHUB_REF_NAME#v}.tgz" || { echo "package.json has another version than $GITHUB_REF_NAME"; exit 1; }
+      - name: Publish images, chart and files
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          version=${GITHUB_REF_NAME#v}
+          registry=ghcr.io/${GITHUB_REPOSITORY_OWNER,,}
+          skopeo login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
+          helm registry login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
+          for image in subnetes subnetes-ovn; do
+            skopeo copy --all "oci-archive:$image-image-$version.tar" "docker://$registry/$image:$version"
+          done
+          helm push "subnetes-chart-$version.tgz" "oci://$registry/charts"
+          gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --verify-tag --notes-file notes.md ./*

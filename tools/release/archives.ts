@@ -1,0 +1,80 @@
+// The small files of a release: the chart, the plugin for krew with its manifest, and the notes.
+import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { parseDocument, stringify } from 'yaml';
+import { run } from '../command.ts';
+import { neutralTar } from '../image-archive.ts';
+
+/** Packs the chart as "helm package" does, without its times. With a registry, the chart's values name the images there. */
+export function writeChart(file: string, version: string, registry?: string): Promise<void> {
+  return packed(file, async (folder) => {
+    await cp(new URL('../../charts/subnetes', import.meta.url), join(folder, 'subnetes'), { recursive: true });
+    if (registry !== undefined) {
+      const path = join(folder, 'subnetes/values.yaml');
+      const values = parseDocument(await readFile(path, 'utf8'));
+      values.setIn(['image', 'repository'], `${registry}/subnetes`);
+      values.setIn(['ovn', 'image'], `${registry}/subnetes-ovn:${version}`);
+      await writeFile(path, values.toString({ lineWidth: 0 }));
+    }
+    return ['subnetes'];
+  });
+}
+
+/** Packs what the command needs of the npm package. It is JavaScript, so one archive serves all platforms. */
+export function writePlugin(file: string, npmPackage: string): Promise<void> {
+  return packed(file, async (folder) => {
+    await run('tar', ['-C', folder, '--strip-components=1', '-xzf', npmPackage]);
+    return ['LICENSE', 'crds', 'dist/cli', 'package.json'];
+  });
+}
+
+/** @param fill fills a folder, and answers what of it to pack */
+async function packed(file: string, fill: (folder: string) => Promise<readonly string[]>): Promise<void> {
+  const folder = await mkdtemp(join(tmpdir(), 'subnetes-pack-'));
+  try {
+    const options = [...neutralTar, '--mode=u+rw,go=rX', '--use-compress-program=gzip -9n'];
+    await run('tar', ['-C', folder, ...options, '-cf', resolve(file), ...(await fill(folder))]);
+  } finally {
+    await rm(folder, { recursive: true, force: true });
+  }
+}
+
+/**
+ * The manifest for krew.
+ * @param repository its address on GitHub. Without one the manifest only serves "kubectl krew install --manifest … --archive …".
+ */
+export function krewManifest(
+  version: string,
+  { file, sha256 }: { readonly file: string; readonly sha256: string },
+  repository?: string,
+): string {
+  const platform = {
+    selector: { matchExpressions: [{ key: 'os', operator: 'In', values: ['darwin', 'linux'] }] },
+    uri: repository === undefined ? file : `${repository}/releases/download/v${version}/${file}`,
+    sha256,
+    bin: 'dist/cli/subnetes.js',
+  };
+  return stringify({
+    apiVersion: 'krew.googlecontainertools.github.com/v1alpha2',
+    kind: 'Plugin',
+    metadata: { name: 'subnetes' },
+    spec: {
+      version: `v${version}`,
+      homepage: repository,
+      shortDescription: 'Install, preview and inspect OVN networks',
+      description: 'Installs Subnetes, previews a change of the network, and says why a packet does not arrive.',
+      caveats: 'This plugin needs Node.js 20.19 or later in the search path.',
+      platforms: [platform],
+    },
+  });
+}
+
+/** The section of a version in the changelog, with links that lead somewhere from the page of a release on GitHub. */
+export function releaseNotes(changelog: string, version: string): string {
+  const section = changelog.split(/^## /m).find((text) => text.startsWith(`${version}\n`));
+  if (section === undefined) throw new Error(`CHANGELOG.md has no section "## ${version}"`);
+  const sources = `../../blob/v${version}`;
+  const notes = section.slice(version.length).trim();
+  return `${notes.replaceAll('](#', '](CHANGELOG.md#').replaceAll(/\]\((?![a-z]+:)/g, `](${sources}/`)}\n`;
+}

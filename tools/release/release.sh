@@ -1,0 +1,19 @@
+#!/bin/sh
+# "make release": builds the last commit into dist/release. It works in a new folder, so that nothing else of the working tree gets in.
+set -eu
+umask 022
+cd "$(dirname "$0")/../.."
+[ -z "$(git status --porcelain)" ] || echo 'release: changes that are not committed are left out' >&2
+output=$PWD/dist/release
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+trap 'exit 130' INT TERM
+# The user's cache would keep Debian's packages of months ago.
+XDG_CACHE_HOME=$(realpath -m "${RELEASE_CACHE:-$work/cache}")
+export XDG_CACHE_HOME
+mkdir "$work/sources"
+git -c tar.umask=022 archive HEAD | tar -x -C "$work/sources"
+cd "$work/sources"
+npm ci --loglevel=error
+node --import tsx tools/build.ts
+node --import tsx tools/release/main.ts "$output"
