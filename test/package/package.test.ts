@@ -1,13 +1,14 @@
 // The npm package in a project of its own, as its users have it: packed, installed into an empty folder, used from TypeScript and from plain
 // JavaScript, and the command `subnetes` that comes with it.
 import assert from 'node:assert/strict';
-import { mkdir, mkdtemp, readdir, realpath, rm, symlink, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, readdir, readFile, realpath, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { parseAllDocuments } from 'yaml';
+import { parse, parseAllDocuments } from 'yaml';
 import packageFile from '../../package.json' with { type: 'json' };
 import { CommandError, run } from '../../tools/command.ts';
+import { krewManifest, writePlugin } from '../../tools/release/archives.ts';
 
 const repository = fileURLToPath(new URL('../../', import.meta.url));
 
@@ -99,6 +100,33 @@ describe('the npm package', function () {
         assert.fail(`${error}\n${error instanceof CommandError ? error.stdout : ''}`);
       });
     });
+
+  it("has the examples of the README's first screen, on which its plan runs", async () => {
+    const readme = await readFile(join(repository, 'README.md'), 'utf8');
+    const words = (command: string): readonly string[] =>
+      new RegExp(`^npx subnetes (${command} .*)`, 'm').exec(readme)?.[1]?.split(' ') ?? assert.fail(command);
+    const cwd = join(project, 'node_modules/subnetes');
+    const plan = run(join(project, 'node_modules/.bin/subnetes'), words('plan'), { cwd });
+    // A plan with changes exits with 2.
+    await assert.rejects(plan, { exitCode: 2, stdout: /^ {2}\+ VpcPeering\/mill-bakery$/m });
+    assert.equal(words('topology').length, 4);
+    for (const path of words('topology').slice(1)) assert.ok((await readdir(join(cwd, path))).includes('main.yaml'));
+  });
+
+  it('makes a plugin for krew that runs by itself', async () => {
+    const folder = await mkdtemp(join(tmpdir(), 'subnetes-krew-'));
+    try {
+      await writePlugin(join(folder, 'plugin.tar.gz'), join(project, `subnetes-${packageFile.version}.tgz`));
+      await run('tar', ['-xzf', 'plugin.tar.gz'], { cwd: folder });
+      const manifest = parse(krewManifest(packageFile.version, { file: 'plugin.tar.gz', sha256: '' }));
+      await symlink(manifest.spec.platforms[0].bin, join(folder, 'kubectl-subnetes'));
+      const env = { HOME: folder, KUBECONFIG: '' };
+      const { stdout } = await run(join(folder, 'kubectl-subnetes'), ['install', '--dry-run'], { env });
+      assert.ok(parseAllDocuments(stdout).length > 25);
+    } finally {
+      await rm(folder, { recursive: true });
+    }
+  });
 
   it('brings the command subnetes, also for kubectl', async () => {
     for (const name of ['subnetes', 'kubectl-subnetes']) {
