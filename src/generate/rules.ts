@@ -37,13 +37,13 @@ interface Node {
 function tree(schema: JsonSchema, required: boolean): Node | undefined {
   const isAboutChange = ({ rule }: CelRule): boolean => /\boldSelf\b/.test(rule);
   const changes = serverRules(schema).filter(isAboutChange);
+  const keys = schema['x-kubernetes-list-map-keys'];
+  const isSame = keys?.map((key) => `b.${key} == a.${key}`).join(' && ');
+  const message = `holds two entries with the same ${keys?.join(' and ')}: give each its own`;
   const rules = [
     ...serverRules(schema).filter((rule) => !isAboutChange(rule)),
     // The API server itself refuses two entries of one name in such a list.
-    ...(schema['x-kubernetes-list-map-keys'] ?? []).map((key) => ({
-      rule: `self.all(a, self.exists_one(b, b.${key} == a.${key}))`,
-      message: `holds two entries with the same ${key}: give each its own`,
-    })),
+    ...(keys ? [{ rule: `self.all(a, self.exists_one(b, ${isSame}))`, message }] : []),
   ];
   const fields = Object.entries(schema.properties ?? {}).flatMap(([key, child]) => {
     const node = tree(child, schema.required?.includes(key) ?? false);

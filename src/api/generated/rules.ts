@@ -212,12 +212,8 @@ const tree18: RuleTree = { fields: { namespace: tree17, name: tree17 } };
 const tree19: RuleTree = {
   rules: [
     {
-      rule: 'self.all(a, self.exists_one(b, b.namespace == a.namespace))',
-      message: 'holds two entries with the same namespace: give each its own',
-    },
-    {
-      rule: 'self.all(a, self.exists_one(b, b.name == a.name))',
-      message: 'holds two entries with the same name: give each its own',
+      rule: 'self.all(a, self.exists_one(b, b.namespace == a.namespace && b.name == a.name))',
+      message: 'holds two entries with the same namespace and name: give each its own',
     },
   ],
   items: tree18,
