@@ -18,7 +18,7 @@ const started = performance.now();
 
 const { values: options } = parseArgs({ options: { 'no-real-nodes': { type: 'boolean' } } });
 const everything = options['no-real-nodes'] !== true;
-const programs = everything ? ([...clusterPrograms, 'agnhost'] as const) : (['kube-apiserver'] as const);
+const programs = everything ? ([...clusterPrograms, 'agnhost', 'kubectl'] as const) : (['kube-apiserver'] as const);
 
 const missing = await programsToBuild(programs);
 if (missing.length > 0)

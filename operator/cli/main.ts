@@ -185,6 +185,17 @@ command('plan', 'show what kubectl apply would do to resources, pods and OVN; ex
   .argument('<path...>', 'files, folders, or - for standard input')
   .option('--against <path...>', 'compare with these files or folders instead of the cluster')
   .option('--delete', 'plan kubectl delete instead')
+  .option('-n, --namespace <name>', 'namespace of objects without one (default: that of the context)')
+  .option('--server-side', 'plan kubectl apply --server-side (default: as kubectl applied each object last)')
+  .option('--field-manager <name>', 'plan a server-side apply by this manager, such as helm (default: kubectl)')
+  .option('--force-conflicts', 'plan a server-side apply that takes over the fields of other managers')
+  .addOption(
+    new Option('--client-side', 'plan a client-side apply, also of objects that were applied server-side').conflicts([
+      'serverSide',
+      'fieldManager',
+      'forceConflicts',
+    ]),
+  )
   .addOption(new Option('--page', 'show the changes on the map of the network in your browser').conflicts('delete'))
   .action(async (paths: readonly string[], flags: PlanFlags & ClusterFlags) =>
     (flags.page ? runTidily : run)<PlanFlags & ClusterFlags>(async (all, signal) => {

@@ -1,7 +1,8 @@
 /** The values that a file may have, for `subnetes install -f` and, as values.schema.json, for Helm and editors. */
-import type { JsonSchema, KindSchema } from '../../src/generate/json-schema.ts';
+import type { KindSchema } from '../../src/generate/json-schema.ts';
+import { mapped, type Shape, shapeOf } from '../../src/generate/shape.ts';
 import { kubernetesShapes } from '../../src/preview/server/generated/kubernetes.ts';
-import type { Fields, Shape } from '../../src/preview/server/shape.ts';
+import type { Fields } from '../../src/preview/server/shape.ts';
 import type { InstallSettings } from './settings.ts';
 
 /** What a values file writes in another way than the settings. */
@@ -80,7 +81,8 @@ export const valuesShape: Shape = object<ValuesFile>({
 export function valuesSchema(schemas: readonly KindSchema[]): string {
   const properties = {
     ...valuesShape.properties,
-    networkConfig: structure(schemas.find(({ kind }) => kind === 'NetworkConfig')!.spec),
+    // Names and types only: the chart completes a NetworkConfig, and the API server checks the rest.
+    networkConfig: shapeOf(schemas.find(({ kind }) => kind === 'NetworkConfig')!.spec),
     // Helm gives these two to a chart that is the dependency of another.
     global: {},
     enabled: {},
@@ -93,20 +95,6 @@ export function valuesSchema(schemas: readonly KindSchema[]): string {
   };
   return `${JSON.stringify(schema, undefined, 2)}\n`;
 }
-
-/** Names and types only: the chart completes a NetworkConfig, and the API server checks the rest. */
-function structure({ type, enum: words, items, properties, additionalProperties }: JsonSchema): Shape {
-  return {
-    ...(type && { type }),
-    ...(words && { enum: words }),
-    ...(items && { items: structure(items) }),
-    ...(properties && { properties: mapped(properties, structure) }),
-    ...(additionalProperties && { additionalProperties: structure(additionalProperties) }),
-  };
-}
-
-const mapped = <T, U>(all: Readonly<Record<string, T>>, change: (each: T) => U): Record<string, U> =>
-  Object.fromEntries(Object.entries(all).map(([name, each]) => [name, change(each)]));
 
 /** Spellings that the templates take for the same as an allowed word. */
 const spellings: Readonly<Record<string, string>> = { Kernel: 'kernel' };

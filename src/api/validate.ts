@@ -126,23 +126,21 @@ const isStored = ({ metadata }: Readonly<Record<string, unknown>>): boolean =>
   isRecord(metadata) && typeof metadata.uid === 'string';
 
 /** The object as the API server reads it: a field that is null counts as absent. */
-function withoutNulls(value: unknown): unknown {
+export function withoutNulls(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(withoutNulls);
   if (!isRecord(value)) return value;
   const present = Object.entries(value).filter(([, item]) => item !== null && item !== undefined);
   return Object.fromEntries(present.map(([key, item]) => [key, withoutNulls(item)]));
 }
 
+/** Whether a text is a name as most kinds of Kubernetes take it: a subdomain of RFC 1123. */
+export const isObjectName = (name: string): boolean =>
+  name.length <= 253 && /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/.test(name);
+
 /** Kubernetes' own rule for names, in words. */
 function nameViolations(metadata: unknown): readonly Violation[] {
   const name = isRecord(metadata) ? metadata.name : undefined;
-  if (name === undefined) return [];
-  if (
-    typeof name === 'string' &&
-    name.length <= 253 &&
-    /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/.test(name)
-  )
-    return [];
+  if (name === undefined || (typeof name === 'string' && isObjectName(name))) return [];
   return [
     {
       path: 'metadata.name',
@@ -167,9 +165,15 @@ function violation(error: ValidatorError): Found {
         field: String(params.additionalProperty),
       };
     case 'enum':
-      return { ...known, message: `is none of the allowed values: write ${listed(params.allowedValues)}` };
+      return {
+        ...known,
+        message: `is none of the allowed values: write ${either(params.allowedValues as readonly unknown[])}`,
+      };
     case 'type':
-      return { ...known, message: `has the wrong type: write ${nouns[String(params.type)] ?? String(params.type)}` };
+      return {
+        ...known,
+        message: `has the wrong type: write ${typeCures[String(params.type)] ?? String(params.type)}`,
+      };
     case 'uniqueItems':
       return { ...known, message: 'holds an entry twice: remove one' };
     case 'maxItems':
@@ -187,18 +191,19 @@ function violation(error: ValidatorError): Found {
   }
 }
 
-const nouns: Readonly<Record<string, string>> = {
+/** What to write instead of a value of another type. */
+export const typeCures: Readonly<Record<string, string>> = {
   object: 'an object, with its fields on lines of their own',
   array: 'a list, for example [a, b]',
   string: 'text, in quotes if it looks like a number, a date or yes and no',
   integer: 'a whole number without quotes',
+  number: 'a number without quotes',
   boolean: 'true or false, without quotes',
 };
 
-function listed(values: unknown): string {
-  const all = Array.isArray(values) ? values.map(String) : [];
-  return all.length < 2 ? all.join('') : `${all.slice(0, -1).join(', ')} or ${all.at(-1)}`;
-}
+/** `a, b or c`. */
+export const either = (words: readonly unknown[]): string =>
+  words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} or ${words.at(-1)}`;
 
 /** `/spec/cidrs/0` → `spec.cidrs[0]` (a JSON pointer, RFC 6901, as the API server would print the field). */
 function fieldPath(pointer: string): string {

@@ -8,11 +8,13 @@ import { promisify } from 'node:util';
 import { stringify } from 'yaml';
 import { constructIndex, constructSource } from './constructs.ts';
 import { customResourceDefinition } from './custom-resource-definition.ts';
+import { editorSchema } from './editor-schema.ts';
 import { fieldReference } from './field-reference.ts';
 import { loadDefinitions, loadKindSchemas } from './json-schema.ts';
 import { kindRegistry } from './kind-registry.ts';
 import { ovsdbTablesFiles } from './ovsdb-tables.ts';
 import { ruleTrees } from './rules.ts';
+import { kindShapes } from './shape.ts';
 import { readTypes } from './types.ts';
 import { validators } from './validators.ts';
 
@@ -42,6 +44,7 @@ export async function generatedFiles(root: URL): Promise<readonly GeneratedFile[
     ['src/api/generated/kinds.ts', kindRegistry(kinds)],
     ['src/api/generated/validators.ts', validators(kinds)],
     ['src/api/generated/rules.ts', ruleTrees(kinds)],
+    ['src/preview/server/generated/subnetes.ts', kindShapes(kinds)],
     ...(await Promise.all(
       kinds.map(async (kind) => [`src/constructs/${kind.file}.ts`, await constructSource(kind, kinds)] as const),
     )),
@@ -58,6 +61,7 @@ export async function generatedFiles(root: URL): Promise<readonly GeneratedFile[
       path: 'src/api/generated/crds.yaml',
       text: definitionFiles.map(({ text }) => text).join('---\n'),
     },
+    { path: 'crds/editor/manifests.schema.json', text: editorSchema(kinds, header) },
     { path: 'crds/README.md', text: `<!-- ${header} -->\n\n${fieldReference(kinds, definitions)}` },
     ...(await Promise.all(scripts.map(([path, text]) => scriptFile(root, path, header, text)))),
     ...(await Promise.all(

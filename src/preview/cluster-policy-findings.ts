@@ -12,6 +12,7 @@ import { vpcsOfSet } from '../topology/policies/pod-set-members.ts';
 import { listedServices } from '../topology/services/cluster-services.ts';
 import { dnsService, isAroundDns } from '../topology/services/dns-service.ts';
 import type { ManifestObject } from './documents.ts';
+import { domainName as allowed } from './server/cluster-policy.ts';
 import { shadowedRules } from './shadowed-rules.ts';
 
 /** A mistake at a field. */
@@ -25,9 +26,6 @@ export interface PolicyFinding extends FieldFinding {
   readonly severity: 'error' | 'warning';
   readonly code: string;
 }
-
-/** What the API takes (ClusterNetworkPolicyEgressPeer, domainNames). */
-const allowed = /^(?:\*\.)?(?:[a-z0-9](?:[-a-z0-9_]*[a-z0-9])?\.)+[a-z0-9](?:[-a-z0-9_]*[a-z0-9])?\.?$/i;
 
 /** The domain names of a policy with their fields. The object may hold anything. */
 function written({ spec }: ManifestObject): readonly { readonly field: string; readonly name: string }[] {
@@ -85,7 +83,10 @@ function networkIn(text: string): string | undefined {
 /** What a policy can't do beside the other objects. */
 export function policyFindings(world: World<Inputs>, policy: ManifestObject): readonly PolicyFinding[] {
   const verdict = clusterPolicyVerdict(world, policy.metadata.name);
-  const findings: PolicyFinding[] = [];
+  // The API server accepts an address or a Service as a name.
+  const findings = domainNameFindings(policy).map(
+    (name): PolicyFinding => ({ severity: 'error', code: 'UnsupportedRule', ...name }),
+  );
   if (verdict?.reason === 'UnsupportedRule' || verdict?.reason === 'UnsupportedSubject')
     findings.push({ severity: 'error', code: verdict.reason, field: 'spec', message: verdict.message });
   for (const rule of shadowedRules(world, policy.metadata.name))

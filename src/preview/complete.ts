@@ -1,7 +1,10 @@
 /** Fills in what the API server and controllers would add to an object of a manifest, so that the translations can read it. */
-import { type KindName, kinds, withDefaults } from '../api/index.ts';
+import { type KindName, kinds } from '../api/index.ts';
 import { type SourceKind, sources } from '../model/sources.ts';
-import type { ManifestObject } from './documents.ts';
+import { defaulted } from './server/defaults.ts';
+import { groupOf, isWorkload, knownKind, type ManifestObject } from './server/kinds.ts';
+
+export { groupOf };
 
 /** An object as the API server stores it. */
 export interface StoredObject extends ManifestObject {
@@ -20,17 +23,9 @@ export const anyNode = 'any-node';
 /** More pods of one workload would say nothing new. */
 const mostPods = 1000;
 
-/** The group of an object's API: `apps` of `apps/v1`, empty for Kubernetes' core. */
-export const groupOf = ({ apiVersion }: Pick<ManifestObject, 'apiVersion'>): string =>
-  /^([^/]*)\//.exec(String(apiVersion))?.[1] ?? '';
-
 /** The kind of an object, if the network follows from such objects. Other groups have kinds of the same names, such as Gateway. */
 export function sourceKind(object: Pick<ManifestObject, 'kind' | 'apiVersion'>): SourceKind | undefined {
-  const { kind, apiVersion } = object;
-  if (!Object.hasOwn(sources, kind)) return undefined;
-  const known = kind as SourceKind;
-  // Items of a list that the API server answers have no apiVersion.
-  return apiVersion === undefined || groupOf(object) === sources[known].type.group ? known : undefined;
+  return Object.hasOwn(sources, object.kind) && knownKind(object) ? (object.kind as SourceKind) : undefined;
 }
 
 /** The kind of an object of ours. */
@@ -49,47 +44,44 @@ export const idOf = ({ kind, metadata }: ManifestObject): string =>
 /** Whether an object is only in a manifest, and not in the cluster. */
 export const isPlanned = ({ metadata }: StoredObject): boolean => metadata.uid.startsWith('planned/');
 
-/** The stored form of an object, with the defaults of its schema. */
-export function complete(object: ManifestObject): StoredObject {
-  const { metadata } = object;
-  const kind = sourceKind(object);
-  const namespaced = kind === undefined ? isWorkload(object) || metadata.namespace : sources[kind].type.namespaced;
-  const { namespace: _, ...rest } = metadata;
-  const filled = {
-    uid: `planned/${idOf(object)}`,
+/** An object with the namespace that kubectl gives it, or without one if its kind has none. */
+export function placed<T extends ManifestObject>(object: T, otherwise = 'default'): T {
+  const { namespace, ...metadata } = object.metadata;
+  const isNamespaced = knownKind(object)?.namespaced ?? Boolean(namespace);
+  return { ...object, metadata: isNamespaced ? { ...metadata, namespace: namespace || otherwise } : metadata };
+}
+
+/** The id that an object of a manifest will have. */
+export const nameOf = (object: ManifestObject): string => idOf(placed(object));
+
+/** The stored form of an object, with its defaults. */
+export function complete(manifest: ManifestObject): StoredObject {
+  const isStored = manifest.metadata.uid !== undefined;
+  const object = placed(isStored && ownKind(manifest) === undefined ? manifest : defaulted(manifest));
+  const identity = {
+    uid: `planned/${idOf(manifest)}`,
     resourceVersion: '1',
     generation: 1,
     creationTimestamp: youngest,
-    ...rest,
-    ...(namespaced ? { namespace: metadata.namespace ?? 'default' } : {}),
   };
-  const labels =
-    kind === 'Namespace' ? { 'kubernetes.io/metadata.name': metadata.name, ...metadata.labels } : metadata.labels;
-  const spec = specOf(object);
-  return {
-    ...object,
-    metadata: { ...filled, ...(labels === undefined ? {} : { labels }) },
-    ...(spec === undefined ? {} : { spec }),
-  };
-}
-
-function specOf(object: ManifestObject): ManifestObject['spec'] {
-  const { metadata, spec } = object;
-  const kind = ownKind(object);
-  if (kind !== undefined) return withDefaults(kind, spec) as ManifestObject['spec'];
+  const stored = { ...object, metadata: { ...identity, ...object.metadata } };
   // A stored pod without a node waits for the scheduler.
-  return sourceKind(object) === 'Pod' && metadata.uid === undefined ? { nodeName: anyNode, ...spec } : spec;
+  return sourceKind(object) === 'Pod' && !isStored
+    ? { ...stored, spec: { nodeName: anyNode, ...object.spec } }
+    : stored;
 }
 
 /** The pods that a workload would create; empty for every other kind, and for a stored workload, whose pods are stored too. */
-export function podsOf({ kind, metadata, spec }: ManifestObject): readonly ManifestObject[] {
-  const template = templateOf(kind, spec);
+export function podsOf(workload: ManifestObject): readonly ManifestObject[] {
+  const { kind, metadata, spec } = workload;
+  const template = templateOf(workload);
   if (!template || metadata.uid !== undefined) return [];
   const replicas = typeof spec?.replicas === 'number' ? Math.min(spec.replicas, mostPods) : 1;
+  const { start = 0 } = (spec?.ordinals ?? {}) as { readonly start?: number };
   return Array.from({ length: kind === 'DaemonSet' ? 1 : replicas }, (_, index) => ({
     kind: 'Pod',
     metadata: {
-      name: `${metadata.name}-${index}`,
+      name: `${metadata.name}-${start + index}`,
       namespace: metadata.namespace ?? 'default',
       ...(template.metadata?.labels === undefined ? {} : { labels: template.metadata.labels }),
       ...(kind === 'StatefulSet'
@@ -104,52 +96,11 @@ export function podsOf({ kind, metadata, spec }: ManifestObject): readonly Manif
   }));
 }
 
-interface OwnerReference {
-  readonly kind: string;
-  readonly name: string;
-  readonly controller?: boolean;
-}
-
-/**
- * The pods after a workload's manifest was applied: those that the stored workload has, with the labels of its template; else new ones.
- * @param present all objects by their ids
- */
-export function podsAfter(
-  workload: ManifestObject,
-  present: ReadonlyMap<string, StoredObject>,
-): readonly ManifestObject[] {
-  const { kind, metadata, spec } = workload;
-  const template = templateOf(kind, spec);
-  if (!template) return [];
-  const { name, namespace = 'default' } = metadata;
-  const owns = (owner: OwnerReference): boolean =>
-    // A Deployment has its pods through a ReplicaSet: NAME-HASH.
-    kind === 'Deployment'
-      ? owner.kind === 'ReplicaSet' && owner.name.slice(0, owner.name.lastIndexOf('-')) === name
-      : owner.kind === kind && owner.name === name;
-  const own = [...present.values()].filter(
-    (object) =>
-      object.kind === 'Pod' &&
-      object.metadata.namespace === namespace &&
-      !isPlanned(object) &&
-      ((object.metadata.ownerReferences ?? []) as readonly OwnerReference[]).some(
-        (owner) => owner.controller && owns(owner),
-      ),
-  );
-  if (own.length === 0) return podsOf(workload);
-  const labels = template.metadata?.labels ?? {};
-  return own.map((pod) => ({ kind: 'Pod', metadata: { name: pod.metadata.name, namespace, labels } }));
-}
-
 interface Template {
   readonly metadata?: { readonly labels?: Readonly<Record<string, string>> };
   readonly spec?: ManifestObject['spec'];
 }
 
-const isWorkload = ({ kind }: Pick<ManifestObject, 'kind'>): boolean =>
-  ['Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet', 'Job'].includes(kind);
-
-function templateOf(kind: string, spec: ManifestObject['spec']): Template | undefined {
-  if (!isWorkload({ kind })) return undefined;
-  return spec?.template as Template | undefined;
-}
+/** The template of a workload's pods. */
+export const templateOf = (object: ManifestObject): Template | undefined =>
+  isWorkload(object) ? (object.spec?.template as Template | undefined) : undefined;

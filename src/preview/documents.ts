@@ -1,5 +1,14 @@
-/** Reads manifests as people have them: several documents, lists, objects of any kind, Windows line ends. Keeps where each field stands. */
-import { type Document, isMap, isScalar, isSeq, LineCounter, parseAllDocuments, type ScalarTag, visit } from 'yaml';
+/** Reads manifests as kubectl does: several documents, lists, JSON, objects of any kind. Keeps where each field stands. */
+import { decodedClientSide } from './server/decode.ts';
+import type { ManifestObject } from './server/kinds.ts';
+import { type Fields, isFields } from './server/shape.ts';
+import { paced, type Tick } from './tick.ts';
+import type { YamlError } from './yaml/cursor.ts';
+import type { YamlNode } from './yaml/nodes.ts';
+import { documentsOf } from './yaml/stream.ts';
+import { follow } from './yaml/values.ts';
+
+export type { ManifestObject };
 
 /** A place in a file; lines and columns start at 1. */
 export interface Place {
@@ -8,24 +17,12 @@ export interface Place {
   readonly column: number;
 }
 
-/** An object as it stands in a manifest. Only `kind` and `metadata.name` are certain. */
-export interface ManifestObject {
-  readonly apiVersion?: string;
-  readonly kind: string;
-  readonly metadata: {
-    readonly name: string;
-    readonly namespace?: string;
-    readonly labels?: Readonly<Record<string, string>>;
-    readonly [field: string]: unknown;
-  };
-  readonly spec?: Readonly<Record<string, unknown>>;
-  readonly status?: Readonly<Record<string, unknown>>;
-  readonly [field: string]: unknown;
-}
-
 /** One object of a manifest, and the way back to its text. */
 export interface ManifestDocument {
+  /** As the API server reads it: without empty values. */
   readonly object: ManifestObject;
+  /** As kubectl sends it. There an empty value removes a field of the stored object. */
+  readonly written: ManifestObject;
   /** The place of a field, such as `spec.cidrs[0]`, or of its nearest parent that is written. */
   place(field?: string): Place;
   /** Where in the text the value of a field stands, when it is written there as one word; for a correction. */
@@ -42,157 +39,137 @@ export interface Unreadable {
 export interface ManifestFile {
   readonly documents: readonly ManifestDocument[];
   readonly unreadable: readonly Unreadable[];
+  /** Text that kubectl passes over without a word. */
+  readonly ignored: readonly Unreadable[];
+  /** How many documents are not for `kubectl apply`, such as the values of a chart. */
+  readonly others: number;
 }
 
-/** kubectl reads these words as true and false, as YAML 1.1 did; a label that needs one as text needs quotes. */
-const oldBoolean: ScalarTag = {
-  tag: 'tag:yaml.org,2002:bool',
-  default: true,
-  test: /^(?:y|n|yes|no|on|off|Y|N|Yes|No|On|Off|YES|NO|ON|OFF)$/,
-  resolve: (text) => /^(y|on)/i.test(text),
-};
+type Path = readonly (string | number)[];
 
 /** Reads the objects of one manifest. Never throws: what cannot be read is told with its place. */
-export function readManifest(file: string, content: string): ManifestFile {
-  // The parser does not know the line ends of old Macs. Places stay the same.
-  const text = content.replace(/\r(?!\n)/g, '\n');
-  const lines = new LineCounter();
+export function readManifest(file: string, text: string, tick?: Tick): ManifestFile {
+  const at = placesIn(file, text);
   const documents: ManifestDocument[] = [];
   const unreadable: Unreadable[] = [];
-  const at = (offset: number): Place => {
-    const { line, col } = lines.linePos(offset);
-    return { file, line: Math.max(line, 1), column: Math.max(col, 1) };
-  };
-  const parsed = parseAllDocuments(text, {
-    lineCounter: lines,
-    prettyErrors: false,
-    merge: true,
-    logLevel: 'error',
-    customTags: (tags) => [...tags, oldBoolean],
-  });
-  const all = 'empty' in parsed ? [] : parsed;
-  const template = text.includes('{{')
-    ? all.map((each) => templateIn(text, each)).find((each) => each !== undefined)
-    : undefined;
-  if (template !== undefined) {
-    const message = 'is a Helm template, not YAML: check its output instead: helm template CHART | subnetes lint -';
-    return { documents, unreadable: [{ place: at(template), message }] };
-  }
-  for (const document of all) {
-    const [error] = document.errors;
-    if (error) {
-      const copied = copiedMistake(text, document.range[0], document.range[2]);
-      unreadable.push({
-        place: at(copied?.offset ?? error.pos[0]),
-        message: `is not YAML: ${copied?.message ?? error.message}`,
-      });
+  const ignored: Unreadable[] = [];
+  let others = 0;
+  const step = paced(tick);
+  for (const document of documentsOf(text, tick)) {
+    const { base } = document;
+    if ('error' in document) {
+      const part = text.slice(base, document.end);
+      const template = /^[^'"#\n]*?(?=\{\{)/m.exec(part);
+      if (template) {
+        const message = 'is a Helm template, not YAML: check its output instead: helm template CHART | subnetes lint -';
+        const place = at(base + template.index + template[0].length);
+        return { documents: [], unreadable: [{ place, message }], ignored: [], others: 0 };
+      }
+      const { offset, message } = copiedMistake(part) ?? document.error;
+      unreadable.push({ place: at(base + offset), message: sentenceOf(message) });
       continue;
     }
-    const start = document.contents?.range?.[0] ?? document.range[0];
-    let value: unknown;
-    try {
-      value = document.toJS({ maxAliasCount: 1000 });
-    } catch (failure) {
-      const { offset = start, message } = aliasMistake(text, start, failure);
-      unreadable.push({ place: at(offset), message });
-      continue;
+    for (const { name, first, again } of document.repeated) {
+      const message = `${name} is here again, so kubectl ignores the one in line ${at(base + first).line}: remove one, or join them`;
+      ignored.push({ place: at(base + again), message });
     }
-    if (value === null || value === undefined) continue;
-    const items = isList(value) ? value.items.map((item, index) => ({ item, path: ['items', index] })) : undefined;
-    for (const { item, path } of items ?? [{ item: value, path: [] }]) {
-      const place = (field = ''): Place => {
-        const steps = [...path, ...stepsOf(field)];
-        for (let length = steps.length; length >= 0; length--) {
-          const offset = offsetOf(document.contents, steps.slice(0, length));
-          if (offset !== undefined) return at(offset);
-        }
-        return at(start);
-      };
-      const scalar: ManifestDocument['scalar'] = (field) => {
-        const node = document.getIn([...path, ...stepsOf(field)], true);
-        const range = isScalar(node) ? node.range : undefined;
-        return isScalar(node) && range ? { start: range[0], end: range[1], value: node.value } : undefined;
-      };
-      if (isObject(item)) documents.push({ object: item, place, scalar });
-      else if (isMeantAsObject(item)) unreadable.push({ place: place('metadata.name'), message: whatIsMissing(item) });
+    if (document.ignored !== undefined) {
+      const cure =
+        text[base + document.ignored - 1] === '\r'
+          ? 'save the file with Unix line ends'
+          : 'correct the indentation, or put a line of --- before it';
+      const message = `kubectl ignores the rest of this document: ${cure}`;
+      ignored.push({ place: at(base + document.ignored), message });
+    }
+    for (const { item, path } of document.value === null ? [] : itemsOf(document.value, [])) {
+      step();
+      const ways = waysBack(document.root, path, base, at);
+      if (isObject(item)) documents.push({ object: decodedClientSide(item), written: item, ...ways });
+      else if (!isMeantAsObject(item)) others++;
+      else unreadable.push({ place: ways.place('metadata.name'), message: whatIsMissing(item) });
     }
   }
-  return { documents, unreadable };
+  return { documents, unreadable, ignored, others };
 }
 
-/**
- * Where a document has a template's `{{ }}` in the place of YAML: the parser fails there, or reads a map in a map. In quotes and in blocks of text,
- * for example the alerts of a ConfigMap, it is right.
- */
-function templateIn(text: string, document: Document.Parsed): number | undefined {
-  let found: number | undefined;
-  if (document.errors.length > 0) {
-    const [start, , end] = document.range;
-    const index = text.slice(start, end).search(/^[^'"#\n]*\{\{/m);
-    return index < 0 ? undefined : text.indexOf('{{', start + index);
-  }
-  visit(document, {
-    Pair: (_, { key }) => {
-      if (!isMap(key)) return undefined;
-      found = text.lastIndexOf('{{', rangeOf(key));
-      return visit.BREAK;
+const sentenceOf = (message: string): string => (message.startsWith('has ') ? message : `is not YAML: ${message}`);
+
+/** The place of each offset. Most texts never need one. */
+function placesIn(file: string, text: string): (offset: number) => Place {
+  let starts: readonly number[] | undefined;
+  return (offset) => {
+    starts ??= [0, ...Array.from(text.matchAll(/\n|\r(?!\n)/g), ({ index }) => index + 1)];
+    let [low, high] = [0, starts.length - 1];
+    while (low < high) {
+      const middle = Math.ceil((low + high) / 2);
+      if (starts[middle]! <= offset) low = middle;
+      else high = middle - 1;
+    }
+    return { file, line: low + 1, column: offset - starts[low]! + 1 };
+  };
+}
+
+function waysBack(
+  root: YamlNode,
+  path: Path,
+  base: number,
+  at: (offset: number) => Place,
+): Pick<ManifestDocument, 'place' | 'scalar'> {
+  return {
+    place: (field = '') => at(base + follow(root, [...path, ...stepsOf(field)]).start),
+    scalar: (field) => {
+      const { node, isWhole } = follow(root, [...path, ...stepsOf(field)]);
+      if (!isWhole || node.kind !== 'scalar') return undefined;
+      return { start: base + node.start, end: base + node.end, value: node.value };
     },
-  });
-  return found;
+  };
+}
+
+/** The objects of a list, also of lists in it; else the value itself. Items of a `PodList` need not say that they are pods. */
+function itemsOf(value: unknown, path: Path): readonly { readonly item: unknown; readonly path: Path }[] {
+  if (!isFields(value) || typeof value.kind !== 'string' || !value.kind.endsWith('List'))
+    return [{ item: value, path }];
+  const { apiVersion, kind, items } = value;
+  if (!Array.isArray(items)) return items === null ? [] : [{ item: value, path }];
+  const typed = (item: unknown): unknown =>
+    kind !== 'List' && isFields(item) && !item.kind && !item.apiVersion
+      ? { ...item, apiVersion, kind: kind.slice(0, -'List'.length) }
+      : item;
+  return items.flatMap((item, index) => itemsOf(typed(item), [...path, 'items', index]));
 }
 
 /**
  * What text copied from a page or a chat has in it, which the parser's own message does not name. A no-break space matters where YAML needs a
  * space: in front of a line, or after a colon. Elsewhere it is part of the user's text.
  */
-function copiedMistake(text: string, start: number, end: number) {
-  const found = /^```.*|(?:^[ -]*|:)\u00a0/m.exec(text.slice(start, end));
+function copiedMistake(text: string): Pick<YamlError, 'offset' | 'message'> | undefined {
+  const found = /^```.*|(?:^[ -]*|:)\u00a0/m.exec(text);
   if (!found) return undefined;
-  const offset = start + found.index;
   if (found[0].startsWith('`'))
-    return { offset, message: 'this line belongs to the page that the text was copied from: remove it' };
+    return { offset: found.index, message: 'this line belongs to the page that the text was copied from: remove it' };
   const message = 'a no-break space, as in text copied from a page: write a normal one';
-  return { offset: offset + found[0].length - 1, message };
-}
-
-/** An alias without its anchor, or aliases that multiply without end: text of that size is no manifest. */
-function aliasMistake(text: string, start: number, failure: unknown) {
-  const name = failure instanceof ReferenceError ? /: (\S+)$/.exec(failure.message)?.[1] : undefined;
-  if (name === undefined) return { message: 'has too many aliases' };
-  const offset = text.indexOf(`*${name}`, start);
-  const message = `has the alias *${name} without an anchor &${name} before it in the same document`;
-  return { ...(offset < 0 ? {} : { offset }), message };
-}
-
-function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
-
-function isList(value: unknown): value is { readonly items: readonly unknown[] } {
-  return isRecord(value) && typeof value.kind === 'string' && value.kind.endsWith('List') && Array.isArray(value.items);
+  return { offset: found.index + found[0].length - 1, message };
 }
 
 function isObject(value: unknown): value is ManifestObject {
+  if (!isFields(value) || !isFields(value.metadata)) return false;
+  const { name, namespace } = value.metadata;
   return (
-    isRecord(value) &&
-    typeof value.kind === 'string' &&
-    isRecord(value.metadata) &&
-    typeof value.metadata.name === 'string' &&
-    ['string', 'undefined'].includes(typeof value.metadata.namespace)
+    [value.kind, name].every((each) => typeof each === 'string' && each !== '') && typeof (namespace ?? '') === 'string'
   );
 }
 
 /** Values of a Helm chart and other settings may lie in the same folder; a Kustomization and what `kubectl create` names have no name. */
 function isMeantAsObject(value: unknown): boolean {
-  if (!isRecord(value)) return true;
+  if (!isFields(value)) return true;
   const { apiVersion, kind, metadata } = value;
   if (apiVersion === undefined && kind === undefined && metadata === undefined) return false;
-  const generated = isRecord(metadata) && typeof metadata.generateName === 'string';
+  const generated = isFields(metadata) && typeof metadata.generateName === 'string';
   return !generated && !String(apiVersion).startsWith('kustomize.config.k8s.io/');
 }
 
 function whatIsMissing(value: unknown): string {
-  const metadata = isRecord(value) && isRecord(value.metadata) ? value.metadata : {};
+  const metadata: Fields = isFields(value) && isFields(value.metadata) ? value.metadata : {};
   const field = ['name', 'namespace'].find((each) => ['number', 'boolean'].includes(typeof metadata[each]));
   return field === undefined
     ? 'is not an object of Kubernetes: it needs kind and metadata.name'
@@ -200,30 +177,8 @@ function whatIsMissing(value: unknown): string {
 }
 
 /** `spec.cidrs[0]` → `['spec', 'cidrs', 0]`. */
-export function stepsOf(field: string): readonly (string | number)[] {
+export function stepsOf(field: string): Path {
   return [...field.matchAll(/\[(\d+)\]|[^.[\]]+/g)].map(([step, index]) =>
     index === undefined ? step : Number(index),
   );
-}
-
-/** Where a field begins: its key in a map, its value in a list. */
-function offsetOf(node: unknown, path: readonly (string | number)[]): number | undefined {
-  let current = node;
-  let offset = rangeOf(node);
-  for (const step of path) {
-    if (isMap(current)) {
-      const pair = current.items.find(({ key }) => isScalar(key) && String(key.value) === String(step));
-      if (!pair) return undefined;
-      offset = rangeOf(pair.key);
-      current = pair.value;
-    } else if (isSeq(current) && typeof step === 'number' && step < current.items.length) {
-      current = current.items[step];
-      offset = rangeOf(current);
-    } else return undefined;
-  }
-  return offset;
-}
-
-function rangeOf(node: unknown): number | undefined {
-  return (node as { readonly range?: readonly [number, number, number] | null } | undefined)?.range?.[0];
 }

@@ -74,10 +74,15 @@ function rates(text: string): readonly string[] {
 function withValues(object: ManifestObject, all: readonly Correction[]): unknown {
   const changed = structuredClone(object) as unknown as Record<string, unknown>;
   for (const { field, after } of all) {
-    const steps = stepsOf(field);
     let current = changed;
-    for (const step of steps.slice(0, -1)) current = current[step] as Record<string, unknown>;
-    current[steps.at(-1)!] = after;
+    let key = '';
+    for (const step of stepsOf(field)) {
+      // The key of a label may have dots.
+      if (Object.hasOwn(current, key) && typeof current[key] === 'object')
+        [current, key] = [current[key] as typeof changed, ''];
+      key = key === '' ? String(step) : `${key}.${step}`;
+    }
+    current[key] = after;
   }
   return changed;
 }

@@ -1,31 +1,61 @@
-/** Whether the API server knows the kind of an object of ours, with the nearest one that it knows. */
-import { apiVersion, kindNames } from '../api/index.ts';
-import { nearest } from '../api/nearest.ts';
-import { sources } from '../model/sources.ts';
-import { groupOf } from './complete.ts';
-import type { ManifestObject } from './documents.ts';
+/** Whether the API server knows the kind of an object, with the nearest one that it knows; and kinds that only other network plugins enforce. */
+import { kindNames, apiVersion as ownVersion } from '../api/index.ts';
+import { mostWrong, nearest } from '../api/nearest.ts';
+import { groupOf, knownKind, knownKinds, type ManifestObject } from './server/kinds.ts';
 
-const [ownGroup] = apiVersion.split('/') as [string];
+const ownGroup = groupOf({ apiVersion: ownVersion });
+const groups = new Set([...knownKinds.values()].map(({ group }) => group));
 
-/** What is wrong with `apiVersion` or `kind` of an object that is meant for Subnetes; `undefined` if nothing is. */
+/** What is wrong with `apiVersion` or `kind`; `undefined` if nothing is, or if the object may be of a kind that is not known here. */
 export function identityMistake(
   object: ManifestObject,
 ): { readonly field: string; readonly message: string } | undefined {
-  const { kind } = object;
+  const { kind, apiVersion } = object;
+  const known = knownKinds.get(kind);
+  if (typeof apiVersion !== 'string' || apiVersion === '')
+    return { field: '', message: `apiVersion is missing: ${known ? `write ${known.apiVersion}` : 'add it'}` };
   const group = groupOf(object);
-  const capitals = Object.values(sources).find(
-    ({ type }) => type.group === group && type.kind !== kind && type.kind.toLowerCase() === kind.toLowerCase(),
-  );
-  if (capitals && object.apiVersion !== undefined && group !== ownGroup)
-    return { field: 'kind', message: `${object.apiVersion} has no kind ${kind}: write ${capitals.type.kind}` };
-  const known = nearest(kind, kindNames);
-  if (object.apiVersion === undefined)
-    return known === kind ? { field: '', message: `apiVersion is missing: write ${apiVersion}` } : undefined;
-  const meant = group === ownGroup || (known === kind && nearest(group, [ownGroup]) !== undefined);
-  if (!meant) return undefined;
-  if (object.apiVersion !== apiVersion)
-    return { field: 'apiVersion', message: `apiVersion ${object.apiVersion} does not exist: write ${apiVersion}` };
-  if (known === kind) return undefined;
-  const cure = known === undefined ? `one of ${kindNames.join(', ')}` : known;
-  return { field: 'kind', message: `${ownGroup} has no kind ${kind}: write ${cure}` };
+  if (known) {
+    // KubeVirt serves an earlier version, too.
+    if (apiVersion === known.apiVersion || (kind === 'VirtualMachine' && group === known.group)) return undefined;
+    // The group of a custom resource has a dot. Some have a NetworkPolicy or a Service of their own.
+    const isMeant = !group.includes('.') || groups.has(group) || nearest(group, [known.group]) !== undefined;
+    const message = `apiVersion ${apiVersion} has no kind ${kind}: write ${known.apiVersion}`;
+    return isMeant ? { field: 'apiVersion', message } : undefined;
+  }
+  const names = [...knownKinds.values()].flatMap((each) => (each.group === group ? [each.kind] : []));
+  const meant = nearest(kind, names, group === ownGroup ? 2 : mostWrong(kind));
+  if (meant === undefined && group !== ownGroup) {
+    const field = /^[a-z][a-z\d-]*$/i.test(kind) ? 'apiVersion' : 'kind';
+    const isPossible = field === 'apiVersion' && /^(?:[a-z\d.-]+\/)?[a-z][a-z\d-]*$/.test(apiVersion);
+    return isPossible ? undefined : { field, message: `${field} has a character that none can have: correct it` };
+  }
+  return {
+    field: 'kind',
+    message: `${apiVersion} has no kind ${kind}: write ${meant ?? `one of ${kindNames.join(', ')}`}`,
+  };
+}
+
+/** The groups of other plugins, with the name that `subnetes migrate` has for them. */
+const plugins: ReadonlyMap<string, string> = new Map([
+  ['kubeovn.io', 'kube-ovn'],
+  ['k8s.ovn.org', 'ovn-kubernetes'],
+  ['policy.networking.k8s.io', 'ovn-kubernetes'],
+  ['projectcalico.org', 'calico'],
+  ['crd.projectcalico.org', 'calico'],
+  ['cilium.io', 'cilium'],
+]);
+
+/** Policies such as `CiliumNetworkPolicy`, and Calico's `NetworkPolicy`. */
+const isPolicy = (kind: string): boolean => /(?:Network|HostEndpoint|EgressGateway)Policy$/.test(kind);
+
+/** What to say of a policy or network that has no effect in a cluster with Subnetes. */
+export function notEnforced(object: ManifestObject): string | undefined {
+  const group = groupOf(object);
+  const plugin = plugins.get(group);
+  if (knownKind(object) || (plugin === undefined && !isPolicy(object.kind))) return undefined;
+  const cure = plugin
+    ? `convert it with "subnetes migrate ${plugin}"`
+    : 'write a NetworkPolicy of networking.k8s.io, or a ClusterNetworkPolicy';
+  return `Subnetes does not enforce ${object.kind} of ${group}: ${cure}`;
 }

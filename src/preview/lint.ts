@@ -1,34 +1,19 @@
 /** Finds mistakes in manifests before anything is applied: in single objects, and between the objects of all files. */
-import { type Condition, type ReasonEntry, reasonEntries, violations } from '../api/index.ts';
+import { type Condition, type ReasonEntry, reasonEntries } from '../api/index.ts';
 import { mostWrong, nearest } from '../api/nearest.ts';
-import { sources } from '../model/sources.ts';
 import { equal } from '../store/equal.ts';
-import { domainNameFindings, policyFindings } from './cluster-policy-findings.ts';
-import { complete, groupOf, idOf, ownKind, podsOf, sourceKind } from './complete.ts';
-import type { ManifestDocument, ManifestFile, ManifestObject, Place } from './documents.ts';
-import { corrections } from './fix.ts';
-import { identityMistake } from './identity.ts';
+import { policyFindings } from './cluster-policy-findings.ts';
+import { groupOf, nameOf, ownKind, sourceKind } from './complete.ts';
+import type { ManifestDocument, ManifestFile, ManifestObject } from './documents.ts';
+import { fieldFindings, type LintFinding } from './field-findings.ts';
 import { nearMisses } from './near-misses.ts';
 import { serviceRangeFindings } from './service-range-findings.ts';
 import { servingFindings } from './serving.ts';
 import { simulate } from './simulation.ts';
 import { isAboutAny, missesSurroundings, surroundings } from './surroundings.ts';
+import { paced, type Tick } from './tick.ts';
 
-/** How bad a finding is: an `error` does not work; a `warning` works only with objects that these files do not have. */
-export type Severity = 'error' | 'warning';
-
-/** One mistake. */
-export interface LintFinding {
-  readonly severity: Severity;
-  /** Stable: `Unreadable`, `InvalidField`, `Duplicate`, or the reason that the object's condition would have. */
-  readonly code: string;
-  /** `Kind/name`, `Kind/namespace/name`; absent when the text holds no object. */
-  readonly object?: string;
-  /** For example `spec.cidrs[0]`. */
-  readonly field?: string;
-  readonly message: string;
-  readonly place: Place;
-}
+export { fieldFindings, type LintFinding };
 
 /** What an object refers to may be in the cluster already. */
 export const mayBeElsewhere: ReadonlySet<string> = new Set(['RefNotFound', 'RefNotPermitted', 'NoNetworkConfig']);
@@ -41,61 +26,29 @@ const isWithoutEffect = (reason: string, { spec }: ManifestObject): boolean =>
   withoutEffect.has(reason) && (reason !== 'NothingToReach' || Boolean(spec?.cidrs ?? spec?.peerCidrs));
 
 /** Checks the objects of some files together. */
-export function lint(files: readonly ManifestFile[]): readonly LintFinding[] {
+export function lint(files: readonly ManifestFile[], tick?: Tick): readonly LintFinding[] {
   const documents = files.flatMap((file) => file.documents);
-  const broken = documents.flatMap(fieldFindings);
-  const unsound = new Set(broken.map(({ object }) => object));
-  const sound = documents.filter(({ object }) => !unsound.has(nameOf(object)));
+  const step = paced(tick);
+  const checked = documents.map((document) => {
+    step();
+    const findings = fieldFindings(document);
+    return { document, findings, isSound: findings.every(({ severity }) => severity === 'warning') };
+  });
+  const sound = checked.flatMap(({ document, isSound }) => (isSound ? [document] : []));
+  const unsound = new Set(checked.flatMap(({ document, isSound }) => (isSound ? [] : [document.object.metadata.name])));
   return [
-    ...files.flatMap(({ unreadable }) =>
-      unreadable.map(({ place, message }) => ({ severity: 'error', code: 'Unreadable', message, place }) as const),
-    ),
-    ...broken,
+    ...files.flatMap(textFindings),
+    ...checked.flatMap(({ findings }) => findings),
     ...duplicates(documents),
-    ...conflicts(
-      sound,
-      new Set(documents.filter((each) => !sound.includes(each)).map(({ object }) => object.metadata.name)),
-    ),
+    ...conflicts(sound, unsound, tick),
   ].sort(byPlace);
 }
 
-const nameOf = (object: ManifestObject): string => idOf(complete({ ...object, spec: {} }));
-
-/** What the API server would refuse. Translations cannot read such objects. */
-export function fieldFindings(document: ManifestDocument): readonly LintFinding[] {
-  const { object, place } = document;
-  const wrong = { severity: 'error' as const, code: 'InvalidField', object: nameOf(object) };
-  const mistake = identityMistake(object);
-  if (mistake) return [{ ...wrong, ...mistake, place: place(mistake.field) }];
-  const kind = ownKind(object);
-  if (kind === undefined) {
-    const names = isClusterPolicy(object) ? domainNameFindings(object) : [];
-    if (names.length > 0) return names.map((finding) => ({ ...wrong, ...finding, place: place(finding.field) }));
-    if (isLegible(object)) return [];
-    const message = 'has a field of the wrong type: kubectl apply --dry-run=server names it';
-    return [{ ...wrong, message, place: place('spec') }];
-  }
-  const broken = violations(kind, object);
-  // The value itself helps more than an example.
-  const right = new Map(broken.length === 0 ? [] : corrections(document).map(({ field, after }) => [field, after]));
-  return broken.map(({ path, message }) => {
-    const cure = right.has(path) ? message.replace(/: write .*/, `: write ${right.get(path)}`) : message;
-    return { ...wrong, field: path, message: `${path} ${cure}`, place: place(path) };
-  });
-}
-
-/** Whether the fields of a kind of Kubernetes' own have the types that its facts need. */
-function isLegible(object: ManifestObject): boolean {
-  try {
-    for (const each of [object, ...podsOf(object).slice(0, 1)]) {
-      const kind = sourceKind(each);
-      if (kind !== undefined) sources[kind].facts(complete(each) as never);
-    }
-    return true;
-  } catch {
-    return false;
-  }
-}
+/** What is wrong with the text of a file. */
+export const textFindings = ({ unreadable, ignored }: ManifestFile): readonly LintFinding[] => [
+  ...unreadable.map((each) => ({ severity: 'error' as const, code: 'Unreadable', ...each })),
+  ...ignored.map((each) => ({ severity: 'warning' as const, code: 'Ignored', ...each })),
+];
 
 function duplicates(documents: readonly ManifestDocument[]): readonly LintFinding[] {
   const first = new Map<string, ManifestDocument>();
@@ -121,12 +74,22 @@ function duplicates(documents: readonly ManifestDocument[]): readonly LintFindin
  * What the controller would report when all these objects are applied together.
  * @param unsound names of the objects that the API server would refuse: that others miss them is no mistake of its own
  */
-function conflicts(documents: readonly ManifestDocument[], unsound: ReadonlySet<string>): readonly LintFinding[] {
+function conflicts(
+  documents: readonly ManifestDocument[],
+  unsound: ReadonlySet<string>,
+  tick?: Tick,
+): readonly LintFinding[] {
   const present = documents.map(({ object }) => object);
   const around = surroundings(present);
-  const simulation = simulate([...present, ...around]);
+  const simulation = simulate([...present, ...around], undefined, tick);
+  const step = paced(tick);
+  const eachDocument = <T>(check: (document: ManifestDocument) => readonly T[]): readonly T[] =>
+    documents.flatMap((document) => {
+      step();
+      return check(document);
+    });
   const { objects } = simulation;
-  const reported = documents.flatMap(({ object, place }) => {
+  const reported = eachDocument(({ object, place }) => {
     const name = nameOf(object);
     const conditions = (objects.get(name)?.status?.conditions ?? []) as readonly Condition[];
     const condition = conditions.find(({ type, status, reason }) =>
@@ -145,7 +108,7 @@ function conflicts(documents: readonly ManifestDocument[], unsound: ReadonlySet<
   // An object whose reference is not accepted for a reason that is told already has no mistake of its own.
   const told = new Set(reported.map(({ object }) => object.split('/').at(-1)));
   const causes = reported.filter(({ code, refersTo }) => code !== 'RefNotAccepted' || !told.has(refersTo));
-  const served = documents.flatMap(({ object, place }) =>
+  const served = eachDocument(({ object, place }) =>
     [...servingFindings(simulation, object), ...serviceRangeFindings(simulation.world, object)].map(
       ({ field, ...finding }) => ({
         severity: 'warning' as const,
@@ -157,7 +120,7 @@ function conflicts(documents: readonly ManifestDocument[], unsound: ReadonlySet<
     ),
   );
   // Their conditions are not among those of our kinds.
-  const policies = documents.flatMap(({ object, place }) =>
+  const policies = eachDocument(({ object, place }) =>
     isClusterPolicy(object)
       ? policyFindings(simulation.world, object).map((finding) => ({
           ...finding,
@@ -167,7 +130,7 @@ function conflicts(documents: readonly ManifestDocument[], unsound: ReadonlySet<
       : [],
   );
   const missesOf = nearMisses(present);
-  const misses = documents.flatMap(({ object, place }) =>
+  const misses = eachDocument(({ object, place }) =>
     missesOf(object).map((miss) => ({
       severity: 'warning' as const,
       object: nameOf(object),

@@ -1,18 +1,17 @@
 /** What applying some manifests would do: to objects, to rows of OVN_Northbound, and to the network of running pods. */
-import { type Condition, findCondition, kinds } from '../api/index.ts';
-import { changeViolations } from '../api/validate.ts';
 import { isWithin } from '../net/cidr.ts';
 import type { Uuid } from '../ovsdb/index.ts';
 import { equal } from '../store/equal.ts';
 import { candidates } from '../topology/addressing/subnet-selection.ts';
-import { applied } from './apply.ts';
-import { complete, idOf, isSource, ownKind, podsAfter, type StoredObject } from './complete.ts';
+import { type Action, type Comparison, compare, type PlanOptions, ready } from './comparison.ts';
 import type { ManifestObject } from './documents.ts';
 import { interfaceChanges } from './interface-changes.ts';
 import { type ClusterPolicy, type PodNetwork, podNetwork } from './pod-network.ts';
-import { type SimulatedRow, type Simulation, simulate } from './simulation.ts';
+import { ruleChanges } from './rule-changes.ts';
+import type { SimulatedRow, Simulation } from './simulation.ts';
+import { paced, type Tick } from './tick.ts';
 
-export type Action = 'create' | 'change' | 'delete';
+export { type Action, compare, type PlanOptions };
 
 /** An object that the manifests change, or whose condition changes because of them. */
 export interface ObjectChange {
@@ -50,88 +49,35 @@ export interface Plan {
   readonly objects: readonly ObjectChange[];
   readonly rows: readonly RowChange[];
   readonly pods: readonly PodChange[];
+  /** Where a result is not what its manifest suggests; absent: nowhere. */
+  readonly notes?: readonly string[];
 }
 
 /**
  * Compares the world as it is with the world after `kubectl apply` or `kubectl delete` of the manifests.
  * @param present the objects of the cluster, or of a folder of manifests
  */
-export function plan(present: readonly ManifestObject[], manifests: readonly ManifestObject[], remove = false): Plan {
-  const { before, after, actions, refused } = compare(present, manifests, remove);
-  return {
-    objects: [...refused, ...objectChanges(before, after, actions)],
-    rows: rowChanges(before.rows, after.rows),
-    pods: podChanges(before, after),
-  };
-}
-
-/** The world with and without the manifests. */
-export function compare(
+export function plan(
   present: readonly ManifestObject[],
   manifests: readonly ManifestObject[],
   remove = false,
-): {
-  readonly before: Simulation;
-  readonly after: Simulation;
-  readonly actions: ReadonlyMap<string, Action>;
-  /** Changes that the API server refuses: these objects stay as they are. */
-  readonly refused: readonly ObjectChange[];
-} {
-  const before = simulate(present);
-  const refused: ObjectChange[] = [];
-  const wanted = new Map(before.objects);
-  const actions = new Map<string, Action>();
-  for (const manifest of [...manifests, ...manifests.flatMap((each) => podsAfter(each, before.objects))]) {
-    if (!isSource(manifest)) continue;
-    const object = complete(manifest);
-    const id = idOf(object);
-    const current = wanted.get(id);
-    if (remove) {
-      if (current) actions.set(id, 'delete');
-      continue;
-    }
-    const next = current ? applied(current, manifest) : object;
-    const refusal = current && next !== current ? refusalOf(current, next) : undefined;
-    if (refusal !== undefined) {
-      refused.push({ object: id, action: 'change', problem: { reason: 'InvalidField', message: refusal } });
-      continue;
-    }
-    if (!current) actions.set(id, 'create');
-    else if (next !== current) actions.set(id, 'change');
-    wanted.set(id, next);
-  }
-  if (remove) withdraw(wanted, [...actions.keys()], before);
-  releaseAddresses(wanted);
-  return { before, after: simulate([...wanted.values()], before), actions, refused };
+  options: PlanOptions = {},
+): Plan {
+  return planOf(compare(present, manifests, remove, options), options.tick);
 }
 
-/** Why the API server refuses a change, such as that of a field that must stay as it is. */
-function refusalOf(current: StoredObject, next: StoredObject): string | undefined {
-  const kind = ownKind(next);
-  const [first] = kind === undefined ? [] : changeViolations(kind, current, next);
-  return first && `refused, nothing changes: ${first.path} ${first.message}`;
-}
-
-/** Deletes objects as the API server does: one that is still in use is marked, and stays until nothing uses it. */
-function withdraw(objects: Map<string, StoredObject>, ids: readonly string[], before: Simulation): void {
-  for (const id of ids) {
-    const { metadata, ...rest } = objects.get(id)!;
-    if (Object.hasOwn(kinds, rest.kind)) {
-      objects.set(id, { ...rest, metadata: { ...metadata, deletionTimestamp: metadata.creationTimestamp } });
-    } else objects.delete(id);
-  }
-  releaseAddresses(objects);
-  const marked = simulate([...objects.values()], before);
-  for (const id of ids) if (ready(marked, id)?.reason !== 'InUse') objects.delete(id);
-}
-
-/** Removes the addresses of pods that are gone, as the controller does. */
-function releaseAddresses(objects: Map<string, StoredObject>): void {
-  for (const [id, { kind, metadata, spec }] of objects) {
-    const target = spec?.target as { readonly kind: string; readonly name: string; readonly uid?: string } | undefined;
-    if (kind !== 'IP' || target?.uid === undefined || target.kind !== 'Pod') continue;
-    if (!objects.has(`Pod/${metadata.namespace}/${target.name}`)) objects.delete(id);
-  }
+/** The differences between the two worlds. */
+export function planOf({ before, after, actions, refused, notes }: Comparison, tick?: Tick): Plan {
+  const unchanged = refused.map(({ refusal: { path, message }, ...change }) => ({
+    ...change,
+    problem: { reason: 'InvalidField', message: `refused, nothing changes: ${path} ${message}` },
+  }));
+  return {
+    objects: [...unchanged, ...objectChanges(before, after, actions)],
+    rows: rowChanges(before.rows, after.rows),
+    pods: podChanges(before, after, paced(tick)),
+    ...(notes.length > 0 ? { notes } : {}),
+  };
 }
 
 function objectChanges(
@@ -157,9 +103,6 @@ function objectChanges(
   return changes;
 }
 
-const ready = ({ objects }: Simulation, id: string): Condition | undefined =>
-  findCondition(objects.get(id)?.status?.conditions as readonly Condition[] | undefined, 'Ready');
-
 function rowChanges(
   before: ReadonlyMap<Uuid, SimulatedRow>,
   after: ReadonlyMap<Uuid, SimulatedRow>,
@@ -179,16 +122,12 @@ function rowChanges(
   return [...counts.values()];
 }
 
-function podChanges(before: Simulation, after: Simulation): readonly PodChange[] {
+function podChanges(before: Simulation, after: Simulation, step: () => void): readonly PodChange[] {
   const changes = new Map<string, PodChange & { pods: string[] }>();
   for (const key of after.world.all('Pod')) {
     const pod = after.world.get('Pod', key)!;
-    const changed = before.world.get('Pod', key)
-      ? [
-          ...effects(podNetwork(before.world, key), podNetwork(after.world, key)),
-          ...interfaceChanges(before.world, after.world, key),
-        ]
-      : firstEffects(after, key);
+    step();
+    const changed = before.world.get('Pod', key) ? laterEffects(before, after, key) : firstEffects(after, key);
     for (const change of changed) {
       const { effect } = change;
       const { namespace, name } = pod.meta;
@@ -204,6 +143,18 @@ type Effect = Omit<PodChange, 'namespace' | 'pods'>;
 
 const lose = (effect: string): Effect => ({ effect, loss: true });
 const gain = (effect: string): Effect => ({ effect, loss: false });
+
+/** What changes for a pod that is there already. */
+function laterEffects(before: Simulation, after: Simulation, key: string): readonly Effect[] {
+  const [was, is] = [podNetwork(before.world, key), podNetwork(after.world, key)];
+  if (was && after.world.get('Pod', key)!.hostNetwork)
+    return [lose("use their node's network, where no policy applies")];
+  return [
+    ...effects(was, is),
+    ...(was && is ? ruleChanges(before.world, after.world, was, is) : []),
+    ...interfaceChanges(before.world, after.world, key),
+  ];
+}
 
 /** Where a new pod gets its address, or why it gets none. */
 function firstEffects(after: Simulation, key: string): readonly Effect[] {
@@ -232,6 +183,7 @@ function effects(was: PodNetwork | undefined, is: PodNetwork | undefined): reado
   const lost = without(was.reaches, is.reaches).filter((text) => !is.reaches.some((wider) => isWithin(text, wider)));
   const found = without(is.reaches, was.reaches);
   const changes: Effect[] = [];
+  if (was.subnet !== is.subnet) changes.push(gain(`move to Subnet ${is.subnet} of Vpc ${is.vpc}`));
   if (lost.length > 0) changes.push({ ...lose(`can no longer reach ${list(lost)}`), ranges: lost });
   if (found.length > 0) changes.push({ ...gain(`can reach ${list(found)}`), ranges: found });
   if (was.egress !== is.egress) changes.push((is.egress === 'None' ? lose : gain)(egressEffect(was.egress, is.egress)));

@@ -10,7 +10,7 @@ import {
   serviceRangeCure,
   serviceRangeMessage,
 } from '../topology/policies/service-ranges.ts';
-import { complete, idOf, sourceKind } from './complete.ts';
+import { nameOf, sourceKind } from './complete.ts';
 import type { ManifestObject } from './documents.ts';
 import type { ServingFinding } from './serving.ts';
 
@@ -21,7 +21,7 @@ const usualRanges = ['10.96.0.0/12', '10.43.0.0/16'];
 export function serviceRangeFindings(world: World<Inputs>, object: ManifestObject): readonly ServingFinding[] {
   const kind = sourceKind(object);
   if (kind !== 'NetworkPolicy' && kind !== 'SecurityGroup' && kind !== 'ClusterNetworkPolicy') return [];
-  const key = idOf(complete(object)).slice(kind.length + 1);
+  const key = nameOf(object).slice(kind.length + 1);
   const finding = (index: number, message: string) => [
     { code: 'ServiceAddress', field: `spec.egress[${index}]`, message },
   ];

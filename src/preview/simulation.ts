@@ -4,7 +4,15 @@
  */
 
 import { Decisions } from '../allocation/decisions.ts';
-import { gatewayNeed, type InterfaceNeed, ipName, needsAddress, podNeed } from '../allocation/need.ts';
+import {
+  gatewayNeed,
+  type InterfaceNeed,
+  ipName,
+  needsAddress,
+  newAttachments,
+  nodeNeed,
+  podNeed,
+} from '../allocation/need.ts';
 import { binding, completion, newGatewayIP, newIP } from '../allocation/new-ip.ts';
 import type { Refusal } from '../allocation/refusals.ts';
 import {
@@ -32,6 +40,7 @@ import { hasStanding } from '../topology/addressing/winner.ts';
 import { implications } from '../topology/policies/implications.ts';
 import { anyNode, complete, idOf, isPlanned, isSource, podsOf, type StoredObject } from './complete.ts';
 import type { ManifestObject } from './documents.ts';
+import { paced, type Tick } from './tick.ts';
 
 /** A row as it would stand in the database. */
 export interface SimulatedRow {
@@ -57,8 +66,8 @@ const mostRounds = 12;
  * Simulates the controller over these objects.
  * @param before the outcome without a change: an object that becomes invalid keeps the rows that it has there
  */
-export function simulate(manifests: readonly ManifestObject[], before?: Simulation): Simulation {
-  const run = new Run(manifests, before);
+export function simulate(manifests: readonly ManifestObject[], before?: Simulation, tick?: Tick): Simulation {
+  const run = new Run(manifests, before, tick);
   for (let round = 0; round < mostRounds; round++) if (!run.round()) break;
   return run.result();
 }
@@ -86,12 +95,15 @@ class Run implements Simulation {
     knowsUplinks: (subnet) => this.#hasReportedUplinks(subnet),
   });
   readonly #before: Simulation | undefined;
+  readonly #step: () => void;
 
-  constructor(manifests: readonly ManifestObject[], before: Simulation | undefined) {
+  constructor(manifests: readonly ManifestObject[], before: Simulation | undefined, tick?: Tick) {
+    this.#step = paced(tick);
     this.#before = before;
     this.#store.put('Database', 'northbound', {
       connected: true,
       schema: '7.0.0',
+      root: '00000000-0000-0000-0000-000000000000',
       features: ['acl-samples', 'acl-tiers', 'nat-match'],
     });
     const all = [...manifests, ...manifests.flatMap(podsOf)].filter(isSource).map(complete);
@@ -119,7 +131,10 @@ class Run implements Simulation {
 
   result(): Simulation {
     const assembly = new Assembly();
-    for (const [owner, output] of this.outputs) assembly.apply(owner, output);
+    for (const [owner, output] of this.outputs) {
+      this.#step();
+      assembly.apply(owner, output);
+    }
     for (const { row, owner } of assembly.rows()) {
       const columns: Record<string, Value> = { ...row.columns };
       for (const column of assembly.contributedColumns(row.uuid)) {
@@ -154,6 +169,7 @@ class Run implements Simulation {
   }
 
   #putFacts(object: StoredObject): void {
+    this.#step();
     const kind = object.kind as SourceKind;
     const key = keyOf(object.metadata);
     this.objects.set(idOf(object), object);
@@ -181,6 +197,7 @@ class Run implements Simulation {
     const { world } = this;
     this.#decisions.checkClaims();
     for (const key of world.all('Gateway')) changed = this.#allocateForGateway(key) || changed;
+    for (const key of [...world.all('NodeNetwork')].sort()) changed = this.#allocateForNode(key) || changed;
     for (const key of world.all('Subnet')) changed = this.#allocateForSubnet(key) || changed;
     for (const key of [...world.all('Pod')].sort()) changed = this.#allocateForPod(key) || changed;
     for (const key of [...world.all('IP')].sort()) changed = this.#completeIp(key) || changed;
@@ -245,6 +262,16 @@ class Run implements Simulation {
     return changed;
   }
 
+  /** A node's addresses in the join networks. */
+  #allocateForNode(name: string): boolean {
+    const need = nodeNeed(this.world, name);
+    const chosen = newAttachments(this.world, need, new Set());
+    if (!need.stale && chosen.length === 0) return false;
+    const object = this.objects.get(`NodeNetwork/${name}`)!;
+    this.#put({ ...object, status: { ...object.status, attachments: [...need.kept, ...chosen] } });
+    return true;
+  }
+
   /** The Vpc's router on a physical network. */
   #allocateForSubnet(subnet: string): boolean {
     if (!needsRouterIp(this.world, subnet)) return false;
@@ -292,6 +319,7 @@ class Run implements Simulation {
     this.outputs.clear();
     for (const { name: kind, northbound } of translatedKinds)
       for (const key of this.world.all(kind)) {
+        this.#step();
         const owner = `${kind}/${key}`;
         const translation = northbound?.(context, this.world, key) ?? { resolved: true, output: nothing };
         const { resolved } = translation;
@@ -315,6 +343,7 @@ class Run implements Simulation {
     const changed: StoredObject[] = [];
     for (const { name: kind, report } of allKinds)
       for (const key of this.world.all(kind)) {
+        this.#step();
         const object = this.objects.get(`${kind}/${key}`);
         const said = object && report?.(this.world, key);
         if (!said) continue;

@@ -1,38 +1,47 @@
 /** What a cluster has although manifests seldom name it. */
 import { specDefaults } from '../api/generated/kinds.ts';
 import { apiVersion, defaultName } from '../api/index.ts';
-import { anyNode, isSource } from './complete.ts';
+import { anyNode, isSource, ownKind } from './complete.ts';
 import type { ManifestObject } from './documents.ts';
 
-/** The Vpc that the controller creates once. It is older than all that is applied now, so it wins conflicts. */
-const defaultVpc: ManifestObject = {
-  apiVersion,
-  kind: 'Vpc',
-  metadata: { name: defaultName, creationTimestamp: '1970-01-01T00:00:00Z' },
-  spec: { nodeAttachment: {} },
-};
+/** Of what the controller creates once. It is older than all that is applied now, so it wins conflicts, and kubectl wrote none of its fields. */
+const initial = { name: defaultName, creationTimestamp: '1970-01-01T00:00:00Z', managedFields: [] };
+const defaultVpc: ManifestObject = { apiVersion, kind: 'Vpc', metadata: initial, spec: { nodeAttachment: {} } };
 /** Whatever the nodes are called: some FlowExports want the same ones. */
 const node: ManifestObject = { apiVersion: 'v1', kind: 'Node', metadata: { name: anyNode } };
 const config: ManifestObject = { apiVersion, kind: 'NetworkConfig', metadata: { name: defaultName } };
 
-/** A cluster in which nothing but Subnetes was installed, with the ranges that the installer chooses. */
-export const newCluster: readonly ManifestObject[] = [
-  node,
-  defaultVpc,
-  {
-    apiVersion,
-    kind: 'Subnet',
-    metadata: defaultVpc.metadata,
-    spec: { vpc: defaultName, default: true, cidrs: specDefaults.NetworkConfig.fields?.podCidrs?.value },
-  },
-];
+/**
+ * The objects of files that stand for a cluster, with its default network: few people keep in files what the controller creates.
+ * @param later manifests that will be applied. Where the files don't tell the ranges of the default Subnet, these may.
+ */
+export function asCluster(
+  present: readonly ManifestObject[],
+  later: readonly ManifestObject[] = [],
+): readonly ManifestObject[] {
+  const find = (objects: readonly ManifestObject[], kind: string) =>
+    objects.find((each) => ownKind(each) === kind && each.metadata.name === defaultName);
+  const own = find(present, 'NetworkConfig');
+  if (own?.status?.defaultsCreated) return present;
+  const told = own
+    ? own.spec?.podCidrs
+    : (find(later, 'NetworkConfig')?.spec?.podCidrs ?? find(later, 'Subnet')?.spec?.cidrs);
+  const cidrs = (told ?? specDefaults.NetworkConfig.fields?.podCidrs?.value) as readonly string[];
+  const hasSubnet = find(present, 'Subnet') ?? present.some((each) => ownKind(each) === 'Subnet' && each.spec?.default);
+  const subnet = { apiVersion, kind: 'Subnet', metadata: initial, spec: { vpc: defaultName, default: true, cidrs } };
+  return [
+    ...surroundings(present).filter((each) => each !== config),
+    ...(hasSubnet || cidrs.length === 0 ? [] : [subnet]),
+    ...present,
+  ];
+}
 
 /** The objects to add to those of the manifests. */
 export function surroundings(present: readonly ManifestObject[]): readonly ManifestObject[] {
   const own = present.filter(isSource);
   return [
     ...(own.some(({ kind }) => kind === 'Node') ? [] : [node]),
-    ...(own.some(({ kind, metadata }) => kind === 'Vpc' && metadata.name === defaultName) ? [] : [defaultVpc]),
+    ...(own.some((each) => each.kind === 'Vpc' && each.metadata.name === defaultName) ? [] : [defaultVpc]),
     ...(own.some(({ kind }) => kind === 'NetworkConfig') ? [] : [config]),
   ];
 }

@@ -40,12 +40,18 @@ const wrong: Readonly<Record<string, string>> = {
   'https://': 'is no domain name',
 };
 
+/** The API server takes these for names. */
+const accepted = ['192.0.2.7', 'db.shop.svc.cluster.local'];
+
 describe('policies with domain names', () => {
   for (const [name, words] of Object.entries(wrong))
     it(`are refused with ${name}, and lint says what to write`, () => {
       const [finding, ...more] = check(policy(name));
       assert.deepEqual(more, []);
-      assert.deepEqual([finding?.code, finding?.place.line], ['InvalidField', 13]);
+      assert.deepEqual(
+        [finding?.code, finding?.place.line],
+        [accepted.includes(name) ? 'UnsupportedRule' : 'InvalidField', 13],
+      );
       assert.ok(finding?.message.includes(words), finding?.message);
     });
 
@@ -69,6 +75,7 @@ spec: {vpc: shop, cidrs: [10.2.0.0/24], namespaceSelector: {matchLabels: {kubern
 apiVersion: v1
 kind: Pod
 metadata: {name: web-0, namespace: shop}
+spec: {containers: [{name: main, image: web}]}
 `;
     const [finding] = check(policy('*.example.org', vpc('{}')));
     assert.deepEqual([finding?.severity, finding?.code, finding?.place.line], ['warning', 'NamesUnknown', 12]);

@@ -7,8 +7,10 @@ import { plan } from '../../src/preview/plan.ts';
 const object = (kind: string, name: string, spec?: string, namespace?: string, api = 'subnetes.io/v1alpha1') =>
   `apiVersion: ${api}\nkind: ${kind}\nmetadata: {name: ${name}${namespace ? `, namespace: ${namespace}` : ''}}\n${spec ? `spec: {${spec}}\n` : ''}`;
 const join = (...objects: readonly string[]) => objects.join('---\n');
+const podsWith = (label: string) =>
+  `selector: {matchLabels: {${label}}}, template: {metadata: {labels: {${label}}}, spec: {containers: [{name: a, image: a}]}}`;
 const deployment = (name: string, replicas: number, namespace: string) =>
-  object('Deployment', name, `replicas: ${replicas}, template: {spec: {containers: []}}`, namespace, 'apps/v1');
+  object('Deployment', name, `replicas: ${replicas}, ${podsWith(`app: ${name}`)}`, namespace, 'apps/v1');
 const ofShop = 'namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: shop}}';
 
 const namespace = object('Namespace', 'shop', '', '', 'v1');
@@ -168,16 +170,28 @@ const wrong: Readonly<Record<string, readonly [yaml: string, finding: RegExp]>> 
   'a Service whose selector has two letters swapped': [
     join(
       object('Service', 'web', 'selector: {app: wbe}, ports: [{port: 80}]', 'shop', 'v1'),
-      deployment('api', 2, 'shop').replace('template: {', 'template: {metadata: {labels: {app: web}}, '),
+      deployment('api', 2, 'shop').replaceAll('app: api', 'app: web'),
     ),
     /^4 NoMatchingPods: .*Write app: web\.$/,
   ],
   'a rule that a policy with a smaller priority makes useless': [
     join(
       clusterPolicy('closed', 1, '{name: all, action: Deny, to: [{networks: [0.0.0.0/0]}]}'),
-      clusterPolicy('db', 2, '{action: Accept, to: [{networks: [10.9.0.0/24]}], protocols: [{tcp: {}}]}'),
+      clusterPolicy(
+        'db',
+        2,
+        '{action: Accept, to: [{networks: [10.9.0.0/24]}], protocols: [{tcp: {destinationPort: {number: 80}}}]}',
+      ),
     ),
     /^9 Shadowed: has no effect: ClusterNetworkPolicy closed \(all\) comes first and denies/,
+  ],
+  "a Subnet of Kube-OVN's beside ours": [
+    join(vpc, web, object('Subnet', 'web', 'cidrBlock: 10.2.0.0/24', '', 'kubeovn.io/v1')),
+    /^11 NotEnforced: .*subnetes migrate kube-ovn/,
+  ],
+  'the line ends of an old Mac, at which kubectl sees no second document': [
+    join(vpc, web).replaceAll('\n', '\r'),
+    /^4 Ignored: .*Unix line ends/,
   ],
   'a rule below one that decides everything': [
     clusterPolicy(
@@ -203,11 +217,6 @@ const right: Readonly<Record<string, string>> = {
     ...[physical, vpc, gateway('edge', 'shop')],
     object('Gateway', 'edge', 'gatewayClassName: x', '', 'gateway.networking.k8s.io/v1'),
   ),
-  "a Subnet of Kube-OVN's beside ours": join(
-    vpc,
-    web,
-    object('Subnet', 'web', 'cidrBlock: 10.2.0.0/24', '', 'kubeovn.io/v1'),
-  ),
   'workloads of one name in two namespaces': join(
     ...[namespace, object('Namespace', 'lab', '', '', 'v1'), vpc],
     object('Subnet', 'web', 'vpc: shop, cidrs: [10.2.0.0/24], namespaceSelector: {}'),
@@ -229,7 +238,7 @@ const right: Readonly<Record<string, string>> = {
       '\n',
       '\r\n',
     ),
-  'the line ends of an old Mac': join(vpc, web).replaceAll('\n', '\r'),
+  'the line ends of an old Mac in one document': vpc.replaceAll('\n', '\r'),
   'policy routes with exceptions first': object(
     'Vpc',
     'shop',
@@ -253,7 +262,7 @@ const right: Readonly<Record<string, string>> = {
     clusterPolicy(
       'some',
       1,
-      '{action: Accept, to: [{networks: [10.9.0.0/24]}]}, {action: Deny, to: [{networks: [0.0.0.0/0]}], protocols: [{tcp: {}}]}, {action: Accept, to: [{networks: [10.8.0.0/24]}]}',
+      '{action: Accept, to: [{networks: [10.9.0.0/24]}]}, {action: Deny, to: [{networks: [0.0.0.0/0]}], protocols: [{tcp: {destinationPort: {number: 80}}}]}, {action: Accept, to: [{networks: [10.8.0.0/24]}]}',
     ),
     clusterPolicy('none', 1, '{action: Deny, to: [{networks: [10.9.0.0/24]}]}', 'Baseline'),
   ),

@@ -121,7 +121,7 @@ const parts = ['DaemonSetUpdateStrategy', 'LabelSelector', 'ObjectMeta', 'Resour
 await writeFile(
   new URL('../../src/preview/server/generated/kubernetes.ts', import.meta.url),
   `// Generated from the API of Kubernetes ${kubernetes.Version} by tools/kubernetes/shapes.ts: do not edit.
-import type { Shape } from '../shape.ts';
+import type { Shape } from '../../../generate/shape.ts';
 
 /** The release of Kubernetes whose fields these are. */
 export const kubernetesRelease = '${/\d+\.\d+/.exec(kubernetes.Version)?.[0]}';

@@ -1,8 +1,10 @@
 /** `subnetes lint`: mistakes in manifests, without a cluster. Ends with 1 when there is an error. */
 import { writeFile } from 'node:fs/promises';
+import { nameOf } from '../../../src/preview/complete.ts';
 import { corrected, corrections } from '../../../src/preview/fix.ts';
 import { type LintFinding, lint } from '../../../src/preview/lint.ts';
-import { marked, progress, result } from '../report.ts';
+import { knownKind } from '../../../src/preview/server/kinds.ts';
+import { doing, marked, progress, result } from '../report.ts';
 import { type NamedManifest, readManifests } from './manifest-files.ts';
 import { sarif } from './sarif.ts';
 
@@ -20,10 +22,16 @@ export async function lintFiles(paths: readonly string[], flags: LintFlags): Pro
     const count = await fixFiles(manifests);
     if (count > 0) manifests = await readManifests(paths);
   }
-  const findings = lint(manifests);
+  const findings = lint(manifests, () => doing('checking the objects'));
+  const counts = countsOf(manifests, findings);
   const errors = findings.filter(({ severity }) => severity === 'error').length;
   if (flags.output === 'sarif') result('json', sarif(findings), '');
-  else result(flags.output, { findings }, [...findings.map(line), summary(manifests, findings)].join('\n'));
+  else
+    result(
+      flags.output,
+      { findings, ...counts },
+      [...findings.map(line), summary(manifests, findings, counts)].join('\n'),
+    );
   return errors > 0 || (flags.strict && findings.length > 0) ? 1 : 0;
 }
 
@@ -34,14 +42,28 @@ const line = ({ severity, code, object, message, place }: LintFinding): string =
     `${place.file}:${place.line}:${place.column}  ${object === undefined ? '' : `${object}  `}${message}  [${code}]`,
   );
 
-function summary(manifests: readonly NamedManifest[], findings: readonly LintFinding[]): string {
-  const objects = manifests.reduce((sum, { documents }) => sum + documents.length, 0);
+/** How many objects were checked, and how many documents are of other kinds. */
+interface Counts {
+  readonly checked: number;
+  readonly skipped: number;
+}
+
+function countsOf(manifests: readonly NamedManifest[], findings: readonly LintFinding[]): Counts {
+  const wrong = new Set(findings.flatMap(({ code, object }) => (code === 'InvalidField' ? [object] : [])));
+  const objects = manifests.flatMap(({ documents }) => documents.map(({ object }) => object));
+  const checked = objects.filter((object) => knownKind(object) || wrong.has(nameOf(object))).length;
+  return { checked, skipped: manifests.reduce((sum, { others }) => sum + others, objects.length - checked) };
+}
+
+function summary(manifests: readonly NamedManifest[], findings: readonly LintFinding[], counts: Counts): string {
+  const { checked: objects, skipped } = counts;
   const count = (severity: string) => {
     const number = findings.filter((each) => each.severity === severity).length;
     return `${number} ${severity}${number === 1 ? '' : 's'}`;
   };
-  const checked = `${objects} ${objects === 1 ? 'object' : 'objects'} checked`;
-  if (objects === 0 && findings.length === 0) return marked('warning', 'there is no object to check');
+  const checked = `${objects} ${objects === 1 ? 'object' : 'objects'} checked${skipped === 0 ? '' : `, ${skipped} skipped`}`;
+  if (objects === 0 && findings.length === 0)
+    return marked('warning', skipped === 0 ? 'there is no object to check' : `${checked}: all are of other kinds`);
   if (findings.length === 0) return marked('ok', `${checked}: no mistakes found`);
   const files = manifests.filter(({ file }) => file !== '-');
   const fixable = files.flatMap(({ documents }) => documents.flatMap(corrections)).length;

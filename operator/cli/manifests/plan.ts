@@ -1,28 +1,33 @@
 /** `subnetes plan`: what `kubectl apply` of some manifests would do. Ends with 2 when it would change anything. */
-import type { ManifestObject } from '../../../src/preview/documents.ts';
 import { type ObjectChange, type Plan, type PodChange, plan, type RowChange } from '../../../src/preview/plan.ts';
-import { newCluster } from '../../../src/preview/surroundings.ts';
 import { Api } from '../cluster/api.ts';
 import { clusterObjects } from '../cluster/cluster-objects.ts';
-import { type ClusterFlags, connectionOf, NoKubeconfig } from '../cluster/kubeconfig.ts';
-import { type Format, marked, progress, result } from '../report.ts';
-import { readObjects } from './manifest-files.ts';
+import { type ClusterFlags, connectionOf, NoKubeconfig, namespaceOf } from '../cluster/kubeconfig.ts';
+import { doing, type Format, marked, progress, result } from '../report.ts';
+import { readManifests } from './manifest-files.ts';
+import { type ApplyFlags, mannerOf, planInput, readAsCluster } from './plan-input.ts';
 
 /** Flags of the command. */
-export interface PlanFlags {
+export interface PlanFlags extends ApplyFlags {
   readonly output: Format;
   /** A folder or file that stands for the cluster. */
   readonly against?: readonly string[];
-  readonly delete?: boolean;
   /** Show it in the browser instead. */
   readonly page?: boolean;
 }
 
 /** Plans the manifests below some paths. */
 export async function planFiles(paths: readonly string[], flags: PlanFlags & ClusterFlags): Promise<number> {
-  const wanted = await readObjects(paths);
-  const present = flags.against ? await readObjects(flags.against) : await objectsOf(flags);
-  const planned = plan(present, wanted, flags.delete === true);
+  const manner = mannerOf(flags);
+  const manifests = await readManifests(paths);
+  const api = flags.against ? undefined : await clusterToChange(flags);
+  const namespace = api ? namespaceOf(flags) : (flags.namespace ?? 'default');
+  const objects = () => (api ? clusterObjects(api) : readAsCluster(flags.against ?? [], namespace));
+  const { present, wanted, warnings } = await planInput(manifests, objects, { ...flags, api, namespace }).finally(() =>
+    api?.close(),
+  );
+  const planned = plan(present, wanted, flags.delete === true, { ...manner, tick: () => doing('planning') });
+  for (const warning of [...warnings, ...(planned.notes ?? [])]) progress('warning', warning);
   result(flags.output, planned, text(planned));
   return planned.objects.length + planned.rows.length === 0 ? 0 : 2;
 }
@@ -38,16 +43,6 @@ export async function clusterToChange(flags: ClusterFlags): Promise<Api | undefi
       'no kubeconfig found, so this is the plan for a new cluster. For yours, add --kubeconfig FILE, or its manifests with --against FOLDER',
     );
     return undefined;
-  }
-}
-
-async function objectsOf(flags: ClusterFlags): Promise<readonly ManifestObject[]> {
-  const api = await clusterToChange(flags);
-  if (!api) return newCluster;
-  try {
-    return await clusterObjects(api);
-  } finally {
-    api.close();
   }
 }
 

@@ -1,5 +1,10 @@
 /** Findings in the Static Analysis Results Interchange Format 2.1.0, which code hosts show beside the changed lines. */
+import { isAbsolute, sep } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import type { LintFinding } from '../../../src/preview/lint.ts';
+
+const uriOf = (file: string): string =>
+  isAbsolute(file) ? pathToFileURL(file).href : file.split(sep).map(encodeURIComponent).join('/');
 
 /** The SARIF log of some findings. */
 export function sarif(findings: readonly LintFinding[]): object {
@@ -18,7 +23,7 @@ export function sarif(findings: readonly LintFinding[]): object {
           locations: [
             {
               physicalLocation: {
-                artifactLocation: { uri: place.file.replaceAll('\\', '/') },
+                artifactLocation: { uri: uriOf(place.file) },
                 region: { startLine: place.line, startColumn: place.column },
               },
             },

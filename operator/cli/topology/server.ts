@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { gzipSync } from 'node:zlib';
-import { compare, plan } from '../../../src/preview/plan.ts';
+import { compare, type PlanOptions, planOf } from '../../../src/preview/plan.ts';
 import { observe, simulate } from '../../../src/preview/simulation.ts';
 import { planOverlay, type TraceAnswer, topology, traceOverlay } from '../../../src/preview/topology.ts';
 import type { Picture } from '../../../src/preview/topology-data.ts';
@@ -20,6 +20,8 @@ export interface TopologySource {
   readonly present: ObjectSource;
   /** Manifests whose effect is laid over the picture. */
   readonly planned?: ObjectSource;
+  /** How they are applied. */
+  readonly manner?: PlanOptions;
   /** Traces that are laid over the picture. */
   readonly traces?: readonly TraceAnswer[];
 }
@@ -126,7 +128,7 @@ class PageData {
 }
 
 /** Everything that the page shows. */
-export async function pictureOf({ name, stored, present, planned, traces }: TopologySource): Promise<Picture> {
+export async function pictureOf({ name, stored, present, planned, manner, traces }: TopologySource): Promise<Picture> {
   const objects = await present.objects();
   const now = new Date();
   const picture = {
@@ -134,9 +136,8 @@ export async function pictureOf({ name, stored, present, planned, traces }: Topo
     ...(traces ? { traces: traces.map(traceOverlay) } : {}),
   };
   if (!planned) return picture;
-  const manifests = await planned.objects();
-  const after = topology(compare(objects, manifests).after, name, now);
-  return { ...picture, plan: planOverlay('the plan', plan(objects, manifests), after) };
+  const comparison = compare(objects, await planned.objects(), false, manner);
+  return { ...picture, plan: planOverlay('the plan', planOf(comparison), topology(comparison.after, name, now)) };
 }
 
 /** Sends an event whenever the data has changed, until the page closes. */

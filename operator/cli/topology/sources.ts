@@ -7,7 +7,9 @@ import type { ManifestObject } from '../../../src/preview/documents.ts';
 import type { Api } from '../cluster/api.ts';
 import { mayList } from '../cluster/cluster-objects.ts';
 import { readKinds } from '../cluster/reading.ts';
-import { readObjects, versionOf } from '../manifests/manifest-files.ts';
+import { readManifests, readObjects, versionOf } from '../manifests/manifest-files.ts';
+import { planInput, type Target } from '../manifests/plan-input.ts';
+import { progress } from '../report.ts';
 
 /** Objects, and whether they are still the same. */
 export interface ObjectSource {
@@ -17,26 +19,44 @@ export interface ObjectSource {
   close(): Promise<void>;
 }
 
-/** Manifests below some paths. */
-export function manifestSource(paths: readonly string[]): ObjectSource {
-  let read: { readonly version: string; readonly objects: Promise<readonly ManifestObject[]> } | undefined;
-  return {
-    version: () => versionOf(paths),
-    objects: async () => {
-      const version = await versionOf(paths);
-      if (read?.version !== version) read = { version, objects: readObjects(paths) };
-      return read.objects;
-    },
-    close: async () => {},
+/** Reads once for each version. */
+function cached<T>(version: () => Promise<string>, read: () => Promise<T>): () => Promise<T> {
+  let last: { readonly version: string; readonly value: Promise<T> } | undefined;
+  return async () => {
+    const now = await version();
+    if (last?.version !== now) last = { version: now, value: read() };
+    return last.value;
   };
 }
 
-/** Objects that stay as they are. */
-export const fixedSource = (objects: readonly ManifestObject[]): ObjectSource => ({
-  version: async () => '',
-  objects: async () => objects,
-  close: async () => {},
-});
+/** Manifests below some paths. */
+export function manifestSource(paths: readonly string[], read = readObjects): ObjectSource {
+  const version = () => versionOf(paths);
+  return { version, objects: cached(version, () => read(paths)), close: async () => {} };
+}
+
+/** The two sides of a plan of the manifests below some paths, as `subnetes plan` has them. */
+export function planSources(
+  paths: readonly string[],
+  cluster: ObjectSource,
+  target: Target,
+): { readonly present: ObjectSource; readonly planned: ObjectSource } {
+  const version = () => versionOf(paths);
+  const manifests = cached(version, () => readManifests(paths));
+  const told = new Set<string>();
+  const input = cached(
+    async () => `${await cluster.version()}\n${await version()}`,
+    async () => {
+      const sides = await planInput(await manifests(), cluster.objects, target);
+      for (const warning of sides.warnings) if (told.size < told.add(warning).size) progress('warning', warning);
+      return sides;
+    },
+  );
+  return {
+    present: { ...cluster, objects: async () => (await input()).present },
+    planned: { version, objects: async () => (await input()).wanted, close: async () => {} },
+  };
+}
 
 /** Watches everything in a cluster that its network follows from, as far as the caller may read it. */
 export async function clusterSource(api: Api, signal: AbortSignal): Promise<ObjectSource> {

@@ -1,18 +1,18 @@
 /** `subnetes topology`: the flags of the topology page's server. */
 import { readFile } from 'node:fs/promises';
 import { buffer } from 'node:stream/consumers';
-import { newCluster } from '../../../src/preview/surroundings.ts';
 import type { TraceAnswer } from '../../../src/preview/topology.ts';
 import { Api } from '../cluster/api.ts';
-import { type ClusterFlags, connectionOf, NoKubeconfig } from '../cluster/kubeconfig.ts';
+import { type ClusterFlags, connectionOf, NoKubeconfig, namespaceOf } from '../cluster/kubeconfig.ts';
 import { UsageError } from '../errors.ts';
 import { clusterToChange } from '../manifests/plan.ts';
+import { type ApplyFlags, mannerOf, readAsCluster } from '../manifests/plan-input.ts';
 import { type Format, print, result } from '../report.ts';
 import { pictureOf, serveTopology } from './server.ts';
-import { clusterSource, fixedSource, manifestSource } from './sources.ts';
+import { clusterSource, manifestSource, planSources } from './sources.ts';
 
 /** Flags of the command. */
-export interface TopologyFlags extends ClusterFlags {
+export interface TopologyFlags extends ClusterFlags, ApplyFlags {
   readonly output: Format;
   readonly plan?: readonly string[];
   readonly trace?: readonly string[];
@@ -25,22 +25,22 @@ export interface TopologyFlags extends ClusterFlags {
 export async function showTopology(paths: readonly string[], flags: TopologyFlags, signal: AbortSignal): Promise<void> {
   const traces = flags.trace && (await Promise.all(flags.trace.map(readTrace)));
   const view = flags.view ?? (flags.trace && 'trace');
-  const planned = flags.plan && manifestSource(flags.plan);
-  // A mistake in a file is told here, not in the page.
-  await planned?.objects();
-  const api = paths.length > 0 ? undefined : await (planned ? clusterToChange(flags) : clusterToShow(flags));
-  const manifests = paths.length > 0 ? manifestSource(paths) : fixedSource(newCluster);
+  const api = paths.length > 0 ? undefined : await (flags.plan ? clusterToChange(flags) : clusterToShow(flags));
+  const namespace = api ? namespaceOf(flags) : (flags.namespace ?? 'default');
+  const manifests = flags.plan ? manifestSource(paths, () => readAsCluster(paths, namespace)) : manifestSource(paths);
   const present = api ? await clusterSource(api, signal) : manifests;
   try {
     const source = {
       name: api ? (flags.context ?? new URL(api.server).host) : paths.join(', ') || 'a new cluster',
       stored: api !== undefined,
       present,
-      ...(planned ? { planned } : {}),
+      ...(flags.plan ? planSources(flags.plan, present, { api, namespace }) : {}),
+      manner: mannerOf(flags),
       ...(traces ? { traces } : {}),
     };
     if (flags.output === 'json') return result(flags.output, await pictureOf(source), '');
-    await present.objects();
+    // A mistake in a file is told here, not in the page.
+    await source.present.objects();
     await serveTopology(
       source,
       flags.port,

@@ -1,47 +1,16 @@
-/** The form of a value, as a part of JSON Schema says it, and what is wrong with a value of another form. */
+/** What is wrong with a value that has not the form that a {@link Shape} says. */
 import type { Violation } from '../../api/index.ts';
 import { mostWrong, nearest } from '../../api/nearest.ts';
-
-export type JsonType = 'object' | 'array' | 'string' | 'integer' | 'number' | 'boolean';
-
-/** The form of a value. Without `type` anything fits. An object with `properties` has no other fields. */
-export interface Shape {
-  /** The name of the type in Kubernetes' API. */
-  readonly title?: string;
-  readonly type?: JsonType | readonly JsonType[];
-  readonly format?: string;
-  readonly enum?: readonly unknown[];
-  readonly minimum?: number;
-  readonly maximum?: number;
-  readonly maxLength?: number;
-  readonly items?: Shape;
-  readonly minItems?: number;
-  readonly maxItems?: number;
-  readonly properties?: Readonly<Record<string, Shape>>;
-  readonly required?: readonly string[];
-  readonly additionalProperties?: Shape;
-  /** Exactly one of the properties must be there. */
-  readonly choice?: true;
-  /** What to write instead of a value of another type. */
-  readonly example?: string;
-  /** What to write instead of fields or values that people take from elsewhere. */
-  readonly instead?: Readonly<Record<string, string>>;
-  /** What identifies an entry of a list in server-side apply; no keys: the entry itself. Absent: the list is replaced whole. */
-  readonly keys?: readonly string[];
-  /** The same in client-side apply; empty: the entry itself. */
-  readonly mergeKey?: string;
-  /** Server-side apply replaces the object whole. */
-  readonly atomic?: true;
-  /** Client-side apply removes the fields of the object that the manifest does not have. */
-  readonly retainKeys?: true;
-  /** Where the API server can't tell an absent field from 0, "", false or {}: whether it then omits the field or fills it in. */
-  readonly zero?: 'omitted' | 'filled';
-}
+import { either, typeCures } from '../../api/validate.ts';
+import type { JsonType, Shape } from '../../generate/shape.ts';
 
 /** What is wrong with a field. */
 export interface Misfit extends Violation {
-  /** `type`: nothing can read the value. `unknown`: no field of a similar name exists, so a later release may have this one. */
-  readonly cause?: 'type' | 'unknown' | 'missing';
+  /**
+   * `type`: nothing can read the value. `unknown`: no field of a similar name exists, so a later release may have this one. `missing`: a stored
+   * object may have it. `legacy`: earlier releases accept it. `cluster`: it depends on the flags of the API server.
+   */
+  readonly cause?: 'type' | 'unknown' | 'missing' | 'legacy' | 'cluster';
 }
 
 export type Fields = Readonly<Record<string, unknown>>;
@@ -59,9 +28,9 @@ export const fieldOf = (shape: Shape | undefined, name: string): Shape | undefin
 
 export const below = (path: string, name: string): string => (path === '' ? name : `${path}.${name}`);
 
-/** `a, b or c`. */
-export const either = (words: readonly unknown[]): string =>
-  words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} or ${words.at(-1)}`;
+/** An object without some fields. */
+export const except = (value: Fields, ...names: readonly string[]): Fields =>
+  Object.fromEntries(Object.entries(value).filter(([name]) => !names.includes(name)));
 
 /** Finds where a value has not the shape. */
 export function misfits(shape: Shape, value: unknown, path = ''): readonly Misfit[] {
@@ -83,22 +52,19 @@ function hasType(value: unknown, type: JsonType): boolean {
   return type === 'integer' ? Number.isInteger(value) : typeof value === type;
 }
 
-const nouns: Readonly<Record<JsonType, string>> = {
-  object: 'an object, with its fields on lines of their own',
-  array: 'a list, with a dash before each entry',
-  string: 'text, in quotes if it looks like a number or like yes and no',
-  integer: 'a whole number without quotes',
-  number: 'a number without quotes',
-  boolean: 'true or false, without quotes',
-};
-
 const cureOfType = ({ example }: Shape, types: readonly JsonType[], value: unknown): string =>
-  example ?? `${nouns[types[0]!]}${value === null ? ', or remove the empty entry' : ''}`;
+  example ?? `${typeCures[types[0]!]}${value === null ? ', or remove the empty entry' : ''}`;
+
+/** An amount of a resource: sign, whole part, fraction, and a suffix or an exponent. */
+export const quantity = /^(?=.)([-+]?)(\d*)(?:\.(\d*))?([KMGTPE]i|[numkMGTPE]|[eE][-+]?\d{1,3})?$/;
 
 function scalarMistake(shape: Shape, value: unknown): string | undefined {
-  if (shape.enum && !shape.enum.includes(value)) return choiceMistake(String(value), shape.enum, shape.instead);
+  if (shape.enum && !shape.enum.includes(value as never))
+    return choiceMistake(String(value), shape.enum, shape.instead);
   if (typeof value === 'string' && [...value].length > (shape.maxLength ?? Infinity))
     return `is too long: write at most ${shape.maxLength} characters`;
+  if (shape.format === 'quantity' && typeof value === 'string' && !quantity.test(value.trim()))
+    return 'is no quantity: write for example 500m, 2 or 128Mi';
   if (typeof value !== 'number') return undefined;
   const most = shape.format === 'int32' ? 2 ** 31 : shape.format === 'int64' ? 2 ** 63 : Infinity;
   const { minimum = -most, maximum = most - 1 } = shape;

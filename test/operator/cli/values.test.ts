@@ -8,7 +8,8 @@ import { controllerFlags } from '../../../operator/controller/flags.ts';
 import { programs } from '../../../operator/install/programs.ts';
 import { leaseSettings } from '../../../operator/install/settings.ts';
 import { valuesShape } from '../../../operator/install/values-schema.ts';
-import { fieldOf, type Shape } from '../../../src/preview/server/shape.ts';
+import type { Shape } from '../../../src/generate/shape.ts';
+import { fieldOf } from '../../../src/preview/server/shape.ts';
 
 describe('the values of an installation', () => {
   it('take the address of the API server as people write it', () => {

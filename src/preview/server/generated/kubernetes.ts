@@ -1,5 +1,5 @@
 // Generated from the API of Kubernetes v1.36.3 by tools/kubernetes/shapes.ts: do not edit.
-import type { Shape } from '../shape.ts';
+import type { Shape } from '../../../generate/shape.ts';
 
 /** The release of Kubernetes whose fields these are. */
 export const kubernetesRelease = '1.36';

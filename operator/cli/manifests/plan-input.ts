@@ -1,0 +1,108 @@
+/** What a plan compares: the manifests as kubectl would send them, and the cluster as they would find it. */
+import { idOf, isSource, placed } from '../../../src/preview/complete.ts';
+import type { ManifestFile, ManifestObject } from '../../../src/preview/documents.ts';
+import type { PlanOptions } from '../../../src/preview/plan.ts';
+import { type KnownKind, knownKind } from '../../../src/preview/server/kinds.ts';
+import { asCluster } from '../../../src/preview/surroundings.ts';
+import { type Api, unlessForbidden, unlessMissing } from '../cluster/api.ts';
+import { UsageError } from '../errors.ts';
+import { type Found, findingsIn, isFatal, located, readManifests, refuse } from './manifest-files.ts';
+
+/** The flags that kubectl has too. */
+export interface ApplyFlags {
+  readonly namespace?: string;
+  readonly delete?: boolean;
+  readonly serverSide?: boolean;
+  readonly clientSide?: boolean;
+  readonly fieldManager?: string;
+  readonly forceConflicts?: boolean;
+}
+
+/** The last two flags only make sense server-side. */
+export function mannerOf({ serverSide, clientSide, fieldManager, forceConflicts }: ApplyFlags): PlanOptions {
+  const isServerSide = serverSide || fieldManager !== undefined || forceConflicts;
+  return { serverSide: clientSide ? false : isServerSide, fieldManager, forceConflicts };
+}
+
+/** Whether another cluster than the one that `lint` assumes may accept a field. */
+const isDoubtful = ({ cause, about }: Found): boolean =>
+  cause === 'legacy' || (cause === 'unknown' && /^(?:Pod|Node|Job|Deployment|\w+Set)$/.test(about?.kind ?? ''));
+
+/** The objects of files that stand for a cluster. @throws UsageError for one that no cluster can have */
+export async function readAsCluster(paths: readonly string[], namespace: string): Promise<readonly ManifestObject[]> {
+  const manifests = await readManifests(paths);
+  const isWrong = (found: Found): boolean =>
+    found.severity === 'error' && found.cause !== 'missing' && !isDoubtful(found);
+  refuse(findingsIn(manifests).filter((found) => isFatal(found) || isWrong(found)));
+  return manifests.flatMap(({ documents }) => documents.map(({ object }) => placed(object, namespace)));
+}
+
+/** The two sides of a plan. */
+export interface PlanInput {
+  readonly present: readonly ManifestObject[];
+  readonly wanted: readonly ManifestObject[];
+  /** What the plan leaves out, or is not sure of. */
+  readonly warnings: readonly string[];
+}
+
+/** Where manifests go. Without `api`, files stand for the cluster. */
+export interface Target extends ApplyFlags {
+  readonly api: Api | undefined;
+  readonly namespace: string;
+}
+
+/** @throws UsageError for a manifest that kubectl could not apply */
+export async function planInput(
+  manifests: readonly ManifestFile[],
+  objects: () => Promise<readonly ManifestObject[]>,
+  { api, namespace, delete: remove }: Target,
+): Promise<PlanInput> {
+  // kubectl delete reads only kinds and names.
+  const findings = findingsIn(manifests).filter(
+    ({ field = '' }) => !remove || ['', 'kind', 'apiVersion'].includes(field),
+  );
+  const errors = findings.filter((found) => found.severity === 'error' && !isDoubtful(found));
+  refuse(errors.filter(({ cause }) => cause !== 'missing'));
+  const all = manifests.flatMap(({ documents }) => documents.map(({ written }) => placed(written, namespace)));
+  if (all.length === 0) throw new UsageError('the files have no object to apply');
+  const wanted = all.filter(knownKind);
+  const known = await objects();
+  const present = api ? await withStored(api, known, wanted) : asCluster(known, wanted);
+  // A manifest may have only a part of an object that exists.
+  const ids = new Set(present.filter(knownKind).map((object) => idOf(placed(object))));
+  refuse(errors.filter(({ about }) => !about || !ids.has(idOf(placed(about, namespace)))));
+  const others = all.filter((object) => !knownKind(object)).map(({ kind }) => kind);
+  const skipped = `skipped ${others.length} of ${all.length} objects, which are of other kinds: ${[...new Set(others)].join(', ')}`;
+  const doubts = findings.filter((found) => found.severity === 'warning' || isDoubtful(found));
+  return { present, wanted, warnings: [...doubts.map(located), ...(others.length > 0 ? [skipped] : [])] };
+}
+
+/**
+ * The objects with the stored form of each manifest's object. They lack workloads, and those of a watch lack their managers.
+ * @throws UsageError when the cluster does not have a kind
+ */
+async function withStored(
+  api: Api,
+  objects: readonly ManifestObject[],
+  wanted: readonly ManifestObject[],
+): Promise<readonly ManifestObject[]> {
+  const all = new Map(objects.map((object) => [idOf(object), object]));
+  const lists = new Map<string, readonly [KnownKind, string | undefined]>();
+  for (const manifest of wanted) {
+    const present = all.get(idOf(manifest));
+    const { kind, metadata } = manifest;
+    const isForeign = kind === 'ClusterNetworkPolicy' || kind === 'VirtualMachine';
+    if (present ? !present.metadata.managedFields : !isSource(manifest) || isForeign)
+      lists.set(`${kind} ${metadata.namespace}`, [knownKind(manifest)!, metadata.namespace]);
+  }
+  for (const [type, namespace] of lists.values()) {
+    const listing = api.client.list(type, namespace === undefined ? {} : { namespace });
+    const list = await unlessMissing(unlessForbidden(listing).then((answer) => answer?.items ?? []));
+    if (!list) throw new UsageError(`the cluster has no kind ${type.kind}: install its CustomResourceDefinition first`);
+    for (const item of list) {
+      const object = { ...(item as unknown as ManifestObject), kind: type.kind };
+      all.set(idOf(object), { ...object, metadata: { managedFields: [], ...object.metadata } });
+    }
+  }
+  return [...all.values()];
+}

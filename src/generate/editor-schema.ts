@@ -1,0 +1,72 @@
+/** One JSON Schema for whole manifests, with which editors complete and check our kinds. Objects of other groups pass. */
+import { apiVersion, group } from '../api/group.ts';
+import type { JsonSchema, KindSchema } from './json-schema.ts';
+import { mapped } from './shape.ts';
+
+const text = { type: 'string' };
+const texts = { type: 'object', additionalProperties: text };
+
+/** What `kubectl get` adds to the metadata. */
+const storedFields = [
+  ...['uid', 'resourceVersion', 'generation', 'creationTimestamp', 'deletionTimestamp', 'deletionGracePeriodSeconds'],
+  ...['finalizers', 'ownerReferences', 'managedFields', 'selfLink'],
+];
+
+const metadata = {
+  type: 'object',
+  properties: {
+    name: text,
+    generateName: text,
+    namespace: text,
+    labels: texts,
+    annotations: texts,
+    ...Object.fromEntries(storedFields.map((name) => [name, { doNotSuggest: true }])),
+  },
+  additionalProperties: false,
+};
+
+/** The text of crds/editor/manifests.schema.json. */
+export function editorSchema(kinds: readonly KindSchema[], comment: string): string {
+  const ofKind = ({ kind }: KindSchema) =>
+    when({ properties: { kind: { const: kind } }, required: ['kind'] }, { $ref: `#/definitions/${kind}` });
+  const ours = {
+    properties: { apiVersion: { const: apiVersion }, kind: { enum: kinds.map(({ kind }) => kind) } },
+    required: ['kind', 'metadata'],
+    allOf: kinds.map(ofKind),
+  };
+  const isOurs = { properties: { apiVersion: { ...text, pattern: `^${group.replaceAll('.', '\\.')}/` } } };
+  const schema = {
+    $schema: 'http://json-schema.org/draft-07/schema#',
+    title: 'Manifests of Subnetes',
+    properties: { apiVersion: { ...text, examples: [apiVersion] }, kind: text },
+    ...when({ type: 'object', ...isOurs, required: ['apiVersion'] }, ours),
+    definitions: { metadata, ...Object.fromEntries(kinds.map((each) => [each.kind, manifestOf(each)])) },
+  };
+  return `{ "$comment": ${JSON.stringify(comment)},${JSON.stringify(schema, undefined, 2).slice(1)}\n`;
+}
+
+const when = (condition: object, then: object): object => ({ if: condition, then });
+
+function manifestOf({ schema, spec }: KindSchema): object {
+  const properties = {
+    apiVersion: text,
+    kind: text,
+    metadata: { $ref: '#/definitions/metadata' },
+    spec: standard(spec),
+    status: { type: 'object', doNotSuggest: true },
+  };
+  const { description, required } = schema;
+  return { description, type: 'object', properties, required, additionalProperties: false };
+}
+
+/** Without what only the API server knows: its formats and rules. A field with a default need not be written. */
+function standard({ format: _, title: __, ...schema }: JsonSchema): object {
+  const { items, properties, additionalProperties, required } = schema;
+  return {
+    ...Object.fromEntries(Object.entries(schema).filter(([keyword]) => !keyword.startsWith('x-'))),
+    required: required?.filter((name) => properties?.[name]?.default === undefined),
+    items: items && standard(items),
+    properties: properties && mapped(properties, standard),
+    additionalProperties: additionalProperties && standard(additionalProperties),
+  };
+}

@@ -1,0 +1,75 @@
+/** What the API server keeps of a stored object whatever the request says, and which changes it refuses. */
+import { isDeepStrictEqual } from 'node:util';
+import { type KindName, kinds } from '../../api/index.ts';
+import { changeViolations } from '../../api/validate.ts';
+import { defaulted } from './defaults.ts';
+import type { ManifestObject } from './kinds.ts';
+import type { Mistakes } from './mistakes.ts';
+import { located, refusals } from './refusals.ts';
+import { carriedOver, serviceChanges } from './service-addresses.ts';
+import { except, type Fields, type Misfit, memberOf } from './shape.ts';
+
+const listOf = (value: unknown): readonly Fields[] => (value ?? []) as readonly Fields[];
+
+/** Admission gives every pod a toleration for each. */
+const nodeTaints = ['node.kubernetes.io/not-ready', 'node.kubernetes.io/unreachable'];
+
+/** The object of a request as the server would store it. Both have their defaults. */
+export function updated(current: ManifestObject, next: ManifestObject): ManifestObject {
+  const [old = {}, spec = {}] = [current.spec, next.spec];
+  if (next.kind === 'Namespace') return { ...next, spec: old };
+  if (next.kind === 'Service') return defaulted({ ...next, spec: carriedOver(old, spec) });
+  if (next.kind !== 'Pod') return next;
+  const own = listOf(spec.tolerations);
+  const added = listOf(old.tolerations).filter(
+    ({ key }) => nodeTaints.includes(String(key)) && !own.some((each) => each.key === key),
+  );
+  return defaulted({ ...next, spec: { ...spec, tolerations: [...own, ...added] } });
+}
+
+/** Why the server refuses a change. Like the server, it overlooks what the stored object has wrong already. */
+export function changeRefusals(current: ManifestObject, next: ManifestObject): readonly Misfit[] {
+  const told = (misfit: Misfit): string => `${misfit.path} ${misfit.message}`;
+  const found = refusals(next).filter(({ cause }) => !['unknown', 'legacy', 'cluster'].includes(String(cause)));
+  const earlier = new Set(found.length === 0 ? [] : refusals(current).map(told));
+  const isOwn = Object.hasOwn(kinds, next.kind);
+  return [
+    ...(isOwn ? changeViolations(next.kind as KindName, current, next) : located('', fixedFields(current, next))),
+    ...found.filter((misfit) => !earlier.has(told(misfit))),
+  ];
+}
+
+/** The fields of each kind's spec that stay as they were created. */
+const fixed: Readonly<Record<string, readonly string[]>> = {
+  Deployment: ['selector'],
+  DaemonSet: ['selector'],
+  ReplicaSet: ['selector'],
+  StatefulSet: ['selector', 'serviceName', 'podManagementPolicy', 'volumeClaimTemplates'],
+  Job: ['selector', 'template', 'completionMode', 'podFailurePolicy', 'successPolicy', 'backoffLimitPerIndex'],
+};
+
+function* fixedFields(current: ManifestObject, next: ManifestObject): Mistakes {
+  const { kind } = next;
+  const [old = {}, spec = {}] = [current.spec, next.spec];
+  const cure = `can't be changed: delete the ${kind} and create it again`;
+  const compared = (fields: readonly string[], before: Fields = old, after: Fields = spec): Mistakes =>
+    fields.map((field) => [`spec.${field}`, !isDeepStrictEqual(before[field], after[field]) && cure]);
+  yield* compared(memberOf(fixed, kind) ?? []);
+  if (kind === 'Service') yield* serviceChanges(old, spec);
+  if (kind === 'EndpointSlice') yield ['addressType', current.addressType !== next.addressType && cure];
+  if (kind === 'Node') yield* compared(['podCIDRs', 'providerID'].filter((field) => old[field] !== undefined));
+  if (kind === 'Job' && spec.completionMode !== 'Indexed') yield* compared(['completions']);
+  if (kind !== 'Pod') return;
+  yield* compared(Object.keys({ ...old, ...spec }), fixedOfPod(old), fixedOfPod(spec));
+  const [before, after] = [old, spec].map(({ tolerations }) =>
+    listOf(tolerations).map((each) => except(each, 'tolerationSeconds')),
+  );
+  const isLost = before!.some((each) => !after!.some((other) => isDeepStrictEqual(each, other)));
+  yield ['spec.tolerations', isLost && 'can only get more entries: delete the Pod and create it again'];
+}
+
+const fixedOfPod = (spec: Fields): Fields => ({
+  ...except(spec, 'tolerations', 'activeDeadlineSeconds', 'schedulingGates'),
+  containers: listOf(spec.containers).map((container) => except(container, 'image')),
+  initContainers: listOf(spec.initContainers).map((container) => except(container, 'image')),
+});

@@ -1,0 +1,100 @@
+/** What `kubectl apply` without `--server-side` makes of a stored object: a merge of the object, the manifest, and the manifest applied last. */
+import { isDeepStrictEqual } from 'node:util';
+import { withoutNulls } from '../../api/validate.ts';
+import type { Shape } from '../../generate/shape.ts';
+import { type Fields, fieldOf, isFields, memberOf } from './shape.ts';
+
+/** Where kubectl keeps the manifest that it applied last. */
+export const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration';
+
+/**
+ * The manifest's fields replace the present ones. Those that only the last manifest has go, and those of others stay.
+ * @param shape absent for custom resources, all of whose lists are replaced whole
+ * @param confused called when entries change that have the same key
+ */
+export function threeWay(
+  current: unknown,
+  last: unknown,
+  wanted: unknown,
+  shape?: Shape,
+  confused?: () => void,
+): unknown {
+  if (Array.isArray(current) && Array.isArray(wanted))
+    return shape?.mergeKey === undefined
+      ? wanted
+      : mergedList(current, Array.isArray(last) ? last : [], wanted, shape, confused);
+  if (!isFields(current) || !isFields(wanted)) return withoutNulls(wanted);
+  const before = isFields(last) ? last : {};
+  const isRetaining = shape?.retainKeys && Object.values(wanted).some((member) => member !== null);
+  const kept = Object.entries(current).filter(([name]) => !Object.hasOwn(wanted, name) && !Object.hasOwn(before, name));
+  const written = Object.entries(wanted).flatMap(([name, member]): readonly [string, unknown][] => {
+    const [present, earlier] = [memberOf(current, name), memberOf(before, name)];
+    if (member !== null) return [[name, threeWay(present, earlier, member, fieldOf(shape, name), confused)]];
+    // In a custom resource, an empty value removes a field only once.
+    return shape === undefined && earlier === null && present !== undefined ? [[name, present]] : [];
+  });
+  const merged = Object.fromEntries([...kept, ...written]);
+  const changes = () =>
+    !isDeepStrictEqual(merged, current) || Object.keys(before).some((name) => !Object.hasOwn(wanted, name));
+  return isRetaining && changes() ? Object.fromEntries(written) : merged;
+}
+
+/**
+ * Entries belong together by one field. Where that repeats, as port 53 does for TCP and UDP, kubectl compares the first with the first and the
+ * second with the second. But the server then removes all entries of the key, and writes each change into the first.
+ */
+function mergedList(
+  current: readonly unknown[],
+  last: readonly unknown[],
+  wanted: readonly unknown[],
+  { mergeKey, items }: Shape,
+  confused: (() => void) | undefined,
+): readonly unknown[] {
+  const keyOf = (entry: unknown): unknown => (mergeKey && isFields(entry) ? entry[mergeKey] : entry);
+  const withKey = (list: readonly unknown[], key: unknown) => list.filter((entry) => keyOf(entry) === key);
+  const written = [...new Set(wanted.map(keyOf))].flatMap((key) => {
+    const [present, before, after] = [withKey(current, key), withKey(last, key), withKey(wanted, key)];
+    const merged = after.map((entry, index) => threeWay(present[index], before[index], entry, items, confused));
+    if (!mergeKey || (present.length <= 1 && before.length <= 1 && after.length === 1)) return merged.slice(0, 1);
+    const changes = merged.flatMap((entry, index) =>
+      isDeepStrictEqual(entry, present[index]) ? [] : [{ [mergeKey]: key, ...changesOf(present[index], entry) }],
+    );
+    if (changes.length > 0 || before.length > after.length) confused?.();
+    const [first, ...others] = before.length > after.length ? [] : present;
+    const parts = [...(first === undefined ? [] : [first]), ...changes];
+    return parts.length === 0 ? [] : [withoutNulls(Object.assign({}, ...parts)), ...others];
+  });
+  const known = new Set([...last, ...wanted].map(keyOf));
+  return interleaved(current, written, keyOf, (entry) => !known.has(keyOf(entry)));
+}
+
+/** The fields of an entry that differ, with null for those that are gone. */
+function changesOf(present: unknown, next: unknown): Fields {
+  const [from, to] = [(present ?? {}) as Fields, next as Fields];
+  const names = Object.keys({ ...from, ...to }).filter((name) => !isDeepStrictEqual(from[name], to[name]));
+  return Object.fromEntries(names.map((name) => [name, to[name] ?? null]));
+}
+
+/**
+ * The manifest's entries in its order. Each entry of others stays in front of those that it preceded.
+ * @param isBeforeNew whether it also comes before new entries in that gap
+ */
+export function interleaved(
+  current: readonly unknown[],
+  written: readonly unknown[],
+  keyOf: (entry: unknown) => unknown,
+  stays: (entry: unknown) => boolean,
+  isBeforeNew = false,
+): readonly unknown[] {
+  const keys = current.map(keyOf);
+  let passed = 0;
+  const upTo = (end: number): readonly unknown[] => {
+    const others = current.slice(passed, Math.max(passed, end)).filter(stays);
+    passed = Math.max(passed, end);
+    return others;
+  };
+  const places = written.map((entry) => keys.indexOf(keyOf(entry)));
+  const placeOf = (index: number): number =>
+    isBeforeNew ? (places.slice(index).find((place) => place >= 0) ?? keys.length) : places[index]!;
+  return [...written.flatMap((entry, index) => [...upTo(placeOf(index)), entry]), ...upTo(keys.length)];
+}

@@ -1,0 +1,156 @@
+/** An object as the API server stores it: with its defaults, and with one spelling for all that means nothing. */
+import { type KindName, kinds, withDefaults } from '../../api/index.ts';
+import { mapped, type Shape } from '../../generate/shape.ts';
+import { decoded, zeroOf } from './decode.ts';
+import { knownKind, type ManifestObject } from './kinds.ts';
+import { serviceDefaults } from './service.ts';
+import { type Fields, fieldOf, isFields, memberOf, quantity } from './shape.ts';
+
+/** The stored form of an object of a known kind; any other only loses its nulls. */
+export function defaulted(written: ManifestObject): ManifestObject {
+  const known = knownKind(written);
+  const object = fill(decoded(written), known?.shape) as ManifestObject;
+  if (!known || !Object.hasOwn(kinds, object.kind)) return object;
+  const spec = withDefaults(object.kind as KindName, object.spec) as ManifestObject['spec'];
+  return spec === undefined ? object : { ...object, spec };
+}
+
+const isZero = (value: unknown): boolean => !value || (typeof value === 'object' && Object.keys(value).length === 0);
+
+function fill(value: unknown, shape: Shape | undefined): unknown {
+  if (shape === undefined) return value;
+  if (shape.format === 'quantity') return amountOf(String(value));
+  if (Array.isArray(value)) return value.map((item) => fill(item, shape.items));
+  if (!isFields(value)) return value;
+  const members: Record<string, unknown> = { ...value };
+  for (const [name, field] of shape.title === undefined ? [] : Object.entries(shape.properties ?? {})) {
+    if (field.zero === 'filled') members[name] ??= zeroOf(field);
+    else if (field.zero === 'omitted' && name in members && isZero(members[name])) delete members[name];
+  }
+  const rule = memberOf(defaults, shape.title ?? '');
+  const all = typeof rule === 'function' ? rule(members as never) : { ...rule, ...members };
+  const present = Object.entries(all).filter(([, member]) => member !== undefined);
+  return mapped(Object.fromEntries(present), (member, name) => fill(member, fieldOf(shape, name)));
+}
+
+/** One spelling of a quantity: `0.5` and `500m` are the same. Like the server it rounds up to thousandths. */
+function amountOf(text: string): string {
+  const [found, sign, whole = '', fraction = '', suffix = ''] = quantity.exec(text.trim()) ?? [];
+  if (found === undefined) return text;
+  const isBinary = suffix.endsWith('i');
+  const steps = suffix.length === 1 ? 3 * ('num kMGTPE'.indexOf(suffix) - 3) : Number(suffix.slice(1));
+  const exponent = (isBinary ? 0 : steps) + 3 - fraction.length;
+  const scale = 10n ** BigInt(Math.abs(exponent));
+  const digits = BigInt(whole + fraction) * 1024n ** BigInt(isBinary ? 'KMGTPE'.indexOf(suffix[0]!) + 1 : 0);
+  const milli = (exponent < 0 ? (digits + scale - 1n) / scale : digits * scale) * (sign === '-' ? -1n : 1n);
+  return milli % 1000n === 0n ? String(milli / 1000n) : `${milli}m`;
+}
+
+interface Container extends Fields {
+  readonly image?: string;
+  readonly ports?: readonly Fields[];
+  readonly resources?: { readonly limits?: Fields; readonly requests?: Fields };
+}
+
+const container = (value: Container): Fields => ({
+  imagePullPolicy: /:latest(?:@|$)|^[^@]*\/[^:@]*$|^[^:@]+$/.test(value.image ?? '') ? 'Always' : 'IfNotPresent',
+  terminationMessagePath: '/dev/termination-log',
+  terminationMessagePolicy: 'File',
+  ...value,
+});
+
+/** What pods get and their templates do not. */
+function pod(value: { readonly spec: Fields }): Fields {
+  const inPod = ({ resources, ports, ...rest }: Container): Fields => ({
+    ...rest,
+    ports: value.spec.hostNetwork
+      ? ports?.map((port) => ({ ...port, hostPort: port.hostPort || port.containerPort }))
+      : ports,
+    resources: resources?.limits
+      ? { ...resources, requests: { ...resources.limits, ...resources.requests } }
+      : resources,
+  });
+  const [containers, initContainers] = [value.spec.containers, value.spec.initContainers].map((list) =>
+    (list as readonly Container[] | undefined)?.map(inPod),
+  );
+  return { ...value, spec: { enableServiceLinks: true, ...value.spec, containers, initContainers } };
+}
+
+/** A strategy of updates. Only a rolling one has settings. */
+const rolling =
+  (settings: Fields) =>
+  ({ type = 'RollingUpdate', rollingUpdate }: { readonly type?: string; readonly rollingUpdate?: Fields }): Fields => ({
+    type,
+    rollingUpdate: type === 'RollingUpdate' ? { ...settings, ...rollingUpdate } : rollingUpdate,
+  });
+
+const files = { defaultMode: 0o644 };
+
+/** By the name of the type: values for absent fields, or a function that returns the whole value. */
+const defaults: Readonly<Record<string, Fields | ((value: never) => Fields)>> = {
+  Namespace: (value: ManifestObject) => {
+    const { name, labels } = value.metadata;
+    return { ...value, metadata: { ...value.metadata, labels: { ...labels, 'kubernetes.io/metadata.name': name } } };
+  },
+  NetworkPolicySpec: (spec: Fields) => ({ policyTypes: spec.egress ? ['Ingress', 'Egress'] : ['Ingress'], ...spec }),
+  NetworkPolicyPort: { protocol: 'TCP' },
+  ServiceSpec: serviceDefaults,
+  ServicePort: (port: Fields) => ({ protocol: 'TCP', ...port, targetPort: port.targetPort || port.port }),
+  EndpointPort: { name: '', protocol: 'TCP' },
+  NodeSpec: (spec: { readonly podCIDR?: string; readonly podCIDRs?: readonly string[] }) => {
+    const podCIDR = spec.podCIDR ?? spec.podCIDRs?.[0];
+    return { ...spec, podCIDR, podCIDRs: podCIDR === spec.podCIDRs?.[0] ? spec.podCIDRs : [podCIDR] };
+  },
+  Pod: pod,
+  PodSpec: (spec: Fields) => {
+    const account = spec.serviceAccountName ?? spec.serviceAccount;
+    const policies = { dnsPolicy: 'ClusterFirst', restartPolicy: 'Always', schedulerName: 'default-scheduler' };
+    const all = { ...policies, securityContext: {}, terminationGracePeriodSeconds: 30, ...spec };
+    return { ...all, serviceAccount: account, serviceAccountName: account };
+  },
+  Container: container,
+  EphemeralContainer: container,
+  ContainerPort: { protocol: 'TCP' },
+  Probe: { timeoutSeconds: 1, periodSeconds: 10, successThreshold: 1, failureThreshold: 3 },
+  HTTPGetAction: { path: '/', scheme: 'HTTP' },
+  GRPCAction: { service: '' },
+  ObjectFieldSelector: (field: Fields) => ({ ...field, apiVersion: field.apiVersion || 'v1' }),
+  Volume: (volume: Fields) => (Object.keys(volume).length > 1 ? volume : { ...volume, emptyDir: {} }),
+  ConfigMapVolumeSource: files,
+  SecretVolumeSource: files,
+  DownwardAPIVolumeSource: files,
+  ProjectedVolumeSource: files,
+  HostPathVolumeSource: { type: '' },
+  ServiceAccountTokenProjection: { expirationSeconds: 3600 },
+  PersistentVolumeClaim: (claim: Fields) => ({ ...claim, apiVersion: undefined, kind: undefined, status: undefined }),
+  PersistentVolumeClaimSpec: { volumeMode: 'Filesystem' },
+  DeploymentSpec: { replicas: 1, revisionHistoryLimit: 10, progressDeadlineSeconds: 600 },
+  DeploymentStrategy: rolling({ maxSurge: '25%', maxUnavailable: '25%' }),
+  DaemonSetSpec: { revisionHistoryLimit: 10 },
+  DaemonSetUpdateStrategy: rolling({ maxSurge: 0, maxUnavailable: 1 }),
+  ReplicaSetSpec: { replicas: 1 },
+  StatefulSetSpec: {
+    replicas: 1,
+    revisionHistoryLimit: 10,
+    podManagementPolicy: 'OrderedReady',
+    persistentVolumeClaimRetentionPolicy: {},
+  },
+  StatefulSetPersistentVolumeClaimRetentionPolicy: { whenDeleted: 'Retain', whenScaled: 'Retain' },
+  StatefulSetUpdateStrategy: (strategy: Fields) =>
+    strategy.type ? strategy : { rollingUpdate: {}, ...strategy, type: 'RollingUpdate' },
+  RollingUpdateStatefulSetStrategy: { partition: 0 },
+  Job: (job: ManifestObject) => {
+    const { metadata } = job.spec?.template ? (job.spec.template as Partial<ManifestObject>) : job;
+    return isZero(job.metadata.labels) ? { ...job, metadata: { ...job.metadata, labels: metadata?.labels } } : job;
+  },
+  JobSpec: (spec: Fields) => ({
+    completions: spec.parallelism === undefined ? 1 : undefined,
+    backoffLimit: spec.backoffLimitPerIndex === undefined ? 6 : 2 ** 31 - 1,
+    podReplacementPolicy: spec.podFailurePolicy ? 'Failed' : 'TerminatingOrFailed',
+    parallelism: 1,
+    completionMode: 'NonIndexed',
+    suspend: false,
+    manualSelector: false,
+    ...spec,
+  }),
+};

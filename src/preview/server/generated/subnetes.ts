@@ -1,0 +1,863 @@
+// Generated from crds/schemas by `make generate`: do not edit.
+import type { KindName } from '../../../api/index.ts';
+import type { Shape } from '../../../generate/shape.ts';
+
+/** The form of each kind's spec. */
+export const specShapes: { readonly [K in KindName]: Shape } = {
+  Vpc: {
+    type: 'object',
+    properties: {
+      nodeAttachment: {
+        type: 'object',
+        properties: { cidrs: { type: 'array', items: { type: 'string' } }, interface: { type: 'string' } },
+      },
+      staticRoutes: {
+        type: 'array',
+        items: {
+          type: 'object',
+          properties: {
+            name: { type: 'string' },
+            destination: { type: 'string' },
+            source: { type: 'string' },
+            nextHops: { type: 'array', items: { type: 'string' }, keys: [] },
+            blackhole: { type: 'boolean' },
+          },
+        },
+        keys: ['name'],
+      },
+      policyRoutes: {
+        type: 'array',
+        items: {
+          type: 'object',
+          properties: {
+            name: { type: 'string' },
+            priority: { type: 'integer' },
+            sources: { type: 'array', items: { type: 'string' }, keys: [] },
+            destinations: { type: 'array', items: { type: 'string' }, keys: [] },
+            ports: {
+              type: 'array',
+              items: {
+                type: 'object',
+                properties: {
+                  protocol: { type: 'string', enum: ['TCP', 'UDP', 'SCTP'] },
+                  port: { type: 'integer' },
+                  endPort: { type: 'integer' },
+                },
+              },
+            },
+            action: { type: 'string', enum: ['Allow', 'Drop', 'Reroute'] },
+            nextHops: { type: 'array', items: { type: 'string' }, keys: [] },
+          },
+        },
+        keys: ['name'],
+      },
+      clusterServices: {
+        type: 'array',
+        items: { type: 'object', properties: { namespace: { type: 'string' }, name: { type: 'string' } } },
+        keys: ['namespace', 'name'],
+      },
+      servicesForNodes: {
+        type: 'array',
+        items: { type: 'object', properties: { namespace: { type: 'string' }, name: { type: 'string' } } },
+        keys: ['namespace', 'name'],
+      },
+      multicast: { type: 'string', enum: ['Flooded', 'Joined'] },
+    },
+  },
+  VpcPeering: {
+    type: 'object',
+    properties: {
+      vpc: { type: 'string' },
+      peer: { type: 'string' },
+      cidrs: { type: 'array', items: { type: 'string' }, keys: [] },
+      peerCidrs: { type: 'array', items: { type: 'string' }, keys: [] },
+    },
+  },
+  Subnet: {
+    type: 'object',
+    properties: {
+      type: { type: 'string', enum: ['Overlay', 'External'] },
+      vpc: { type: 'string' },
+      physical: {
+        type: 'object',
+        properties: {
+          providerNetwork: { type: 'string' },
+          routerAddresses: { type: 'array', items: { type: 'string' } },
+          vlan: { type: 'integer' },
+        },
+      },
+      cidrs: { type: 'array', items: { type: 'string' } },
+      gateways: { type: 'array', items: { type: 'string' } },
+      excludes: { type: 'array', items: { type: 'string' }, keys: [] },
+      pools: {
+        type: 'array',
+        items: {
+          type: 'object',
+          properties: {
+            name: { type: 'string' },
+            ranges: { type: 'array', items: { type: 'string' } },
+            namespaceSelector: {
+              type: 'object',
+              properties: {
+                matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+                matchExpressions: {
+                  type: 'array',
+                  items: {
+                    type: 'object',
+                    properties: {
+                      key: { type: 'string' },
+                      operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                      values: { type: 'array', items: { type: 'string' } },
+                    },
+                  },
+                },
+              },
+            },
+            podSelector: {
+              type: 'object',
+              properties: {
+                matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+                matchExpressions: {
+                  type: 'array',
+                  items: {
+                    type: 'object',
+                    properties: {
+                      key: { type: 'string' },
+                      operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                      values: { type: 'array', items: { type: 'string' } },
+                    },
+                  },
+                },
+              },
+            },
+          },
+        },
+      },
+      mtu: { type: 'integer' },
+      default: { type: 'boolean' },
+      namespaceSelector: {
+        type: 'object',
+        properties: {
+          matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+          matchExpressions: {
+            type: 'array',
+            items: {
+              type: 'object',
+              properties: {
+                key: { type: 'string' },
+                operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                values: { type: 'array', items: { type: 'string' } },
+              },
+            },
+          },
+        },
+      },
+      podSelector: {
+        type: 'object',
+        properties: {
+          matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+          matchExpressions: {
+            type: 'array',
+            items: {
+              type: 'object',
+              properties: {
+                key: { type: 'string' },
+                operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                values: { type: 'array', items: { type: 'string' } },
+              },
+            },
+          },
+        },
+      },
+      priority: { type: 'integer' },
+      allowedNamespaces: {
+        type: 'object',
+        properties: {
+          from: { type: 'string', enum: ['Served', 'Selector', 'All', 'None'] },
+          selector: {
+            type: 'object',
+            properties: {
+              matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+              matchExpressions: {
+                type: 'array',
+                items: {
+                  type: 'object',
+                  properties: {
+                    key: { type: 'string' },
+                    operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                    values: { type: 'array', items: { type: 'string' } },
+                  },
+                },
+              },
+            },
+          },
+        },
+      },
+      retain: { type: 'string', enum: ['Never', 'StatefulSets', 'VirtualMachines', 'StatefulSetsAndVirtualMachines'] },
+      virtualIPs: {
+        type: 'object',
+        properties: {
+          namespaceSelector: {
+            type: 'object',
+            properties: {
+              matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+              matchExpressions: {
+                type: 'array',
+                items: {
+                  type: 'object',
+                  properties: {
+                    key: { type: 'string' },
+                    operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                    values: { type: 'array', items: { type: 'string' } },
+                  },
+                },
+              },
+            },
+          },
+        },
+      },
+      limits: { type: 'object', properties: { addressesPerNamespace: { type: 'integer' } } },
+      qos: {
+        type: 'object',
+        properties: {
+          ingress: { type: 'object', properties: { rate: { type: 'string' }, burst: { type: 'string' } } },
+          egress: { type: 'object', properties: { rate: { type: 'string' }, burst: { type: 'string' } } },
+          marking: { type: 'string', enum: ['Allowed', 'Denied'] },
+        },
+      },
+      egress: {
+        type: 'object',
+        properties: {
+          mode: { type: 'string', enum: ['Auto', 'Distributed', 'Centralized', 'None'] },
+          gateways: { type: 'array', items: { type: 'string' }, keys: [] },
+          snat: { type: 'string', enum: ['Enabled', 'Disabled'] },
+          snatAddresses: { type: 'array', items: { type: 'string' } },
+          snatExceptions: { type: 'array', items: { type: 'string' }, keys: [] },
+        },
+      },
+      isolation: {
+        type: 'object',
+        properties: {
+          mode: { type: 'string', enum: ['Open', 'Private'] },
+          allowFrom: {
+            type: 'array',
+            items: { type: 'object', properties: { subnet: { type: 'string' }, cidr: { type: 'string' } } },
+          },
+        },
+      },
+      dhcp: {
+        type: 'object',
+        properties: {
+          mode: { type: 'string', enum: ['Enabled', 'Disabled'] },
+          leaseSeconds: { type: 'integer' },
+          dnsServers: { type: 'array', items: { type: 'string' } },
+          searchDomains: { type: 'array', items: { type: 'string' } },
+          ntpServers: { type: 'array', items: { type: 'string' } },
+        },
+      },
+      routerAdvertisements: {
+        type: 'object',
+        properties: {
+          mode: { type: 'string', enum: ['Disabled', 'Stateful', 'Stateless'] },
+          minIntervalSeconds: { type: 'integer' },
+          maxIntervalSeconds: { type: 'integer' },
+        },
+      },
+    },
+  },
+  IP: {
+    type: 'object',
+    properties: {
+      subnet: { type: 'string' },
+      interface: { type: 'string' },
+      floating: { type: 'boolean' },
+      virtual: {
+        type: 'object',
+        properties: {
+          podSelector: {
+            type: 'object',
+            properties: {
+              matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+              matchExpressions: {
+                type: 'array',
+                items: {
+                  type: 'object',
+                  properties: {
+                    key: { type: 'string' },
+                    operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                    values: { type: 'array', items: { type: 'string' } },
+                  },
+                },
+              },
+            },
+          },
+        },
+      },
+      addresses: { type: 'array', items: { type: 'string' } },
+      mac: { type: 'string' },
+      target: {
+        type: 'object',
+        properties: {
+          kind: { type: 'string', enum: ['Pod', 'VirtualMachine', 'Service', 'Gateway', 'Subnet'] },
+          name: { type: 'string' },
+          uid: { type: 'string' },
+        },
+      },
+      reclaimPolicy: { type: 'string', enum: ['Retain', 'Delete'] },
+      node: { type: 'string' },
+      attachment: {
+        type: 'object',
+        properties: {
+          name: { type: 'string' },
+          interfaces: { type: 'array', items: { type: 'string' } },
+          routes: {
+            type: 'array',
+            items: { type: 'object', properties: { destination: { type: 'string' }, nextHop: { type: 'string' } } },
+          },
+          device: {
+            type: 'object',
+            properties: {
+              resource: { type: 'string' },
+              vhostUser: { type: 'object', properties: { volume: { type: 'string' } } },
+            },
+          },
+        },
+      },
+    },
+  },
+  Gateway: {
+    type: 'object',
+    properties: {
+      vpc: { type: 'string' },
+      priority: { type: 'integer' },
+      external: {
+        type: 'object',
+        properties: {
+          subnet: { type: 'string' },
+          addresses: { type: 'array', items: { type: 'string' } },
+          nextHops: { type: 'array', items: { type: 'string' }, keys: [] },
+          bfd: { type: 'string', enum: ['Enabled', 'Disabled'] },
+        },
+      },
+      floatingAddresses: { type: 'string', enum: ['Centralized', 'Distributed'] },
+      placement: {
+        type: 'object',
+        properties: {
+          nodeSelector: {
+            type: 'object',
+            properties: {
+              matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+              matchExpressions: {
+                type: 'array',
+                items: {
+                  type: 'object',
+                  properties: {
+                    key: { type: 'string' },
+                    operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                    values: { type: 'array', items: { type: 'string' } },
+                  },
+                },
+              },
+            },
+          },
+          replicas: { type: 'integer' },
+          preferredNodes: { type: 'array', items: { type: 'string' } },
+          failback: { type: 'string', enum: ['Always', 'Never'] },
+        },
+      },
+    },
+  },
+  Egress: {
+    type: 'object',
+    properties: {
+      namespaceSelector: {
+        type: 'object',
+        properties: {
+          matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+          matchExpressions: {
+            type: 'array',
+            items: {
+              type: 'object',
+              properties: {
+                key: { type: 'string' },
+                operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                values: { type: 'array', items: { type: 'string' } },
+              },
+            },
+          },
+        },
+      },
+      podSelector: {
+        type: 'object',
+        properties: {
+          matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+          matchExpressions: {
+            type: 'array',
+            items: {
+              type: 'object',
+              properties: {
+                key: { type: 'string' },
+                operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                values: { type: 'array', items: { type: 'string' } },
+              },
+            },
+          },
+        },
+      },
+      priority: { type: 'integer' },
+      destinations: { type: 'array', items: { type: 'string' }, keys: [] },
+      gateways: { type: 'array', items: { type: 'string' }, keys: [] },
+      snat: { type: 'string', enum: ['Enabled', 'Disabled'] },
+      snatAddresses: { type: 'array', items: { type: 'string' } },
+    },
+  },
+  NetworkAttachment: {
+    type: 'object',
+    properties: {
+      podSelector: {
+        type: 'object',
+        properties: {
+          matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+          matchExpressions: {
+            type: 'array',
+            items: {
+              type: 'object',
+              properties: {
+                key: { type: 'string' },
+                operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                values: { type: 'array', items: { type: 'string' } },
+              },
+            },
+          },
+        },
+      },
+      interface: { type: 'string' },
+      subnet: { type: 'string' },
+      priority: { type: 'integer' },
+      provision: { type: 'string', enum: ['WithPod', 'OnRequest'] },
+      routes: {
+        type: 'array',
+        items: { type: 'object', properties: { destination: { type: 'string' }, nextHop: { type: 'string' } } },
+      },
+      services: { type: 'array', items: { type: 'string' }, keys: [] },
+      device: {
+        type: 'object',
+        properties: {
+          resource: { type: 'string' },
+          vhostUser: { type: 'object', properties: { volume: { type: 'string' } } },
+        },
+      },
+    },
+  },
+  QoSPolicy: {
+    type: 'object',
+    properties: {
+      podSelector: {
+        type: 'object',
+        properties: {
+          matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+          matchExpressions: {
+            type: 'array',
+            items: {
+              type: 'object',
+              properties: {
+                key: { type: 'string' },
+                operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                values: { type: 'array', items: { type: 'string' } },
+              },
+            },
+          },
+        },
+      },
+      priority: { type: 'integer' },
+      ingress: { type: 'object', properties: { rate: { type: 'string' }, burst: { type: 'string' } } },
+      egress: {
+        type: 'object',
+        properties: { rate: { type: 'string' }, burst: { type: 'string' }, dscp: { type: 'integer' } },
+      },
+      rules: {
+        type: 'array',
+        items: {
+          type: 'object',
+          properties: {
+            name: { type: 'string' },
+            direction: { type: 'string', enum: ['Ingress', 'Egress'] },
+            cidrs: { type: 'array', items: { type: 'string' }, keys: [] },
+            ports: {
+              type: 'array',
+              items: {
+                type: 'object',
+                properties: {
+                  protocol: { type: 'string', enum: ['TCP', 'UDP', 'SCTP'] },
+                  port: { type: 'integer' },
+                  endPort: { type: 'integer' },
+                },
+              },
+            },
+            rate: { type: 'string' },
+            burst: { type: 'string' },
+            unlimited: { type: 'boolean' },
+            dscp: { type: 'integer' },
+          },
+        },
+      },
+    },
+  },
+  SecurityGroup: {
+    type: 'object',
+    properties: {
+      podSelector: {
+        type: 'object',
+        properties: {
+          matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+          matchExpressions: {
+            type: 'array',
+            items: {
+              type: 'object',
+              properties: {
+                key: { type: 'string' },
+                operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                values: { type: 'array', items: { type: 'string' } },
+              },
+            },
+          },
+        },
+      },
+      interfaces: { type: 'array', items: { type: 'string' }, keys: [] },
+      ipSelector: {
+        type: 'object',
+        properties: {
+          matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+          matchExpressions: {
+            type: 'array',
+            items: {
+              type: 'object',
+              properties: {
+                key: { type: 'string' },
+                operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                values: { type: 'array', items: { type: 'string' } },
+              },
+            },
+          },
+        },
+      },
+      ingress: {
+        type: 'array',
+        items: {
+          type: 'object',
+          properties: {
+            name: { type: 'string' },
+            peers: {
+              type: 'array',
+              items: {
+                type: 'object',
+                properties: { group: { type: 'string' }, namespace: { type: 'string' }, cidr: { type: 'string' } },
+              },
+            },
+            ports: {
+              type: 'array',
+              items: {
+                type: 'object',
+                properties: {
+                  protocol: { type: 'string', enum: ['TCP', 'UDP', 'SCTP', 'ICMP'] },
+                  port: { type: 'integer' },
+                  endPort: { type: 'integer' },
+                },
+              },
+            },
+          },
+        },
+        keys: ['name'],
+      },
+      egress: {
+        type: 'array',
+        items: {
+          type: 'object',
+          properties: {
+            name: { type: 'string' },
+            peers: {
+              type: 'array',
+              items: {
+                type: 'object',
+                properties: { group: { type: 'string' }, namespace: { type: 'string' }, cidr: { type: 'string' } },
+              },
+            },
+            ports: {
+              type: 'array',
+              items: {
+                type: 'object',
+                properties: {
+                  protocol: { type: 'string', enum: ['TCP', 'UDP', 'SCTP', 'ICMP'] },
+                  port: { type: 'integer' },
+                  endPort: { type: 'integer' },
+                },
+              },
+            },
+          },
+        },
+        keys: ['name'],
+      },
+    },
+  },
+  MirrorSession: {
+    type: 'object',
+    properties: {
+      podSelector: {
+        type: 'object',
+        properties: {
+          matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+          matchExpressions: {
+            type: 'array',
+            items: {
+              type: 'object',
+              properties: {
+                key: { type: 'string' },
+                operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                values: { type: 'array', items: { type: 'string' } },
+              },
+            },
+          },
+        },
+      },
+      direction: { type: 'string', enum: ['Ingress', 'Egress', 'Both'] },
+      sink: {
+        type: 'object',
+        properties: {
+          nodeInterface: { type: 'object', properties: { name: { type: 'string' } } },
+          pod: { type: 'object', properties: { name: { type: 'string' } } },
+          gre: { type: 'object', properties: { remote: { type: 'string' }, key: { type: 'integer' } } },
+          erspan: { type: 'object', properties: { remote: { type: 'string' }, index: { type: 'integer' } } },
+        },
+      },
+      expiresAfterSeconds: { type: 'integer' },
+    },
+  },
+  LoadBalancerIPPool: {
+    type: 'object',
+    properties: {
+      subnet: { type: 'string' },
+      cidrs: { type: 'array', items: { type: 'string' } },
+      ranges: { type: 'array', items: { type: 'string' } },
+      serviceSelector: {
+        type: 'object',
+        properties: {
+          matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+          matchExpressions: {
+            type: 'array',
+            items: {
+              type: 'object',
+              properties: {
+                key: { type: 'string' },
+                operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                values: { type: 'array', items: { type: 'string' } },
+              },
+            },
+          },
+        },
+      },
+      namespaceSelector: {
+        type: 'object',
+        properties: {
+          matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+          matchExpressions: {
+            type: 'array',
+            items: {
+              type: 'object',
+              properties: {
+                key: { type: 'string' },
+                operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                values: { type: 'array', items: { type: 'string' } },
+              },
+            },
+          },
+        },
+      },
+    },
+  },
+  ProviderNetwork: {
+    type: 'object',
+    properties: {
+      uplinks: {
+        type: 'array',
+        items: {
+          type: 'object',
+          properties: {
+            nodeSelector: {
+              type: 'object',
+              properties: {
+                matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+                matchExpressions: {
+                  type: 'array',
+                  items: {
+                    type: 'object',
+                    properties: {
+                      key: { type: 'string' },
+                      operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                      values: { type: 'array', items: { type: 'string' } },
+                    },
+                  },
+                },
+              },
+            },
+            interface: { type: 'string' },
+            shared: { type: 'boolean' },
+          },
+        },
+      },
+      mtu: { type: 'integer' },
+    },
+  },
+  FlowExport: {
+    type: 'object',
+    properties: {
+      protocol: { type: 'string', enum: ['IPFIX', 'sFlow', 'NetFlow'] },
+      collectors: {
+        type: 'array',
+        items: { type: 'object', properties: { address: { type: 'string' }, port: { type: 'integer' } } },
+      },
+      nodeSelector: {
+        type: 'object',
+        properties: {
+          matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+          matchExpressions: {
+            type: 'array',
+            items: {
+              type: 'object',
+              properties: {
+                key: { type: 'string' },
+                operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                values: { type: 'array', items: { type: 'string' } },
+              },
+            },
+          },
+        },
+      },
+      content: { type: 'string', enum: ['Traffic', 'PolicyDecisions'] },
+      vpcs: { type: 'array', items: { type: 'string' }, keys: [] },
+      sampling: { type: 'integer' },
+      activeTimeoutSeconds: { type: 'integer' },
+    },
+  },
+  NodeNetwork: {
+    type: 'object',
+    properties: {
+      tunnel: {
+        type: 'object',
+        properties: { address: { type: 'string' }, encapsulation: { type: 'string', enum: ['Geneve', 'VXLAN'] } },
+      },
+      gateway: { type: 'string', enum: ['Allowed', 'Denied'] },
+      providerNetworks: {
+        type: 'array',
+        items: {
+          type: 'object',
+          properties: { name: { type: 'string' }, interface: { type: 'string' }, shared: { type: 'boolean' } },
+        },
+        keys: ['name'],
+      },
+      hardwareOffload: { type: 'string', enum: ['Enabled', 'Disabled'] },
+    },
+  },
+  NodeNames: {
+    type: 'object',
+    properties: {
+      names: { type: 'object', additionalProperties: { type: 'array', items: { type: 'string' } } },
+      expired: { type: 'object', additionalProperties: { type: 'array', items: { type: 'string' } } },
+    },
+  },
+  NodeKey: {
+    type: 'object',
+    properties: {
+      address: { type: 'string' },
+      keys: {
+        type: 'array',
+        items: { type: 'object', properties: { generation: { type: 'integer' }, publicKey: { type: 'string' } } },
+      },
+    },
+  },
+  NetworkConfig: {
+    type: 'object',
+    properties: {
+      encapsulation: { type: 'string', enum: ['Geneve', 'VXLAN'] },
+      encryption: { type: 'string', enum: ['Enabled', 'Disabled'] },
+      mtu: { type: 'integer' },
+      podCidrs: { type: 'array', items: { type: 'string' } },
+      joinCidrs: { type: 'array', items: { type: 'string' } },
+      nodeLocalCidrs: { type: 'array', items: { type: 'string' } },
+      serviceCidrs: { type: 'array', items: { type: 'string' } },
+      quarantineSeconds: { type: 'integer' },
+      connectionsPerPod: { type: 'integer' },
+      clusterServices: {
+        type: 'array',
+        items: { type: 'object', properties: { namespace: { type: 'string' }, name: { type: 'string' } } },
+        keys: ['namespace', 'name'],
+      },
+      dns: {
+        type: 'object',
+        properties: {
+          service: { type: 'object', properties: { namespace: { type: 'string' }, name: { type: 'string' } } },
+          retentionSeconds: { type: 'integer' },
+        },
+      },
+      bfd: {
+        type: 'object',
+        properties: {
+          minRxMilliseconds: { type: 'integer' },
+          minTxMilliseconds: { type: 'integer' },
+          multiplier: { type: 'integer' },
+        },
+      },
+      mirroring: {
+        type: 'object',
+        properties: {
+          nodeInterfaces: { type: 'string', enum: ['Allowed', 'Denied'] },
+          collectors: { type: 'array', items: { type: 'string' }, keys: [] },
+          namespaceSelector: {
+            type: 'object',
+            properties: {
+              matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+              matchExpressions: {
+                type: 'array',
+                items: {
+                  type: 'object',
+                  properties: {
+                    key: { type: 'string' },
+                    operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                    values: { type: 'array', items: { type: 'string' } },
+                  },
+                },
+              },
+            },
+          },
+        },
+      },
+      database: {
+        type: 'object',
+        properties: {
+          northbound: { type: 'array', items: { type: 'string' } },
+          southbound: { type: 'array', items: { type: 'string' } },
+          tlsSecret: { type: 'string' },
+        },
+      },
+    },
+  },
+  Inspection: {
+    type: 'object',
+    properties: {
+      packet: {
+        type: 'object',
+        properties: {
+          pod: { type: 'string' },
+          namespace: { type: 'string' },
+          from: { type: 'string' },
+          to: { type: 'string' },
+          protocol: { type: 'string', enum: ['TCP', 'UDP', 'SCTP', 'ICMP'] },
+          port: { type: 'integer' },
+        },
+      },
+      object: {
+        type: 'object',
+        properties: { kind: { type: 'string' }, namespace: { type: 'string' }, name: { type: 'string' } },
+      },
+    },
+  },
+};

@@ -1,0 +1,81 @@
+/** The kinds whose forms are known here: those that the network follows from, and the workloads that create pods. */
+import { kindNames } from '../../api/index.ts';
+import type { Shape } from '../../generate/shape.ts';
+import type { ResourceType } from '../../kube/resource.ts';
+import { type SourceKind, sources } from '../../model/sources.ts';
+import { clusterPolicySpec } from './cluster-policy.ts';
+import { kubernetesShapes } from './generated/kubernetes.ts';
+import { specShapes } from './generated/subnetes.ts';
+
+/** An object as it stands in a manifest. Only `kind` and `metadata.name` are certain. */
+export interface ManifestObject {
+  readonly apiVersion?: string;
+  readonly kind: string;
+  readonly metadata: {
+    readonly name: string;
+    readonly namespace?: string;
+    readonly labels?: Readonly<Record<string, string>>;
+    readonly [field: string]: unknown;
+  };
+  readonly spec?: Readonly<Record<string, unknown>>;
+  readonly status?: Readonly<Record<string, unknown>>;
+  readonly [field: string]: unknown;
+}
+
+/** A kind with its form. */
+export interface KnownKind extends ResourceType {
+  readonly apiVersion: string;
+  readonly shape: Shape;
+}
+
+/** The group of an object's API: `apps` of `apps/v1`, empty for Kubernetes' core. */
+export const groupOf = ({ apiVersion }: Pick<ManifestObject, 'apiVersion'>): string =>
+  /^([^/]*)\//.exec(String(apiVersion))?.[1] ?? '';
+
+const workloadGroups = { Deployment: 'apps', StatefulSet: 'apps', DaemonSet: 'apps', ReplicaSet: 'apps', Job: 'batch' };
+
+const custom = (spec: Shape, ...required: readonly string[]): Shape => ({
+  type: 'object',
+  required,
+  properties: {
+    apiVersion: { type: 'string' },
+    kind: { type: 'string' },
+    metadata: kubernetesShapes.ObjectMeta,
+    spec,
+    status: { type: 'object' },
+  },
+});
+
+const shapes: Readonly<Record<string, Shape>> = {
+  ...kubernetesShapes,
+  ...Object.fromEntries(kindNames.map((kind) => [kind, custom(specShapes[kind])])),
+  ClusterNetworkPolicy: custom(clusterPolicySpec, 'spec'),
+  // KubeVirt's webhook checks the rest.
+  VirtualMachine: custom({ type: 'object' }, 'spec'),
+};
+
+const types: readonly ResourceType[] = [
+  ...Object.entries(workloadGroups).map(([kind, group]) => {
+    return { group, version: 'v1', kind, plural: `${kind.toLowerCase()}s`, namespaced: true };
+  }),
+  ...(Object.keys(sources) as SourceKind[]).map((kind) => sources[kind].type),
+];
+
+/** By the name of the kind. */
+export const knownKinds: ReadonlyMap<string, KnownKind> = new Map(
+  types.map((type) => {
+    const apiVersion = type.group === '' ? type.version : `${type.group}/${type.version}`;
+    return [type.kind, { ...type, apiVersion, shape: shapes[type.kind]! }];
+  }),
+);
+
+/** The kind of an object, if it is known. Other groups have kinds of the same names, such as Gateway. */
+export function knownKind(object: Pick<ManifestObject, 'kind' | 'apiVersion'>): KnownKind | undefined {
+  const known = knownKinds.get(object.kind);
+  // Items of a list that the API server answers have no apiVersion.
+  return object.apiVersion === undefined || groupOf(object) === known?.group ? known : undefined;
+}
+
+/** Whether an object has a template from which a controller creates pods. */
+export const isWorkload = (object: Pick<ManifestObject, 'kind' | 'apiVersion'>): boolean =>
+  Object.hasOwn(workloadGroups, object.kind) && knownKind(object) !== undefined;

@@ -1,0 +1,128 @@
+/** What the API server asks of names, labels, ports and addresses, each as a function that says what is wrong and the cure. */
+import type { LabelSelector } from '../../api/index.ts';
+import { isObjectName } from '../../api/validate.ts';
+import { parseAddress } from '../../net/address.ts';
+import { formatCidr, isInRanges, parseCidr } from '../../net/cidr.ts';
+import { canonicalAddress, parseLooseAddress, parseLooseCidr } from '../../net/loose.ts';
+import { asNetwork } from '../../net/text.ts';
+import { choiceMistake, type Misfit } from './shape.ts';
+
+/** Continues a sentence that begins with a field; falsy when nothing is wrong. */
+export type Mistake = string | Omit<Misfit, 'path'> | undefined | false;
+
+/** Fields below some value, each with what is wrong with it. */
+export type Mistakes = Iterable<readonly [field: string, mistake: Mistake]>;
+
+export const missing = (cure = 'add it'): Mistake => ({ message: `is missing: ${cure}`, cause: 'missing' });
+
+const legacy = (what: string, right: string): Mistake => ({
+  message: `${what}, which Kubernetes refuses since 1.36: write ${right}`,
+  cause: 'legacy',
+});
+
+/** The mistakes of each entry of a list. */
+export function* each<T>(field: string, list: readonly T[] = [], check: (entry: T) => Mistake): Mistakes {
+  for (const [index, entry] of list.entries()) yield [`${field}[${index}]`, check(entry)];
+}
+
+/** Entries of a list that repeat an earlier one. Those without a key are not compared. */
+export function repeats<T>(
+  field: string,
+  list: readonly T[] | undefined,
+  what: string,
+  keyOf: (entry: T) => unknown = (entry) => entry,
+): Mistakes {
+  const seen = new Set<unknown>();
+  return each(field, list, (entry) => {
+    const key = keyOf(entry);
+    return key !== undefined && seen.size === seen.add(key).size && `repeats ${what}: change or remove one of them`;
+  });
+}
+
+export const oneOf = (word: string | undefined, ...allowed: readonly string[]): Mistake =>
+  word !== undefined && !allowed.includes(word) && choiceMistake(word, allowed);
+
+export const protocolMistake = (protocol: string | undefined): Mistake => oneOf(protocol, 'TCP', 'UDP', 'SCTP');
+
+export const nameMistake = (name: string | undefined): Mistake =>
+  name !== undefined &&
+  !isObjectName(name) &&
+  'is not a name that Kubernetes accepts: write lower-case letters, digits and dashes, for example web-1';
+
+/** Of a name without dots. */
+export const shortNameMistake = (name: string | undefined): Mistake =>
+  nameMistake(name) ||
+  (name !== undefined &&
+    (name.length > 63 || name.includes('.')) &&
+    'is not a name that Kubernetes accepts here: write at most 63 characters, without dots');
+
+const isLabelWord = (word: string): boolean => word.length <= 63 && /^[a-z\d](?:[-\w.]*[a-z\d])?$/i.test(word);
+const labelWord = 'at most 63 letters, digits, dashes, dots and underscores, with a letter or digit at each end';
+
+/** Of the key of a label, and of other names that may have a domain in front. */
+export function keyMistake(key: string | undefined): Mistake {
+  if (key === undefined) return undefined;
+  const parts = key.split('/');
+  const isRight = parts.length <= 2 && isLabelWord(parts.at(-1)!) && (parts.length === 1 || isObjectName(parts[0]!));
+  return !isRight && `is not a name that Kubernetes accepts: write ${labelWord}, as in app or example.org/app`;
+}
+
+export const valueMistake = (value = ''): Mistake =>
+  value !== '' && !isLabelWord(value) && `is no value of a label: write ${labelWord}`;
+
+export function* labelMistakes(field: string, labels: Readonly<Record<string, string>> = {}): Mistakes {
+  for (const [key, value] of Object.entries(labels)) yield [`${field}.${key}`, keyMistake(key) || valueMistake(value)];
+}
+
+export function* selectorMistakes({ matchLabels, matchExpressions = [] }: LabelSelector): Mistakes {
+  yield* labelMistakes('matchLabels', matchLabels);
+  for (const [index, { key, operator, values = [] }] of matchExpressions.entries()) {
+    const at = `matchExpressions[${index}]`;
+    yield [`${at}.key`, keyMistake(key)];
+    yield [`${at}.operator`, oneOf(operator, 'In', 'NotIn', 'Exists', 'DoesNotExist')];
+    if (operator === 'In' || operator === 'NotIn')
+      yield [`${at}.values`, values.length === 0 && `is empty: operator ${operator} needs at least one`];
+    if (operator === 'Exists' || operator === 'DoesNotExist')
+      yield [`${at}.values`, values.length > 0 && `can't be with operator ${operator}: remove it, or use In or NotIn`];
+    yield* each(`${at}.values`, values, valueMistake);
+  }
+}
+
+/** Of a port's number or name. */
+export function portMistake(port: number | string | undefined): Mistake {
+  if (port === undefined) return undefined;
+  if (typeof port === 'number') return (port < 1 || port > 65_535) && 'is no port: write 1 to 65535';
+  if (/^\d+$/.test(port)) return `is a number in quotes, which counts as a name: write ${port} without quotes`;
+  const isName = port.length <= 15 && /^[a-z\d]+(?:-[a-z\d]+)*$/.test(port) && /[a-z]/.test(port);
+  return !isName && 'is no name of a port: write at most 15 lower-case letters, digits and dashes, with a letter';
+}
+
+export function addressMistake(text: string): Mistake {
+  const address = parseLooseAddress(text);
+  if (!address) return 'is no IP address: write for example 192.0.2.1';
+  const isStrict = parseAddress(text)?.family === address.family;
+  return !isStrict && legacy('has leading zeros or is mapped into IPv6', canonicalAddress(text));
+}
+
+const linkLocalMulticast = [...'0123456789abcdef'].map((flags) => `ff${flags}2::/16`);
+const nowhere = ['0.0.0.0/32', '127.0.0.0/8', '169.254.0.0/16', '224.0.0.0/24', '::/127', 'fe80::/10']
+  .concat(linkLocalMulticast)
+  .map((text) => parseCidr(text)!);
+
+/** Of an address to which a Service leads, or at which it answers. */
+export const endpointMistake = (text: string): Mistake =>
+  addressMistake(text) ||
+  (isInRanges(nowhere, text) && 'is unspecified, loopback or link-local: write an address that nodes can route to');
+
+export function cidrMistake(text: string): Mistake {
+  const cidr = text === text.trim() ? parseLooseCidr(text) : undefined;
+  if (!cidr) {
+    const meant = parseLooseCidr(asNetwork(text.trim()));
+    return `is no network: write ${meant ? formatCidr(meant) : 'for example 192.0.2.0/24 or 2001:db8::/64'}`;
+  }
+  if (parseCidr(text)?.family !== cidr.family)
+    return legacy('has leading zeros or is mapped into IPv6', formatCidr(cidr));
+  const address = text.slice(0, text.indexOf('/'));
+  const cure = `${formatCidr(cidr)}, or ${asNetwork(address)} for one address`;
+  return parseAddress(address)?.value !== cidr.first && legacy('has host bits', cure);
+}

@@ -1,0 +1,218 @@
+/** Why the API server refuses an object, said without one. test/preview/server compares the two. */
+import { type KindName, kinds, violations } from '../../api/index.ts';
+import type { Shape } from '../../generate/shape.ts';
+import { familyOf, formatAddress, parseAddress } from '../../net/address.ts';
+import { formatCidr, isWithin } from '../../net/cidr.ts';
+import { parseLooseCidr } from '../../net/loose.ts';
+import { clusterPolicyMistakes } from './cluster-policy.ts';
+import { defaulted } from './defaults.ts';
+import { kubernetesShapes } from './generated/kubernetes.ts';
+import { knownKind, type ManifestObject } from './kinds.ts';
+import {
+  cidrMistake,
+  each,
+  endpointMistake,
+  keyMistake,
+  labelMistakes,
+  type Mistakes,
+  missing,
+  nameMistake,
+  oneOf,
+  portMistake,
+  protocolMistake,
+  repeats,
+  selectorMistakes,
+  shortNameMistake,
+  valueMistake,
+} from './mistakes.ts';
+import { containerMistakes, containerPortMistakes, podMistakes, probeMistakes, workloadMistakes } from './pods.ts';
+import { serviceMistakes } from './service.ts';
+import { below, type Fields, fieldOf, isFields, type Misfit, memberOf, misfits } from './shape.ts';
+
+/**
+ * Finds what the API server would refuse in an object of a known kind.
+ * @param object as `decoded` returns it
+ */
+export function refusals(object: ManifestObject): readonly Misfit[] {
+  const known = knownKind(object);
+  if (!known) return [];
+  const isOwn = Object.hasOwn(kinds, object.kind);
+  const formal = isOwn ? ownMisfits(object) : misfits(known.shape, object);
+  // Rules need the right types, and a misspelt field would be missing as well.
+  if (formal.some(({ cause, path }) => cause !== 'unknown' && (!isOwn || path.startsWith('metadata')))) return formal;
+  const stored = defaulted(object);
+  const found = [...formal, ...located('metadata', identityMistakes(stored, known.namespaced))];
+  const visit = (value: unknown, shape: Shape | undefined, path: string): void => {
+    if (shape === undefined || typeof value !== 'object') return;
+    if (Array.isArray(value))
+      for (const [index, item] of value.entries()) visit(item, shape.items, `${path}[${index}]`);
+    if (!isFields(value)) return;
+    const rule = memberOf(rules, shape.title ?? '');
+    for (const misfit of rule ? located(path, rule(value as never)) : []) found.push(misfit);
+    for (const [name, member] of Object.entries(value)) visit(member, fieldOf(shape, name), below(path, name));
+  };
+  visit(stored, known.shape, '');
+  if (object.kind === 'ClusterNetworkPolicy') found.push(...located('', clusterPolicyMistakes(stored.spec)));
+  return formal.length > 0 ? found.filter((misfit) => formal.includes(misfit) || misfit.cause !== 'missing') : found;
+}
+
+/** The validators and rules of our kinds do not know metadata. */
+function ownMisfits({ status: _, ...object }: ManifestObject): readonly Misfit[] {
+  const { name } = object.metadata;
+  const found = violations(object.kind as KindName, { ...object, metadata: { name } }).map((violation): Misfit => {
+    if (violation.message.endsWith('correct its name, or remove it')) return { ...violation, cause: 'unknown' };
+    return violation.message.startsWith('is missing') ? { ...violation, cause: 'missing' } : violation;
+  });
+  return [...misfits(kubernetesShapes.ObjectMeta, object.metadata, 'metadata'), ...found];
+}
+
+/** Mistakes with their whole paths. */
+export const located = (path: string, mistakes: Mistakes): readonly Misfit[] =>
+  [...mistakes].flatMap(([field, mistake]) => {
+    if (!mistake) return [];
+    const whole = field === '' ? path : below(path, field);
+    return { path: whole, ...(typeof mistake === 'string' ? { message: mistake } : mistake) };
+  });
+
+function* identityMistakes({ kind, metadata }: ManifestObject, isNamespaced: boolean): Mistakes {
+  const { name = '', namespace } = metadata;
+  const isShort = ['Namespace', 'Service', 'StatefulSet'].includes(kind) || (kind === 'Job' && name.length > 63);
+  if (!Object.hasOwn(kinds, kind)) yield ['name', isShort ? shortNameMistake(name) : nameMistake(name)];
+  yield ['namespace', isNamespaced && shortNameMistake(namespace)];
+}
+
+type Texts = Readonly<Record<string, string>>;
+
+/** Bytes of all keys and values. */
+const mostAnnotated = 256 * 1024;
+
+interface Metadata {
+  readonly labels?: Texts;
+  readonly annotations?: Texts;
+  readonly finalizers?: readonly string[];
+}
+
+function* metadataMistakes({ labels, annotations = {}, finalizers }: Metadata): Mistakes {
+  yield* labelMistakes('labels', labels);
+  for (const key of Object.keys(annotations)) yield [`annotations.${key}`, keyMistake(key.toLowerCase())];
+  const size = Buffer.byteLength(Object.entries(annotations).flat().join(''));
+  yield ['annotations', size > mostAnnotated && 'are too long: write at most 256 KiB'];
+  yield* each('finalizers', finalizers, keyMistake);
+}
+
+interface PolicyPort {
+  readonly protocol: string;
+  readonly port?: number | string;
+  readonly endPort?: number;
+}
+
+function* policyPortMistakes({ protocol, port, endPort }: PolicyPort): Mistakes {
+  yield ['protocol', protocolMistake(protocol)];
+  const [, first, last] = /^(\d+)\s*[-:]\s*(\d+)$/.exec(String(port)) ?? [];
+  yield ['port', first ? `is a range: write port: ${first} and endPort: ${last}` : portMistake(port)];
+  if (endPort === undefined) return;
+  if (typeof port !== 'number') yield ['endPort', 'needs a number in port: write one, or remove endPort'];
+  else yield ['endPort', endPort < port ? `is below port: write at least ${port}` : portMistake(endPort)];
+}
+
+function* peerMistakes({ ipBlock, podSelector, namespaceSelector }: Fields): Mistakes {
+  const isOfPods = Boolean(podSelector ?? namespaceSelector);
+  if (ipBlock) yield ['', isOfPods && 'has an ipBlock beside a selector: begin a new entry with a dash'];
+  else yield ['', !isOfPods && 'is empty: write podSelector, namespaceSelector or ipBlock, with {} for all'];
+}
+
+function* blockMistakes({ cidr, except }: { readonly cidr: string; readonly except?: readonly string[] }): Mistakes {
+  yield ['cidr', cidr === '' ? 'is empty: write for example 192.0.2.0/24' : cidrMistake(cidr)];
+  const outer = parseLooseCidr(cidr);
+  yield* each('except', except, (text) => {
+    const inner = parseLooseCidr(text);
+    const isOutside =
+      outer && inner && !(isWithin(formatCidr(inner), formatCidr(outer)) && inner.prefix > outer.prefix);
+    return isOutside ? `is no part of ${cidr}: write a smaller network within it` : cidrMistake(text);
+  });
+}
+
+interface Slice {
+  readonly addressType: string;
+  readonly ports?: readonly { readonly name: string }[];
+  readonly endpoints?: readonly { readonly addresses?: readonly string[] }[];
+}
+
+function* sliceMistakes({ addressType, ports, endpoints = [] }: Slice): Mistakes {
+  yield ['addressType', addressType === '' ? missing() : oneOf(addressType, 'IPv4', 'IPv6', 'FQDN')];
+  yield* repeats('ports', ports, 'the name of a port', ({ name }) => name);
+  yield ['endpoints', endpoints.length > 1000 && 'has too many entries: write at most 1000'];
+  const mistakeIn = (text: string) => {
+    if (addressType === 'FQDN')
+      return nameMistake(text.replace(/\.$/, '')) || (!/\../.test(text) && 'has no dot: write the full name');
+    const address = parseAddress(text);
+    if (address && address.family !== addressType.toLowerCase()) return `is no address of ${addressType}: remove it`;
+    const shortest = address ? formatAddress(address) : text;
+    return endpointMistake(text) || (shortest !== text && `is not in its shortest form: write ${shortest}`);
+  };
+  for (const [index, { addresses = [] }] of endpoints.entries()) {
+    const at = `endpoints[${index}].addresses`;
+    yield [at, (addresses.length === 0 || addresses.length > 100) && 'needs 1 to 100 entries: write one address'];
+    if (addressType !== '') yield* each(at, addresses, mistakeIn);
+  }
+}
+
+interface NodeSpec {
+  readonly podCIDRs?: readonly string[];
+  readonly taints?: readonly Texts[];
+}
+
+function* nodeMistakes({ podCIDRs, taints }: NodeSpec): Mistakes {
+  yield* each('podCIDRs', podCIDRs, cidrMistake);
+  yield* repeats('podCIDRs', podCIDRs, 'an IP family', (text) => familyOf(text.split('/')[0]!));
+  yield* repeats('taints', taints, 'a key and effect', ({ key, effect }) => `${key} ${effect}`);
+}
+
+/** By the name of the type. Each gets a value of the right form, with its defaults. */
+const rules: Readonly<Record<string, (value: never) => Mistakes>> = {
+  ObjectMeta: metadataMistakes,
+  OwnerReference: (owner: Texts) =>
+    ['apiVersion', 'kind', 'name', 'uid'].map((field) => [field, owner[field] === '' && missing()]),
+  LabelSelector: selectorMistakes,
+  NetworkPolicySpec: ({ policyTypes }: { readonly policyTypes: readonly string[] }) => [
+    ['policyTypes', policyTypes.length > 2 && 'has too many entries: write at most Ingress and Egress'],
+    ...each('policyTypes', policyTypes, (type) => oneOf(type, 'Ingress', 'Egress')),
+  ],
+  NetworkPolicyPort: policyPortMistakes,
+  NetworkPolicyPeer: peerMistakes,
+  IPBlock: blockMistakes,
+  Service: serviceMistakes,
+  EndpointSlice: sliceMistakes,
+  Endpoint: ({ nodeName, hostname }: Texts) => [
+    ['nodeName', nameMistake(nodeName)],
+    ['hostname', shortNameMistake(hostname)],
+  ],
+  EndpointPort: ({ name, protocol, appProtocol }: Texts) => [
+    ['name', shortNameMistake(name || undefined)],
+    ['protocol', protocolMistake(protocol)],
+    ['appProtocol', keyMistake(appProtocol)],
+  ],
+  NodeSpec: nodeMistakes,
+  Taint: ({ key, value, effect }: Texts) => [
+    ['key', keyMistake(key)],
+    ['value', valueMistake(value)],
+    ['effect', oneOf(effect, 'NoSchedule', 'PreferNoSchedule', 'NoExecute')],
+  ],
+  PodSpec: podMistakes,
+  Container: containerMistakes,
+  ContainerPort: containerPortMistakes,
+  EnvVar: ({ name }: Texts) => [['name', name === '' && missing()]],
+  Volume: ({ name }: Texts) => [['name', name === '' ? missing() : shortNameMistake(name)]],
+  ResourceRequirements: (resources: Readonly<Record<string, Fields>>) =>
+    ['limits', 'requests'].flatMap((field) =>
+      Object.keys(resources[field] ?? {}).map((name) => [`${field}.${name}`, keyMistake(name)] as const),
+    ),
+  HTTPGetAction: probeMistakes,
+  TCPSocketAction: probeMistakes,
+  GRPCAction: probeMistakes,
+  Deployment: workloadMistakes,
+  StatefulSet: workloadMistakes,
+  DaemonSet: workloadMistakes,
+  ReplicaSet: workloadMistakes,
+  Job: workloadMistakes,
+};

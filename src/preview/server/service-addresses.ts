@@ -1,0 +1,171 @@
+/**
+ * What the API server allocates for Services: cluster IPs and node ports. It chooses them at random, so a plan takes the last free ones instead.
+ * A Service keeps what it has when a manifest leaves that out.
+ */
+import { isDeepStrictEqual } from 'node:util';
+import { familyName, formatAddress } from '../../net/address.ts';
+import { type Cidr, isInRanges, parseCidr } from '../../net/cidr.ts';
+import type { ManifestObject } from './kinds.ts';
+import type { Mistakes } from './mistakes.ts';
+import {
+  familyIn,
+  hasHealthCheck,
+  hasNodePorts,
+  isExternal,
+  nodePorts,
+  policyOf,
+  type ServicePort,
+  type ServiceSpec,
+} from './service.ts';
+import { except } from './shape.ts';
+
+const hasAddress = ({ type }: ServiceSpec): boolean => type !== 'ExternalName';
+
+/** The spec with what it keeps of the stored one, and without what only the earlier type needed. */
+export function carriedOver(old: ServiceSpec, written: ServiceSpec): ServiceSpec {
+  const lostWith = (needs: (spec: ServiceSpec) => boolean, ...fields: readonly string[]) =>
+    needs(old) && !needs(written) ? fields.filter((field) => isDeepStrictEqual(old[field], written[field])) : [];
+  const spec: ServiceSpec = except(
+    written,
+    ...lostWith(hasAddress, 'clusterIP', 'clusterIPs', 'ipFamilies', 'ipFamilyPolicy'),
+    ...lostWith(({ type }) => type === 'LoadBalancer', 'allocateLoadBalancerNodePorts', 'loadBalancerClass'),
+    ...lostWith(hasHealthCheck, 'healthCheckNodePort'),
+    ...lostWith(isExternal, 'externalTrafficPolicy'),
+  );
+  const healthCheckNodePort = spec.healthCheckNodePort ?? (hasHealthCheck(spec) ? old.healthCheckNodePort : undefined);
+  const next = { ...spec, ports: carriedPorts(old, spec), healthCheckNodePort };
+  if (!hasAddress(old) || !hasAddress(spec)) return next;
+  const { clusterIP = old.clusterIP, ipFamilyPolicy = old.ipFamilyPolicy } = spec;
+  const kept = (list: readonly string[] | undefined, before: readonly string[] | undefined) =>
+    ipFamilyPolicy === 'SingleStack' && isDeepStrictEqual(list, before) ? list?.slice(0, 1) : list;
+  const clusterIPs =
+    clusterIP && clusterIP !== old.clusterIP ? [clusterIP] : kept(spec.clusterIPs ?? old.clusterIPs, old.clusterIPs);
+  return { ...next, clusterIP, clusterIPs, ipFamilyPolicy, ipFamilies: kept(spec.ipFamilies, old.ipFamilies) };
+}
+
+/** A port keeps its node port by its name. */
+function carriedPorts(old: ServiceSpec, spec: ServiceSpec): readonly ServicePort[] | undefined {
+  const [before, after] = [old, spec].map(({ ports = [] }) => ports.flatMap(({ nodePort }) => nodePort ?? []));
+  if (!hasNodePorts(old)) return spec.ports;
+  if (!hasNodePorts(spec))
+    return after!.every((port) => before!.includes(port))
+      ? spec.ports?.map((port) => ({ ...port, nodePort: undefined }))
+      : spec.ports;
+  return spec.ports?.map((port) => {
+    const { nodePort } = old.ports?.find(({ name }) => name === port.name) ?? {};
+    return port.nodePort !== undefined || after!.includes(nodePort ?? 0) ? port : { ...port, nodePort };
+  });
+}
+
+/** What a Service can't change. */
+export function* serviceChanges(old: ServiceSpec, spec: ServiceSpec): Mistakes {
+  const fixed = "can't be changed: delete the Service and create it again";
+  if (old.type === 'LoadBalancer' && spec.type === old.type)
+    yield ['spec.loadBalancerClass', old.loadBalancerClass !== spec.loadBalancerClass && fixed];
+  if (hasHealthCheck(old) && hasHealthCheck(spec))
+    yield ['spec.healthCheckNodePort', old.healthCheckNodePort !== spec.healthCheckNodePort && fixed];
+  if (!hasAddress(old) || !hasAddress(spec) || old.clusterIP === undefined) return;
+  yield ['spec.clusterIP', old.clusterIP !== spec.clusterIP && fixed];
+  for (const field of ['clusterIPs', 'ipFamilies'] as const) {
+    const [before = [], after = before] = [old[field], spec[field]];
+    if (after.length < before.length && spec.ipFamilyPolicy !== 'SingleStack')
+      yield [`spec.${field}`, 'can only lose an entry with ipFamilyPolicy: SingleStack'];
+    const isChanged = after.some((entry, index) => entry !== (before[index] ?? entry));
+    yield [`spec.${field}`, isChanged && old.clusterIP !== 'None' && fixed];
+  }
+}
+
+/** Those of kubeadm, for a cluster that does not tell its own. */
+const usualRanges = ['10.96.0.0/12', 'fd00:10:96::/112'].map((text) => parseCidr(text)!);
+
+/** The addresses and node ports of a Service, by their fields. */
+const claimsOf = ({ type, clusterIP, clusterIPs, ports = [], healthCheckNodePort }: ServiceSpec) =>
+  [
+    ...(clusterIPs ?? [clusterIP]).map((address) => ['spec.clusterIP', address] as const),
+    ...ports.map(({ nodePort }, index) => [`spec.ports[${index}].nodePort`, nodePort] as const),
+    ['spec.healthCheckNodePort', healthCheckNodePort] as const,
+  ].flatMap(([field, claim]) =>
+    claim === undefined || claim === 'None' || type === 'ExternalName' ? [] : [{ field, claim }],
+  );
+
+const keyOf = ({ metadata }: ManifestObject): string => `${metadata.namespace}/${metadata.name}`;
+
+/** The allocations of one cluster. */
+export class ServiceAddresses {
+  /** The main family first; empty if they are not known. */
+  readonly #ranges: readonly Cidr[];
+  readonly #holders = new Map<string | number, string>();
+  readonly #invented = new Set<string | number>();
+  #addresses = 0n;
+  #ports = 0;
+
+  constructor(ranges: readonly string[]) {
+    this.#ranges = ranges.flatMap((text) => parseCidr(text) ?? []);
+  }
+
+  /** Notes what a Service has, instead of what it had. */
+  hold(service: ManifestObject, earlier?: ManifestObject): void {
+    for (const { claim } of claimsOf(earlier?.spec ?? {})) this.#holders.delete(claim);
+    for (const { claim } of claimsOf(service.spec ?? {}))
+      if (!this.#invented.has(claim)) this.#holders.set(claim, keyOf(service));
+  }
+
+  /** What a Service asks for and can't get. */
+  *mistakes(service: ManifestObject): Mistakes {
+    const spec: ServiceSpec = service.spec ?? {};
+    for (const { field, claim } of claimsOf(spec)) {
+      const holder = this.#holders.get(claim);
+      if (holder === keyOf(service) || this.#invented.has(claim)) continue;
+      const isOutside = typeof claim === 'string' && this.#ranges.length > 0 && !isInRanges(this.#ranges, claim);
+      yield [field, holder !== undefined && `belongs to Service ${holder}: write another one, or remove it`];
+      yield [field, isOutside && 'is not in serviceCidrs of the NetworkConfig: write an address of them, or remove it'];
+    }
+    if (this.#ranges.length === 0 || !hasAddress(spec) || (spec.clusterIP === 'None' && !spec.selector)) return;
+    const families: readonly string[] = this.#ranges.map(({ family }) => familyName(family));
+    const needed = spec.ipFamilyPolicy === 'RequireDualStack' ? ['IPv4', 'IPv6'] : (spec.ipFamilies ?? []);
+    const absent = needed.find((family) => !families.includes(family));
+    yield ['spec.ipFamilies', absent && `needs ${absent}, and the cluster has no Services of that family: remove it`];
+  }
+
+  /** The Service with all that it needs. */
+  allocated<T extends ManifestObject>(service: T): T {
+    const spec: ServiceSpec = service.spec ?? {};
+    if (!hasAddress(spec)) return service;
+    const ipFamilyPolicy = policyOf(spec);
+    const given = spec.clusterIPs ?? (spec.clusterIP ? [spec.clusterIP] : []);
+    const isHeadless = spec.clusterIP === 'None';
+    const offered = (this.#ranges.length > 0 ? this.#ranges : usualRanges.slice(0, 1)).map(({ family }) => family);
+    const isBoth = ipFamilyPolicy === 'RequireDualStack' || (isHeadless && !spec.selector);
+    const ipFamilies = [
+      ...new Set([
+        ...(isHeadless ? [] : given.map(familyIn)),
+        ...(spec.ipFamilies ?? []),
+        ...offered.map(familyName),
+        ...(isBoth ? ['IPv4', 'IPv6'] : []),
+      ]),
+    ].slice(0, ipFamilyPolicy === 'SingleStack' ? 1 : 2);
+    const clusterIPs = isHeadless ? given : ipFamilies.map((family, index) => given[index] ?? this.#address(family));
+    const needsPorts = hasNodePorts(spec) && spec.allocateLoadBalancerNodePorts !== false;
+    const more = {
+      ...(needsPorts && { ports: spec.ports?.map((port) => ({ ...port, nodePort: port.nodePort ?? this.#port() })) }),
+      ...(hasHealthCheck(spec) && { healthCheckNodePort: spec.healthCheckNodePort ?? this.#port() }),
+    };
+    return { ...service, spec: { ...spec, ipFamilyPolicy, ipFamilies, clusterIP: clusterIPs[0], clusterIPs, ...more } };
+  }
+
+  #address(name: string): string {
+    const { family, last } = [...this.#ranges, ...usualRanges].find((each) => familyName(each.family) === name)!;
+    return this.#free(() => formatAddress({ family, value: last - ++this.#addresses }));
+  }
+
+  #port(): number {
+    return this.#free(() => nodePorts.last - this.#ports++);
+  }
+
+  #free<T extends string | number>(next: () => T): T {
+    let claim = next();
+    while (this.#holders.has(claim)) claim = next();
+    this.#invented.add(claim);
+    return claim;
+  }
+}

@@ -1,0 +1,194 @@
+/** A Service at the API server: its defaults, and what the server refuses. */
+import { familyName, familyOf } from '../../net/address.ts';
+import {
+  addressMistake,
+  cidrMistake,
+  each,
+  endpointMistake,
+  keyMistake,
+  labelMistakes,
+  type Mistake,
+  type Mistakes,
+  missing,
+  nameMistake,
+  oneOf,
+  portMistake,
+  protocolMistake,
+  repeats,
+  shortNameMistake,
+} from './mistakes.ts';
+import type { Fields } from './shape.ts';
+
+export interface ServicePort {
+  readonly name?: string;
+  readonly protocol: string;
+  readonly appProtocol?: string;
+  readonly port: number;
+  readonly targetPort: number | string;
+  readonly nodePort?: number | undefined;
+}
+
+export interface ServiceSpec extends Fields {
+  readonly type?: string;
+  readonly ports?: readonly ServicePort[] | undefined;
+  readonly selector?: Readonly<Record<string, string>>;
+  readonly clusterIP?: string | undefined;
+  readonly clusterIPs?: readonly string[] | undefined;
+  readonly ipFamilies?: readonly string[] | undefined;
+  readonly ipFamilyPolicy?: string | undefined;
+  readonly externalName?: string;
+  readonly externalIPs?: readonly string[];
+  readonly externalTrafficPolicy?: string;
+  readonly internalTrafficPolicy?: string;
+  readonly trafficDistribution?: string;
+  readonly healthCheckNodePort?: number | undefined;
+  readonly loadBalancerClass?: string;
+  readonly loadBalancerSourceRanges?: readonly string[];
+  readonly sessionAffinity?: string;
+  readonly sessionAffinityConfig?: { readonly clientIP?: { readonly timeoutSeconds?: number } };
+}
+
+export const hasNodePorts = ({ type }: ServiceSpec): boolean => type === 'NodePort' || type === 'LoadBalancer';
+
+export const isExternal = (spec: ServiceSpec): boolean =>
+  hasNodePorts(spec) || (spec.type === 'ClusterIP' && spec.externalIPs !== undefined);
+
+export const hasHealthCheck = (spec: ServiceSpec): boolean =>
+  spec.type === 'LoadBalancer' && spec.externalTrafficPolicy === 'Local';
+
+/** `IPv4` or `IPv6`. */
+export const familyIn = (address: string): string => familyName(familyOf(address) ?? 'ipv4');
+
+export function serviceDefaults(written: ServiceSpec): Fields {
+  const spec = { type: 'ClusterIP', sessionAffinity: 'None', ...written };
+  const { internalTrafficPolicy: policy = 'Cluster' } = spec;
+  const { timeoutSeconds = 10_800 } = spec.sessionAffinityConfig?.clientIP ?? {};
+  return {
+    externalTrafficPolicy: isExternal(spec) ? 'Cluster' : undefined,
+    allocateLoadBalancerNodePorts: spec.type === 'LoadBalancer' || undefined,
+    ...spec,
+    // The server checks it for an ExternalName, too, but then forgets it.
+    internalTrafficPolicy: spec.type === 'ExternalName' && !oneOf(policy, 'Cluster', 'Local') ? undefined : policy,
+    sessionAffinityConfig: spec.sessionAffinity === 'ClientIP' ? { clientIP: { timeoutSeconds } } : undefined,
+  };
+}
+
+const sourceRanges = 'service.beta.kubernetes.io/load-balancer-source-ranges';
+const [topologyMode, topologyHints] = ['mode', 'aware-hints'].map((end) => `service.kubernetes.io/topology-${end}`);
+
+interface Service {
+  readonly metadata: { readonly annotations?: Readonly<Record<string, string>> };
+  readonly spec: ServiceSpec;
+}
+
+export function* serviceMistakes({ metadata: { annotations = {} }, spec }: Service): Mistakes {
+  const { type, clusterIP, externalName, sessionAffinityConfig } = spec;
+  const only = (value: unknown, isRight: boolean, what: string): Mistake =>
+    value !== undefined && !isRight && `is only for ${what}: remove it, or change the Service`;
+  const wrongType = oneOf(type, 'ClusterIP', 'NodePort', 'LoadBalancer', 'ExternalName');
+  yield ['spec.type', wrongType];
+  if (wrongType) return;
+  if (type === 'ExternalName') {
+    yield ['spec.externalName', externalName ? nameMistake(externalName.replace(/\.$/, '')) : missing()];
+    for (const field of ['clusterIP', 'clusterIPs', 'ipFamilies', 'ipFamilyPolicy'])
+      yield [`spec.${field}`, only(spec[field], false, 'other types than ExternalName')];
+  } else {
+    yield ['spec.ports', !spec.ports && clusterIP !== 'None' && missing('add a port, or write clusterIP: None')];
+    yield* addressMistakes(spec);
+  }
+  yield* portMistakes(spec);
+  yield* labelMistakes('spec.selector', spec.selector);
+  yield* each('spec.externalIPs', spec.externalIPs, endpointMistake);
+  yield ['spec.sessionAffinity', oneOf(spec.sessionAffinity, 'None', 'ClientIP')];
+  const { timeoutSeconds = 1 } = sessionAffinityConfig?.clientIP ?? {};
+  if (timeoutSeconds < 1 || timeoutSeconds > 86_400)
+    yield ['spec.sessionAffinityConfig.clientIP.timeoutSeconds', 'is out of range: write 1 to 86400'];
+  const isBalancer = type === 'LoadBalancer';
+  for (const field of ['loadBalancerSourceRanges', 'loadBalancerClass', 'allocateLoadBalancerNodePorts'])
+    yield [`spec.${field}`, only(spec[field], isBalancer, 'type LoadBalancer')];
+  yield ['spec.loadBalancerClass', keyMistake(spec.loadBalancerClass)];
+  yield* each('spec.loadBalancerSourceRanges', spec.loadBalancerSourceRanges, (text) => cidrMistake(text.trim()));
+  const ranges = spec.loadBalancerSourceRanges ? undefined : annotations[sourceRanges]?.trim();
+  yield [`metadata.annotations.${sourceRanges}`, only(ranges, isBalancer, 'type LoadBalancer')];
+  for (const text of ranges ? ranges.split(',') : [])
+    yield [`metadata.annotations.${sourceRanges}`, cidrMistake(text.trim())];
+  const [mode, hints] = [annotations[topologyMode!], annotations[topologyHints!]];
+  if (mode !== undefined && hints !== undefined && mode !== hints)
+    yield [`metadata.annotations.${topologyHints}`, `contradicts ${topologyMode}: remove it`];
+  const { externalTrafficPolicy, healthCheckNodePort } = spec;
+  yield [
+    'spec.externalTrafficPolicy',
+    only(externalTrafficPolicy, isExternal(spec), 'the types NodePort and LoadBalancer, and for externalIPs') ||
+      oneOf(externalTrafficPolicy, 'Cluster', 'Local'),
+  ];
+  yield [
+    'spec.healthCheckNodePort',
+    only(healthCheckNodePort, hasHealthCheck(spec), 'type LoadBalancer with externalTrafficPolicy Local') ||
+      nodePortMistake(healthCheckNodePort) ||
+      (healthCheckNodePort !== undefined &&
+        spec.ports?.some(({ nodePort }) => nodePort === healthCheckNodePort) &&
+        'is also a nodePort: write another one'),
+  ];
+  yield ['spec.internalTrafficPolicy', oneOf(spec.internalTrafficPolicy, 'Cluster', 'Local')];
+  const distribution = oneOf(spec.trafficDistribution, 'PreferSameZone', 'PreferSameNode', 'PreferClose');
+  yield ['spec.trafficDistribution', distribution];
+}
+
+/** The range that an API server has without `--service-node-port-range`. */
+export const nodePorts = { first: 30_000, last: 32_767 } as const;
+
+function nodePortMistake(port: number | undefined): Mistake {
+  const { first, last } = nodePorts;
+  if (port === undefined || (port >= first && port <= last)) return undefined;
+  const message = `is refused unless --service-node-port-range of the API server has it: write ${first} to ${last}`;
+  return portMistake(port) || { message, cause: 'cluster' };
+}
+
+function* portMistakes({ type, ports = [] }: ServiceSpec): Mistakes {
+  for (const [index, { name, port, protocol, targetPort, appProtocol, nodePort }] of ports.entries()) {
+    const at = `spec.ports[${index}]`;
+    const isNameless = name === undefined && ports.length > 1;
+    yield [`${at}.name`, isNameless ? missing('each of several ports needs a name') : shortNameMistake(name)];
+    yield [`${at}.port`, port === 0 ? missing() : portMistake(port)];
+    yield [`${at}.targetPort`, targetPort !== port && portMistake(targetPort)];
+    yield [`${at}.protocol`, protocolMistake(protocol)];
+    yield [`${at}.appProtocol`, keyMistake(appProtocol)];
+    if (nodePort === undefined || type === 'ExternalName') continue;
+    const cure = 'is not for type ClusterIP: remove it, or write type: NodePort';
+    yield [`${at}.nodePort`, type === 'ClusterIP' ? cure : nodePortMistake(nodePort)];
+  }
+  yield* repeats('spec.ports', ports, 'the name of a port', ({ name }) => name);
+  yield* repeats('spec.ports', ports, 'a port and protocol', ({ port, protocol }) => `${port} ${protocol}`);
+  yield* repeats('spec.ports', ports, 'a nodePort', ({ nodePort, protocol }) => nodePort && `${nodePort} ${protocol}`);
+}
+
+function* addressMistakes(spec: ServiceSpec): Mistakes {
+  const { clusterIP, clusterIPs = [], ipFamilies = [], ipFamilyPolicy } = spec;
+  const isHeadless = clusterIP === 'None';
+  if (isHeadless) yield ['spec.clusterIP', hasNodePorts(spec) && `can't be None with type ${spec.type}: remove it`];
+  else if (clusterIP !== undefined)
+    yield ['spec.clusterIP', /^none$/i.test(clusterIP) ? 'is no IP address: write None' : addressMistake(clusterIP)];
+  if (clusterIPs.length > 0 && clusterIPs[0] !== clusterIP)
+    yield [
+      'spec.clusterIP',
+      clusterIP ? 'is not the first of clusterIPs: write the same' : missing(`write ${clusterIPs[0]}`),
+    ];
+  if (clusterIPs.length > 1)
+    yield ['spec.clusterIPs[1]', isHeadless ? "can't follow None: remove it" : addressMistake(clusterIPs[1]!)];
+  yield* repeats('spec.clusterIPs', clusterIPs, 'an IP family', familyIn);
+  yield* each('spec.ipFamilies', ipFamilies, (family) => oneOf(family, 'IPv4', 'IPv6'));
+  yield* repeats('spec.ipFamilies', ipFamilies, 'an IP family');
+  yield ['spec.ipFamilyPolicy', oneOf(ipFamilyPolicy, 'SingleStack', 'PreferDualStack', 'RequireDualStack')];
+  if (Math.max(clusterIPs.length, ipFamilies.length) > 1 && policyOf(spec) === 'SingleStack') {
+    const cure = 'two IP families need PreferDualStack or RequireDualStack';
+    yield ['spec.ipFamilyPolicy', ipFamilyPolicy ? `is SingleStack: ${cure}` : missing(cure)];
+  }
+  for (const [index, address] of (isHeadless || !clusterIP ? [] : [clusterIP, ...clusterIPs.slice(1)]).entries()) {
+    const [family, written] = [familyIn(address), ipFamilies[index]];
+    yield [`spec.ipFamilies[${index}]`, written && written !== family && `is not that of ${address}: write ${family}`];
+  }
+}
+
+/** The `ipFamilyPolicy` of a new Service. */
+export const policyOf = ({ ipFamilyPolicy, clusterIP, selector }: ServiceSpec): string =>
+  ipFamilyPolicy ?? (clusterIP === 'None' && !selector ? 'RequireDualStack' : 'SingleStack');

@@ -1,0 +1,170 @@
+/** The tree of a document, in which each part knows its place in the text. */
+import type { Tick } from '../tick.ts';
+import { YamlError } from './cursor.ts';
+import { resolved } from './resolve.ts';
+import { deepest, depthMistake, Tokens, type TokenType } from './tokens.ts';
+
+export type Scalar = string | number | boolean | null;
+
+export type Pair = readonly [key: YamlNode, value: YamlNode];
+
+export type YamlNode = { readonly start: number } & (
+  | { readonly kind: 'scalar'; readonly end: number; readonly value: Scalar; readonly isMerge?: true }
+  | { readonly kind: 'list'; readonly items: readonly YamlNode[] }
+  | { readonly kind: 'map'; readonly pairs: readonly Pair[] }
+  | { readonly kind: 'alias'; readonly target: YamlNode }
+);
+
+/**
+ * Reads a document of YAML.
+ * @param tick called for each node
+ * @returns its tree, and where text follows that kubectl ignores
+ * @throws YamlError
+ */
+export function yamlTree(text: string, tick?: Tick): { readonly root: YamlNode; readonly ignored?: number } {
+  const control = text.search(notPrintable);
+  if (control >= 0) throw new YamlError(control, 'a control character: remove it');
+  return new Parser(text, tick).document();
+}
+
+const notPrintable = /[^\t\n\r -~\u0085\u00a0-\ufffd]/;
+
+class Parser {
+  readonly #tokens: Tokens;
+  readonly #tick: Tick | undefined;
+  /** Without a node while that is being read. */
+  readonly #anchors = new Map<string, { node?: YamlNode }>();
+  #depth = 0;
+
+  constructor(text: string, tick: Tick | undefined) {
+    this.#tokens = new Tokens(text);
+    this.#tick = tick;
+  }
+
+  document(): { readonly root: YamlNode; readonly ignored?: number } {
+    const isExplicit = this.#pass('---');
+    const root = isExplicit ? this.#optional(true, false, 'end', '---', '...') : this.#optional(true, false, 'end');
+    const next = this.#tokens.peek();
+    if (next.type !== '---' && next.type !== '...')
+      return next.type === 'end' ? { root } : { root, ignored: next.start };
+    this.#tokens.take();
+    try {
+      if (this.#is('end')) return { root };
+    } catch {
+      // kubectl does not read that far.
+    }
+    return { root, ignored: next.start };
+  }
+
+  #is(...types: readonly TokenType[]): boolean {
+    return types.includes(this.#tokens.peek().type);
+  }
+
+  #pass(type: TokenType): boolean {
+    return this.#tokens.peek().type === type && this.#tokens.take() !== undefined;
+  }
+
+  #fail(message: string): never {
+    throw new YamlError(this.#tokens.peek().start, message);
+  }
+
+  #empty(): YamlNode {
+    const { start } = this.#tokens.peek();
+    return { kind: 'scalar', start, end: start, value: null };
+  }
+
+  /** A node, which is empty if one of some tokens comes next. */
+  #optional(isBlock: boolean, isInMap: boolean, ...ends: readonly TokenType[]): YamlNode {
+    return this.#is(...ends) ? this.#empty() : this.#node(isBlock, isInMap);
+  }
+
+  /** @param isInMap whether a list may follow that is not indented */
+  #node(isBlock: boolean, isInMap = false): YamlNode {
+    this.#tick?.();
+    if (this.#is('*')) return this.#alias();
+    if (++this.#depth > deepest) this.#fail(depthMistake);
+    let tag = this.#is('!') ? this.#tokens.take().text : undefined;
+    const anchor: { node?: YamlNode } | undefined = this.#is('&') ? {} : undefined;
+    if (anchor) this.#anchors.set(this.#tokens.take().text, anchor);
+    if (tag === undefined && this.#is('!')) tag = this.#tokens.take().text;
+    const node = this.#collection(isBlock, isInMap) ?? this.#scalar(tag, anchor !== undefined);
+    if (anchor) anchor.node = node;
+    this.#depth--;
+    return node;
+  }
+
+  #alias(): YamlNode {
+    const { start, text: name } = this.#tokens.take();
+    const anchor = this.#anchors.get(name);
+    if (anchor?.node) return { kind: 'alias', start, target: anchor.node };
+    const mistake = anchor
+      ? `within its own anchor &${name}: no value can contain itself`
+      : `without an anchor &${name} before it in the same document`;
+    throw new YamlError(start, `has the alias *${name} ${mistake}`);
+  }
+
+  #scalar(tag: string | undefined, isAnchored: boolean): YamlNode {
+    const isThere = this.#is('plain', 'text');
+    if (!isThere && tag === undefined && !isAnchored) this.#fail('a value is missing here');
+    const { start } = this.#tokens.peek();
+    const { type, text, end } = isThere ? this.#tokens.take() : { type: 'plain', text: '', end: start };
+    if (type === 'text' && tag === undefined) return { kind: 'scalar', start, end, value: text };
+    const value = resolved(text, tag);
+    if (value === undefined) throw new YamlError(start, `${text} is no ${tag}`);
+    const isMerge = text === '<<' && [undefined, '!', '!!merge'].includes(tag);
+    return isMerge ? { kind: 'scalar', start, end, value, isMerge } : { kind: 'scalar', start, end, value };
+  }
+
+  #collection(isBlock: boolean, isInMap: boolean): YamlNode | undefined {
+    const { type, start } = this.#tokens.peek();
+    if (type === '-' && isInMap) return { kind: 'list', start, items: this.#entries('-', '?', ':', 'outdent') };
+    if (!(type === '[' || type === '{' || (isBlock && (type === 'list' || type === 'map')))) return undefined;
+    this.#tokens.take();
+    if (type === '[') return { kind: 'list', start, items: this.#between(']', () => this.#flowItem()) };
+    if (type === '{') return { kind: 'map', start, pairs: this.#between('}', () => this.#flowPair('}')) };
+    const node: YamlNode =
+      type === 'list'
+        ? { kind: 'list', start, items: this.#entries('-', 'outdent') }
+        : { kind: 'map', start, pairs: this.#pairs() };
+    if (!this.#pass('outdent'))
+      this.#fail(
+        `this is no ${type === 'list' ? 'entry of the list' : 'key of the map'} above: check indentation and quotes`,
+      );
+    return node;
+  }
+
+  #entries(...ends: readonly TokenType[]): readonly YamlNode[] {
+    const items: YamlNode[] = [];
+    while (this.#pass('-')) items.push(this.#optional(true, false, ...ends));
+    return items;
+  }
+
+  #pairs(): readonly Pair[] {
+    const pairs: Pair[] = [];
+    const part = () => this.#optional(true, true, '?', ':', 'outdent');
+    while (this.#pass('?')) pairs.push([part(), this.#pass(':') ? part() : this.#empty()]);
+    return pairs;
+  }
+
+  /** The entries up to a closing bracket. */
+  #between<T>(end: ']' | '}', entry: () => T): readonly T[] {
+    const entries: T[] = [];
+    while (!this.#pass(end)) {
+      if (this.#is('end')) this.#fail(`a ${end} is missing`);
+      entries.push(entry());
+      if (!this.#is(end) && !this.#pass(',')) this.#fail(`a comma or a ${end} is missing before this`);
+    }
+    return entries;
+  }
+
+  #flowItem(): YamlNode {
+    const { type, start } = this.#tokens.peek();
+    return type === '?' ? { kind: 'map', start, pairs: [this.#flowPair(']')] } : this.#node(false);
+  }
+
+  #flowPair(end: ']' | '}'): Pair {
+    if (!this.#pass('?')) return [this.#node(false), this.#empty()];
+    const key = this.#optional(false, false, ':', ',', end);
+    return [key, this.#pass(':') ? this.#optional(false, false, ',', end) : this.#empty()];
+  }
+}

@@ -1,0 +1,48 @@
+/** What a scalar without quotes means to kubectl: `no` is false, `010` is 8, `1_000` is 1000, and `1:30` and dates stay text. */
+
+const words = new Map<string, boolean | number | null>([
+  ...spellings('y yes true on').map((word) => [word, true] as const),
+  ...spellings('n no false off').map((word) => [word, false] as const),
+  ...['', '~', ...spellings('null')].map((word) => [word, null] as const),
+  ...['.nan', '.NaN', '.NAN'].map((word) => [word, Number.NaN] as const),
+  ...['.', '+.', '-.'].flatMap((start) => spellings('inf').map((word) => [start + word, Infinity] as const)),
+]);
+
+function spellings(list: string): readonly string[] {
+  return list.split(' ').flatMap((word) => [word, word.toUpperCase(), word[0]!.toUpperCase() + word.slice(1)]);
+}
+
+function plainValue(text: string): string | number | boolean | null {
+  const word = words.get(text);
+  if (word !== undefined) return word;
+  if (!/^[-+.\d]/.test(text)) return text;
+  // After a leading dot, an underscore must stand between digits.
+  if (text.startsWith('.') && /(?<!\d)_|_(?!\d)/.test(text)) return text;
+  const digits = text.replaceAll('_', '');
+  const [, sign, whole] = /^([-+]?)(0x[\da-f]+|0o?[0-7]+|0b[01]+)$/i.exec(digits) ?? [];
+  const size = whole === undefined ? Infinity : Number(whole.replace(/^0(?=\d)/, '0o'));
+  if (size <= (sign === '' ? 2 ** 64 : 2 ** 63)) return sign === '-' ? 0 - size : size;
+  const isNumber = /^[-+]?(?:\.\d+|\d+(?:\.\d*)?)(?:e[-+]?\d+)?$/i.test(digits) && Number.isFinite(Number(digits));
+  return isNumber ? Number(digits) + 0 : text;
+}
+
+/** The value of a scalar that is plain or has a tag; `undefined` if it is not what the tag says. */
+export function resolved(text: string, tag: string | undefined): string | number | boolean | null | undefined {
+  if (tag === undefined) return plainValue(text);
+  const name = /^!(?:!(.*)|<tag:yaml\.org,2002:(.*)>)$/.exec(tag)?.slice(1).join('');
+  const value = plainValue(text);
+  switch (name) {
+    case 'bool':
+      return typeof value === 'boolean' ? value : undefined;
+    case 'int':
+      return Number.isInteger(value) && !text.includes('.') ? value : undefined;
+    case 'float':
+      return typeof value === 'number' ? value : undefined;
+    case 'null':
+      return value === null ? value : undefined;
+    case 'binary':
+      return /^[\w+/=\r\n]*$/.test(text) ? Buffer.from(text, 'base64').toString() : undefined;
+    default:
+      return text;
+  }
+}

@@ -1,0 +1,94 @@
+/** The value that kubectl sends for the tree of a document, and the way back from a field to its node. */
+import { YamlError } from './cursor.ts';
+import type { Pair, YamlNode } from './nodes.ts';
+import { deepest, depthMistake } from './tokens.ts';
+
+/** A key that a map has twice. */
+export interface RepeatedKey {
+  readonly name: string;
+  readonly first: number;
+  readonly again: number;
+}
+
+/** How many more values aliases may stand for. */
+export interface Allowance {
+  values: number;
+}
+
+const behind = (node: YamlNode): YamlNode => (node.kind === 'alias' ? node.target : node);
+
+/** The value of a tree. Of a repeated key the last one counts, also if `<<` repeats it. @throws YamlError */
+export function sentValue(root: YamlNode, allowance: Allowance): { value: unknown; repeated: readonly RepeatedKey[] } {
+  const repeated: RepeatedKey[] = [];
+  /** @param alias the place of the outermost alias that leads here */
+  const convert = (node: YamlNode, depth: number, alias: number | undefined): unknown => {
+    if (alias !== undefined && --allowance.values < 0) throw new YamlError(alias, 'has too many aliases');
+    if (depth > deepest) throw new YamlError(alias ?? node.start, depthMistake);
+    if (node.kind === 'alias') return convert(node.target, depth, alias ?? node.start);
+    if (node.kind === 'list') return node.items.map((item) => convert(item, depth + 1, alias));
+    if (node.kind === 'scalar') {
+      if (typeof node.value !== 'number' || Number.isFinite(node.value)) return node.value;
+      throw new YamlError(node.start, 'a number that JSON does not have: put it in quotes');
+    }
+    const members: (readonly [string, unknown])[] = [];
+    const places = new Map<string, number>();
+    for (const [key, value] of node.pairs) {
+      if (key.kind === 'scalar' && key.isMerge) {
+        for (const map of mergedMaps(value))
+          for (const member of Object.entries(convert(map, depth + 1, alias) as object)) members.push(member);
+        continue;
+      }
+      const name = nameOf(key);
+      const first = places.get(name);
+      if (first !== undefined && alias === undefined) repeated.push({ name, first, again: key.start });
+      places.set(name, key.start);
+      members.push([name, convert(value, depth + 1, alias)]);
+    }
+    return Object.fromEntries(members);
+  };
+  return { value: convert(root, 0, undefined), repeated };
+}
+
+/** The maps after `<<`, the one that wins last. */
+function mergedMaps(value: YamlNode): readonly YamlNode[] {
+  const maps = value.kind === 'list' ? value.items.toReversed() : [value];
+  if (maps.every((each) => behind(each).kind === 'map')) return maps;
+  throw new YamlError(value.start, '<< takes a map or a list of maps');
+}
+
+function nameOf(key: YamlNode): string {
+  const node = behind(key);
+  if (node.kind !== 'scalar' || node.value === null)
+    throw new YamlError(key.start, 'a key is missing here, or it is no text: put it in quotes');
+  const { value } = node;
+  return typeof value === 'number' && !Number.isInteger(value) ? String(Number(value.toPrecision(7))) : String(value);
+}
+
+/**
+ * Follows a path as far as it is written in the text itself. A key with dots takes several steps.
+ * @returns the last node; where its field begins: at its key in a map, at itself in a list; and whether that is the whole path
+ */
+export function follow(
+  root: YamlNode,
+  path: readonly (string | number)[],
+): { readonly node: YamlNode; readonly start: number; readonly isWhole: boolean } {
+  let [node, start, rest] = [root, root.start, path];
+  while (rest.length > 0) {
+    const found = step(node, rest);
+    if (!found) break;
+    [node, start, rest] = [found.pair[1], found.pair[0].start, rest.slice(found.steps)];
+  }
+  return { node, start, isWhole: rest.length === 0 };
+}
+
+function step(node: YamlNode, path: readonly (string | number)[]): { pair: Pair; steps: number } | undefined {
+  const item = node.kind === 'list' && typeof path[0] === 'number' ? node.items[path[0]] : undefined;
+  if (item) return { pair: [item, item], steps: 1 };
+  if (node.kind !== 'map') return undefined;
+  for (let steps = path.length; steps > 0; steps--) {
+    const name = path.slice(0, steps).join('.');
+    const pair = node.pairs.findLast(([key]) => key.kind === 'scalar' && String(key.value) === name);
+    if (pair) return { pair, steps };
+  }
+  return undefined;
+}
