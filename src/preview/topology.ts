@@ -275,7 +275,7 @@ function problemIn(object: StoredObject | undefined, partial = false): { readonl
 export function planOverlay(title: string, { objects, pods }: Plan, after: Topology): PlanOverlay {
   const losses = pods.filter(({ loss }) => loss);
   const text = ({ namespace, pods: names, effect }: PodChange) =>
-    `${names.length === 1 ? `Pod ${namespace}/${names[0]}:` : `${names.length} pods of namespace ${namespace}`} ${effect}.`;
+    `${names.length === 1 ? `Pods of namespace ${namespace} (only ${names[0]})` : `${names.length} pods of namespace ${namespace}`} ${effect}.`;
   const placed = new Set<PodChange>();
   const changes = objects.flatMap(({ object, action, problem }): readonly PlanChange[] => {
     const [kind = '', ...path] = object.split('/');

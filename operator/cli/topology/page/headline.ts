@@ -91,7 +91,8 @@ function planHeadline(view: View, { title, notes, gains, changes }: PlanOverlay)
     soft(`if ${title} is applied${warnings > 0 ? `; check ${plural(warnings, 'change')} first` : ''}`),
     ...notes.map((note) => `<p>${mark('risk')} ${esc(note)}</p>`),
     `<ol class="list">${rows.join('')}</ol>`,
-    ...gains.map((gain) => `<p>${mark('good')} ${esc(gain)}</p>`),
+    // An opened port is among them, so they get no mark of approval.
+    ...gains.map((gain) => `<p>${changeMark({ op: 'change' })} ${esc(gain)}</p>`),
   ].join('');
 }
 
