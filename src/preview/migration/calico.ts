@@ -18,7 +18,7 @@ import {
 import { anyOverlap, isIn, networkOf, noBgp, rangesOf, selectorFrom } from './values.ts';
 import { migrateLimits, needsName, targetsOf, Workloads } from './workloads.ts';
 
-const settings = 'Give subnetes install the settings that you need, for example the MTU.';
+const settings = 'Write the settings that you need into the NetworkConfig, for example the MTU and spec.encryption.';
 const staged = 'Calico does not enforce it. subnetes plan shows what a policy would change.';
 const unused = 'No rule that was converted selects it. Write its networks into the policies that need them.';
 const choosePool = `No Subnet selects these pods. Add the IPPool to these files, or write the selectors. For a Service, give the pool a serviceSelector such as ${poolLabel}.`;

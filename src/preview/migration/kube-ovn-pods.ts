@@ -116,7 +116,20 @@ function migrateIp(pods: Pods, ip: Source): void {
   const isReserved = ip.labels[`${prefix}ip_reserved`] === 'true' || spec.at('nodeName').peek === '';
   if (subnet === joinSubnet || (spec.at('podType').peek === '' && !isReserved)) {
     if (target.name !== '') pods.networks.use(subnet, namespace);
-    ip.unneeded(newAddress);
+    const { networks, workloads } = pods;
+    const source = networks.subnet(subnet);
+    // Its pod has named the Subnet, and these files can't show how.
+    if (
+      source &&
+      isPrimary(source) &&
+      !networks.serving(namespace).includes(subnet) &&
+      workloads.in(namespace).length === 0
+    )
+      ip.leave(
+        `Subnet ${subnet} does not select its pod, which would start in another one. Add the workloads of namespace ${namespace} to these files.`,
+        true,
+      );
+    else ip.unneeded(newAddress);
     return;
   }
   const source = pods.networks.subnet(subnet);

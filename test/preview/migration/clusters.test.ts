@@ -129,6 +129,13 @@ describe('a migration from Kube-OVN', () => {
     ]);
   });
 
+  it('says so when only an IP shows that a pod has named a Subnet', () => {
+    const ip = kubeOvn(
+      'kind: IP, metadata: {name: a.green}, spec: {podName: a, namespace: green, subnet: blue, nodeName: n1}',
+    );
+    assert.deepEqual(opening(migrate('kube-ovn', [...tenants, ...ip])), ['IP/a.green']);
+  });
+
   it("keeps a user's Vpc called default apart from the installation's", () => {
     const own = migrate(
       'kube-ovn',
