@@ -25,7 +25,8 @@ export const cilium: Plugin = {
   groups: /^cilium\.io$/,
   keys: /^([\w.-]+\.)?cilium\.io\/|^io\.cilium[./]|^io\.kubernetes\.pod\.namespace$/,
   configMaps: {
-    'cilium-config': 'Only the ranges of pods are read. Write other settings into the NetworkConfig, for example spec.encryption.',
+    'cilium-config':
+      'Only the ranges of pods are read. Write other settings into the NetworkConfig, for example spec.encryption.',
   },
   kinds: {
     CiliumBGPAdvertisement: noBgp,
