@@ -16,6 +16,7 @@ describe('replacing the bundled Open vSwitch', function () {
   this.timeout(180_000);
   let node: OvnImageNode;
   let pod: readonly Daemon[];
+  let controller: Daemon;
   const pods: string[] = [];
   const words = (line: string) => node.exec(...line.split(' '));
 
@@ -69,7 +70,7 @@ describe('replacing the bundled Open vSwitch', function () {
     await node.exec('ovs-vsctl', 'set', 'Open_vSwitch', '.', ...chassis.map((each) => `external_ids:${each}`));
     // ovn-controller 25.03.0 can crash when it starts before ovn-northd has filled the database, and no kubelet restarts it here.
     await words('ovn-nbctl --wait=sb sync');
-    await node.script('controller');
+    controller = await node.script('controller');
     // Connection tracking, a group and a meter are on the way.
     await words('ovn-nbctl ls-add s -- acl-add s to-lport 1 ip allow-related -- qos-add s from-lport 1 ip rate=100000');
     await words('ovn-nbctl lb-add both 10.0.0.100:7000 10.0.0.2:7000 udp -- ls-lb-add s both');
@@ -104,6 +105,25 @@ describe('replacing the bundled Open vSwitch', function () {
   it('loses none either when the last pod saved no flows, as in earlier releases', async () => {
     const forget = () => rm(join(node.root, 'run/subnetes-openvswitch/flows'), { recursive: true });
     assert.match(await replaceUnderTraffic(forget), /restored the flows of: no bridge$/m);
+  });
+
+  it('gets Ready again when ovn-controller is replaced at the same time, and nothing changes in the databases', async () => {
+    const isReady = (name: string) =>
+      node.exec(`/usr/lib/subnetes/${name}-ready.sh`).then(
+        () => true,
+        () => false,
+      );
+    controller.signal('SIGTERM');
+    await eventually('ovn-controller has exited', 30, async () => !controller.running);
+    assert.equal(await isReady('controller'), false);
+    controller = await node.script('controller');
+    await eventually('ovn-controller answers', 30, () =>
+      words('ovs-appctl -t /run/ovn/ovn-controller.ctl version').catch(() => ''),
+    );
+    await endPod();
+    assert.equal(await isReady('switch'), false);
+    await startPod();
+    for (const name of ['switch', 'controller']) await eventually(`${name} is Ready`, 60, () => isReady(name));
   });
 
   it('serves new pods afterwards', async () => {

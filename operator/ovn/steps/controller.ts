@@ -16,8 +16,14 @@ import {
 /** Exists once this ovn-controller has installed its flows; the readiness probe asks for it. It stays while the databases are down, as the flows do. */
 const installed = '/run/ovn/ovn-controller.installed';
 
-/** ovn-controller writes this key of br-int when Open vSwitch has confirmed its flows (ovn-controller(8)). */
-const revision = 'ovn-nb-cfg';
+/**
+ * Whether this process has sent flows to br-int, and br-int has flows. `ovn-nb-cfg` of br-int can't tell: if Open vSwitch restarts before it has
+ * confirmed a revision, ovn-controller never asks again.
+ */
+async function hasInstalledFlows(): Promise<boolean> {
+  const memory = await appctl(controls.controller, 'memory/show').catch(() => '');
+  return /ofctrl_installed_flow_usage-KB:[1-9]/.test(memory) && (await hasFlows());
+}
 
 /** Before the daemon starts. */
 export async function prepareController(): Promise<void> {
@@ -26,11 +32,7 @@ export async function prepareController(): Promise<void> {
   await refuseForeignSwitch();
   // ovn-controller deletes the flows that it finds after this many milliseconds; until then it computes the new ones.
   const wait = (await hasFlows()) || (await isBeingReplaced()) ? 8000 : 0;
-  await vsctl(
-    ...['--no-wait', 'set', 'Open_vSwitch', '.', `external_ids:ovn-ofctrl-wait-before-clear=${wait}`],
-    // What the last process confirmed says nothing about the next.
-    ...['--', '--if-exists', 'remove', 'Bridge', 'br-int', 'external_ids', revision],
-  );
+  await vsctl('--no-wait', 'set', 'Open_vSwitch', '.', `external_ids:ovn-ofctrl-wait-before-clear=${wait}`);
 }
 
 /** While the daemon starts, until its flows are in effect. */
@@ -42,7 +44,7 @@ export async function awaitController(): Promise<void> {
 async function trouble(): Promise<string | undefined> {
   const state = await appctl(controls.controller, 'connection-status').catch(() => undefined);
   if (state === undefined) return 'ovn-controller does not answer';
-  if ((await setting('Bridge', 'br-int', `external_ids:${revision}`)) !== '') return undefined;
+  if (await hasInstalledFlows()) return undefined;
   if ((await setting('Open_vSwitch', '.', '_uuid')) === '') return 'the database of Open vSwitch does not answer';
   if (!(await isConfigured())) return undefined;
   return state === 'connected'
