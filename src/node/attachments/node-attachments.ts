@@ -1,4 +1,5 @@
 /** A node's ports in Vpcs: the interfaces, addresses and routes that its kernel must have for them. */
+
 import { defaultName, type NodeNetworkHostNetwork } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import type { HostNetwork } from '../../model/host-networks.ts';
@@ -7,6 +8,7 @@ import { isPhysical } from '../../model/physical.ts';
 import { formatAddress, parseAddress } from '../../net/address.ts';
 import { contains, formatCidr, overlaps, parseCidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
+import { reportedChassis } from '../../topology/addressing/chassis-names.ts';
 import { attachedVpcs, configOf, joinNetworkOf } from '../../topology/addressing/join-network.ts';
 import { fallbackMtu, subnetNetwork } from '../../topology/addressing/subnets.ts';
 import type { AgentInputs } from '../facts.ts';
@@ -157,5 +159,5 @@ function withPrefix(
 /** The name of a node's chassis: by default the node's own. A derivation of its own, so that other changes of a NodeNetwork concern no pod. */
 export const chassisOfNode: Derivation<Inputs, string> = {
   name: 'chassisOfNode',
-  compute: (world, node) => world.get('NodeNetwork', node)?.chassis ?? node,
+  compute: (world, node) => world.derive(reportedChassis, node) ?? node,
 };

@@ -87,20 +87,35 @@ const usedNetworks: Derivation<Inputs, readonly UsedNetwork[]> = {
   },
 };
 
-/** Canonical addresses at which nodes reach the API server and the OVN databases. */
+/**
+ * Canonical addresses at which nodes reach the API server and the OVN databases. Services lose such an address, so the word of one node is not
+ * enough where others report too. An agent sees only its own report, and keeps its own servers free.
+ */
 export const serverAddresses: Derivation<
   Inputs,
   readonly { readonly address: string; readonly use: 'APIServer' | 'Database' }[]
 > = {
   name: 'serverAddresses',
-  compute: (world) =>
-    world
+  compute(world) {
+    const keyOf = ({ cidr, use }: NodeNetworkHostNetwork): string => `${cidr} ${use}`;
+    const reports = world
+      .all('NodeNetwork')
+      .map((node) => world.derive(reportedNetworks, node))
+      .filter((list) => list.length > 0);
+    const witnesses = new Map<string, number>();
+    for (const list of reports)
+      for (const key of new Set(list.map(keyOf))) witnesses.set(key, (witnesses.get(key) ?? 0) + 1);
+    const named = new Set(world.derive(centralAddresses, '').map(keyOf));
+    const isSure = (key: string) => named.has(key) || (witnesses.get(key) ?? 0) >= Math.min(2, reports.length);
+    return world
       .derive(usedNetworks, '')
+      .filter((each) => isSure(keyOf(each)))
       .flatMap(({ use, range }) =>
         use === 'APIServer' || use === 'Database'
           ? [{ address: formatAddress({ family: range.family, value: range.first }), use }]
           : [],
-      ),
+      );
+  },
 };
 
 /** Those of the API server. */
