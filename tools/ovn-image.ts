@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { defaultOvnImage } from '../operator/install/ovn.ts';
-import { type Architecture, DebianPrograms, ownArchitecture } from './debian-programs.ts';
+import { type Architecture, DebianPrograms, type ImageSuite, ownArchitecture } from './debian-programs.ts';
 import { type BuiltImage, cachedImage } from './image-cache.ts';
 import { makeRoot } from './image-root.ts';
 import { imageNodeVersion, nodeBinary } from './node-binary.ts';
@@ -69,7 +69,7 @@ const commands = [
 const scripts = new URL('../operator/ovn/image/', import.meta.url);
 
 /** The programs in TypeScript, by the names of their bundles beside the scripts. */
-const entryPoints = { steps: 'operator/ovn/steps/main.ts' };
+const entryPoints = { steps: 'operator/ovn/steps/main.ts', relay: 'operator/ovn/relay/main.ts' };
 
 async function bundle() {
   const { outputFiles } = await build({
@@ -79,24 +79,27 @@ async function bundle() {
     bundle: true,
     platform: 'node',
     target: 'node20',
+    // What reads kubeconfigs: these programs use their pod's token.
+    external: ['@kubernetes/client-node', 'yaml'],
     write: false,
   });
   return outputFiles;
 }
 
-/** Finds or makes the image. */
+/** Finds or makes the image. @param suite another Debian release than the product's, for tests of upgrades; it becomes part of the tag */
 export async function ovnImage(
   log: (line: string) => void = () => {},
   architecture: Architecture = ownArchitecture,
+  suite?: ImageSuite,
 ): Promise<BuiltImage> {
   const files = (await readdir(scripts)).sort().map((name) => new URL(name, scripts));
   return cachedImage({
-    name: defaultOvnImage,
+    name: suite === undefined ? defaultOvnImage : `${defaultOvnImage}-${suite}`,
     architecture,
     log,
     versions: [imageNodeVersion, ...(await bundle()).map(({ text }) => text)],
     sources: [...files, new URL(import.meta.url)],
-    fill: (root) => fillOvnRoot(root, architecture, log),
+    fill: (root) => fillOvnRoot(root, architecture, log, suite),
   });
 }
 
@@ -105,8 +108,9 @@ export async function fillOvnRoot(
   root: string,
   architecture: Architecture = ownArchitecture,
   log: (line: string) => void = () => {},
+  suite?: ImageSuite,
 ): Promise<void> {
-  const debian = await DebianPrograms.unpack([...Object.keys(programs), 'libstdc++6'], architecture, log);
+  const debian = await DebianPrograms.unpack([...Object.keys(programs), 'libstdc++6'], architecture, log, suite);
   await makeRoot(root);
   await debian.copyPrograms(root, Object.values(programs).flat());
   for (const folder of ['usr/share/ovn', 'usr/share/openvswitch']) await debian.copySchemas(root, folder);

@@ -89,7 +89,7 @@ export function chartFiles(schemas: readonly KindSchema[]): ReadonlyMap<string, 
     ],
     [
       'templates/subnetes.yaml',
-      `${rightNamespace}${rightLeaseTimes}${toTemplate(all.filter((manifest) => !isDefinition(manifest)))}`,
+      `${rightNamespace}${rightLeaseTimes}${withOwnSecret(toTemplate(all.filter((manifest) => !isDefinition(manifest))))}`,
     ],
     ['templates/ovn.yaml', ovn()],
     ['templates/network.yaml', network()],
@@ -97,6 +97,13 @@ export function chartFiles(schemas: readonly KindSchema[]): ReadonlyMap<string, 
     ['templates/NOTES.txt', notes],
   ]);
 }
+
+/** The controller's rule for Secrets, as rbac.ts limits it for the bundled OVN. */
+const withOwnSecret = (template: string): string =>
+  template.replace(
+    /^ +- secrets\n( +)verbs:\n +- get$/m,
+    '$&\n{{- if .Values.ovn.databaseNodes }}\n$1resourceNames:\n$1  - ovn\n{{- end }}',
+  );
 
 const chart = {
   apiVersion: 'v2',

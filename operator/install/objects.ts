@@ -34,7 +34,7 @@ export function installation(schemas: readonly KindSchema[], settings: InstallSe
       },
     },
     ...(crds?.enabled === false ? [] : schemas.map((schema) => withLabels(customResourceDefinition(schema)))),
-    ...rbac(),
+    ...rbac(settings.ovn?.databaseNodes !== undefined),
     ...admissionPolicies(),
     ...(apiServer === undefined ? [] : [apiServerAddress(apiServer)]),
     ...(settings.ovn?.databaseNodes === undefined ? [] : bundledOvn(settings.ovn, settings)),

@@ -1,30 +1,67 @@
-/** The workload that issues the certificates of the bundled OVN. */
+/** The workload that issues the certificates of the bundled OVN, and the rights by which nodes ask it for theirs. */
 import { systemNamespace } from '../../src/api/group.ts';
+import { certificatesHealthPort, chassisAccount, chassisSigner } from '../ovn/identities.ts';
 import type { Manifest } from './manifest.ts';
+import { onDatabaseNodes } from './ovn-central.ts';
 import { metadataOf, ovnPrograms, priorityClassName, unprivileged } from './ovn-workloads.ts';
-import { controllerSettings, inNodeNetwork, linuxNodes, programContainer, pullSecrets } from './programs.ts';
-import type { InstallSettings } from './settings.ts';
+import { inNodeNetwork, linuxNodes, programContainer, programDefaults, pullSecrets } from './programs.ts';
+import type { BundledOvnSettings, InstallSettings } from './settings.ts';
 
-/** The program that issues the certificates. Nothing but it can write Secrets. */
-export function certificates(install: InstallSettings): readonly Manifest[] {
+const rbac = 'rbac.authorization.k8s.io';
+const rule = (group: string, resources: readonly string[], verbs: readonly string[]) => ({
+  apiGroups: [group],
+  resources,
+  verbs,
+});
+const read = ['get', 'list', 'watch'];
+const requests = 'certificatesigningrequests';
+
+/** A role of a ServiceAccount, and its binding. */
+function granted(account: string, kind: 'Role' | 'ClusterRole', rules: readonly object[]): readonly Manifest[] {
+  const own = metadataOf(account);
+  const metadata = kind === 'Role' ? own : { name: `subnetes-${account}`, labels: own.labels };
+  return [
+    { apiVersion: `${rbac}/v1`, kind, metadata, rules },
+    {
+      apiVersion: `${rbac}/v1`,
+      kind: `${kind}Binding`,
+      metadata,
+      roleRef: { apiGroup: rbac, kind, name: metadata.name },
+      subjects: [{ kind: 'ServiceAccount', name: account, namespace: systemNamespace }],
+    },
+  ];
+}
+
+const unreachable = 'node.kubernetes.io/unreachable';
+
+/** It follows the databases to tainted nodes, but never runs on one that is down: new nodes wait for it. */
+const tolerations = [
+  ...programDefaults.controller.tolerations.filter(({ key }) => key !== unreachable),
+  { operator: 'Exists', effect: 'NoSchedule' },
+  // It matches no taint. Without it the API server adds one that does, and the scheduler may choose such a node.
+  { key: unreachable, operator: 'Equal', value: 'never', effect: 'NoExecute' },
+];
+
+/** The program that issues the certificates. It reads the authorities' keys, so it runs only where the databases do. */
+export function certificates(settings: BundledOvnSettings, install: InstallSettings): readonly Manifest[] {
   const metadata = metadataOf(ovnPrograms.certificates);
   const { name } = metadata;
-  const rbac = 'rbac.authorization.k8s.io';
   return [
     { apiVersion: 'v1', kind: 'ServiceAccount', metadata },
-    {
-      apiVersion: `${rbac}/v1`,
-      kind: 'Role',
-      metadata,
-      rules: [{ apiGroups: [''], resources: ['secrets'], verbs: ['get', 'list', 'watch', 'create', 'update'] }],
-    },
-    {
-      apiVersion: `${rbac}/v1`,
-      kind: 'RoleBinding',
-      metadata,
-      roleRef: { apiGroup: rbac, kind: 'Role', name },
-      subjects: [{ kind: 'ServiceAccount', name, namespace: systemNamespace }],
-    },
+    ...granted(name, 'Role', [
+      rule('', ['secrets'], [...read, 'create', 'update']),
+      // For the order of upgrades.
+      rule('', ['pods'], ['list', 'delete']),
+      rule('apps', ['daemonsets', 'controllerrevisions'], read),
+    ]),
+    ...granted(name, 'ClusterRole', [
+      rule('', ['nodes'], read),
+      rule('certificates.k8s.io', [requests], read),
+      rule('certificates.k8s.io', [`${requests}/approval`, `${requests}/status`], ['update']),
+      { ...rule('certificates.k8s.io', ['signers'], ['approve', 'sign']), resourceNames: [chassisSigner] },
+    ]),
+    { apiVersion: 'v1', kind: 'ServiceAccount', metadata: metadataOf(chassisAccount) },
+    ...granted(chassisAccount, 'ClusterRole', [rule('certificates.k8s.io', [requests], ['create', 'get'])]),
     {
       apiVersion: 'apps/v1',
       kind: 'Deployment',
@@ -42,12 +79,17 @@ export function certificates(install: InstallSettings): readonly Manifest[] {
             ...inNodeNetwork,
             priorityClassName,
             nodeSelector: linuxNodes,
-            // With all taints tolerated, it could be placed on a node that is down, and would stay there.
-            tolerations: controllerSettings(install).tolerations,
+            affinity: onDatabaseNodes(settings),
+            tolerations,
             securityContext: { runAsNonRoot: true, runAsUser: 65532, seccompProfile: { type: 'RuntimeDefault' } },
             containers: [
               {
                 ...programContainer('ovn', install),
+                readinessProbe: {
+                  httpGet: { host: '127.0.0.1', port: certificatesHealthPort, path: '/readyz' },
+                  periodSeconds: 2,
+                  timeoutSeconds: 5,
+                },
                 resources: { requests: { cpu: '5m', memory: '60Mi' } },
                 securityContext: unprivileged,
               },

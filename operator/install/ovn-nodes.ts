@@ -1,4 +1,5 @@
 /** The workloads of the bundled OVN on every node: Open vSwitch, ovn-controller, and what removes them. */
+import { chassisAccount, trustSecret } from '../ovn/identities.ts';
 import {
   folderVolume,
   type NodeProgram,
@@ -9,7 +10,7 @@ import {
   unprivileged,
   writesNodeFolders,
 } from './ovn-workloads.ts';
-import { nodePaths } from './programs.ts';
+import { apiServerEnvironment, nodePaths } from './programs.ts';
 import type { BundledOvnSettings } from './settings.ts';
 
 /** A rollout goes to the next node only when this script succeeds. */
@@ -49,22 +50,28 @@ export function openVSwitch(settings: BundledOvnSettings): NodeProgram {
 
 /** ovn-controller of each node. It is no part of the switch's pod: its replacement costs no packet. */
 export function ovnController(settings: BundledOvnSettings): NodeProgram {
-  const mounts = ['certificates', 'openvswitch-sockets', 'sockets'] as const;
+  const mounts = ['certificates', 'chassis', 'openvswitch-sockets', 'sockets'] as const;
+  const container = ovnContainer(settings, 'ovn-controller', ['controller.sh'], mounts);
   return {
     name: ovnPrograms.controller,
     minReadySeconds,
     pod: {
+      // For the certificate of its chassis.
+      serviceAccountName: chassisAccount,
+      automountServiceAccountToken: true,
       securityContext: writesNodeFolders,
       containers: [
         {
-          ...ovnContainer(settings, 'ovn-controller', ['controller.sh'], mounts),
+          ...container,
+          env: [...container.env, ...apiServerEnvironment],
           ...readyBy('controller-ready.sh'),
           resources: { requests: { cpu: '50m', memory: '50Mi' } },
           securityContext: { ...unprivileged, capabilities: { drop: ['ALL'], add: ['NET_ADMIN'] } },
         },
       ],
       volumes: [
-        secretVolume('ovn-nodes'),
+        secretVolume(trustSecret),
+        folderVolume('chassis', ovnPaths.chassis),
         folderVolume('openvswitch-sockets', nodePaths.openVSwitch),
         folderVolume('sockets', ovnPaths.sockets),
       ],

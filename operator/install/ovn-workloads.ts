@@ -1,7 +1,7 @@
 /** What the workloads of the bundled OVN share: names, folders, containers, and the frame of a DaemonSet. */
 import packageFile from '../../package.json' with { type: 'json' };
 import { systemNamespace } from '../../src/api/group.ts';
-import { certificatesComponent, type IdentityName } from '../ovn/identities.ts';
+import { certificatesComponent, type IdentityName, type trustSecret } from '../ovn/identities.ts';
 import { installationLabels, type Manifest } from './manifest.ts';
 import { componentLabel, containerBasics, inNodeNetwork, onEveryNode, pullSecrets } from './programs.ts';
 import type { BundledOvnSettings, InstallSettings } from './settings.ts';
@@ -23,6 +23,8 @@ export const ovnPaths = {
   data: '/var/lib/subnetes',
   databases: '/var/lib/subnetes/ovn',
   openVSwitch: '/var/lib/subnetes/openvswitch',
+  /** The key and the certificate of the node's chassis. */
+  chassis: '/var/lib/subnetes/chassis',
   sockets: '/run/ovn',
   /** Emptied by a reboot, which is how the start scripts notice one. */
   boot: '/run/subnetes-openvswitch',
@@ -48,6 +50,8 @@ export const unprivileged = {
 /** Where the volumes are in the containers: where Debian's programs look for them. */
 const mountPaths = {
   certificates: '/etc/ovn-certificates',
+  chassis: '/var/lib/ovn-chassis',
+  relay: '/run/ovn-relay',
   databases: '/var/lib/ovn',
   sockets: '/run/ovn',
   /** ovsdb-server writes a file there when it starts. */
@@ -83,7 +87,7 @@ export function ovnContainer(
   };
 }
 
-export const secretVolume = (secretName: IdentityName) => ({
+export const secretVolume = (secretName: IdentityName | typeof trustSecret) => ({
   name: 'certificates',
   secret: { secretName, defaultMode: 0o400 },
 });
@@ -109,7 +113,11 @@ export function daemonSet({ name, pod, minReadySeconds = 0 }: NodeProgram, insta
     spec: {
       selector: { matchLabels: metadata.labels },
       minReadySeconds,
-      updateStrategy: { type: 'RollingUpdate', rollingUpdate: { maxUnavailable: 1 } },
+      // operator/ovn/upgrader.ts replaces the pods of ovn-central, after those of the nodes.
+      updateStrategy:
+        name === ovnPrograms.central
+          ? { type: 'OnDelete' }
+          : { type: 'RollingUpdate', rollingUpdate: { maxUnavailable: 1 } },
       template: {
         metadata: { labels: metadata.labels },
         spec: {

@@ -24,7 +24,7 @@ export function bundledOvn(settings: BundledOvnSettings, install: InstallSetting
   if (count !== 1 && count !== 3)
     throw new TypeError(`${count} nodes for the databases: name one or three, so that a majority can decide`);
   return [
-    ...certificates(install),
+    ...certificates(settings, install),
     ...[central, openVSwitch, ovnController].map((program) => daemonSet(program(settings), install)),
   ];
 }

@@ -273,9 +273,14 @@ export const inNodeNetwork = {
   terminationGracePeriodSeconds: 15,
 } as const;
 
+/** These override the ClusterIP that the kubelet sets. */
+export const apiServerEnvironment = ['host', 'port'].map((key) => ({
+  name: `KUBERNETES_SERVICE_${key.toUpperCase()}`,
+  valueFrom: { configMapKeyRef: { name: apiServerConfigMap, key, optional: true } },
+}));
+
 /** The container of a program of the image; a program is run by its name. */
 export function programContainer(name: string, settings: InstallSettings) {
-  const apiServer = (key: string) => ({ configMapKeyRef: { name: apiServerConfigMap, key, optional: true } });
   return {
     name,
     image: settings.image ?? defaultImage,
@@ -283,9 +288,7 @@ export function programContainer(name: string, settings: InstallSettings) {
     command: ['node', '--enable-source-maps', ...(memoryFlags[name] ?? []), programInImage(name)],
     env: [
       { name: 'NODE_NAME', valueFrom: { fieldRef: { fieldPath: 'spec.nodeName' } } },
-      // These override the ClusterIP that the kubelet sets.
-      { name: 'KUBERNETES_SERVICE_HOST', valueFrom: apiServer('host') },
-      { name: 'KUBERNETES_SERVICE_PORT', valueFrom: apiServer('port') },
+      ...apiServerEnvironment,
       ...Object.entries(name === 'agent' ? agentEnvironment : {}).map(([key, value]) => ({ name: key, value })),
     ],
   };

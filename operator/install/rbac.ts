@@ -4,6 +4,7 @@
 import { kinds } from '../../src/api/generated/kinds.ts';
 import { group, serviceAccounts, systemNamespace } from '../../src/api/group.ts';
 import type { KindDescriptor } from '../../src/api/resource.ts';
+import type { IdentityName } from '../ovn/identities.ts';
 import { installationLabels, type Manifest } from './manifest.ts';
 
 /** A rule of a role (rbac.authorization.k8s.io/v1 `PolicyRule`). */
@@ -11,6 +12,7 @@ export interface PolicyRule {
   readonly apiGroups: readonly string[];
   readonly resources: readonly string[];
   readonly verbs: readonly string[];
+  readonly resourceNames?: readonly string[];
 }
 
 const read = ['get', 'list', 'watch'];
@@ -87,8 +89,12 @@ export const agentRules: readonly PolicyRule[] = [
   discovery,
 ];
 
+/** With the bundled OVN the controller reads its own Secret only: the authorities' keys are in the same namespace. */
+const withOwnSecret = (rule: PolicyRule): PolicyRule =>
+  rule.resources.includes('secrets') ? { ...rule, resourceNames: ['ovn' satisfies IdentityName] } : rule;
+
 /** The roles and their bindings. */
-export function rbac(): readonly Manifest[] {
+export function rbac(hasBundledOvn = false): readonly Manifest[] {
   return [
     serviceAccount(serviceAccounts.controller),
     serviceAccount(serviceAccounts.agent),
@@ -98,7 +104,7 @@ export function rbac(): readonly Manifest[] {
       apiVersion: 'rbac.authorization.k8s.io/v1',
       kind: 'Role',
       metadata: { name: 'subnetes-controller', namespace: systemNamespace, labels: installationLabels },
-      rules: ownNamespaceRules,
+      rules: hasBundledOvn ? ownNamespaceRules.map(withOwnSecret) : ownNamespaceRules,
     },
     {
       apiVersion: 'rbac.authorization.k8s.io/v1',

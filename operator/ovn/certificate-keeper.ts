@@ -6,8 +6,10 @@
 import { systemNamespace } from '../../src/api/group.ts';
 import { type KubeClient, KubeError, type KubeObject, Reflector, type ResourceType } from '../../src/kube/index.ts';
 import type { Log } from '../../src/log.ts';
-import { authoritySecret, type IdentityName, identities } from './identities.ts';
-import { type Authorities, createAuthorities, issue, renewalTime } from './issue.ts';
+import type { TlsMaterial } from '../../src/ovsdb/index.ts';
+import { authoritySecret, type IdentityName, identities, trustSecret } from './identities.ts';
+import { type Authorities, createAuthorities, issue } from './issue.ts';
+import { renewalTime } from './lifetime.ts';
 
 /** A Secret as far as it is used here. */
 export interface Secret extends KubeObject {
@@ -32,9 +34,23 @@ export interface CertificateKeeperOptions {
 /** The only writer of the Secrets. */
 export class CertificateKeeper {
   readonly #options: CertificateKeeperOptions;
+  #inEffect: Authorities | undefined;
 
   constructor(options: CertificateKeeperOptions) {
     this.#options = options;
+  }
+
+  /** The authorities, once all Secrets agree with them. */
+  get authorities(): Authorities | undefined {
+    return this.#inEffect;
+  }
+
+  /** What the Secret of an identity holds now. @throws Error while it is not issued */
+  async materialOf(name: IdentityName): Promise<TlsMaterial> {
+    const secret = await this.#read(name, AbortSignal.timeout(10_000));
+    const [ca, cert, key] = ['ca.crt', 'tls.crt', 'tls.key'].map((file) => textOf(secret, file));
+    if (!ca || !cert || !key) throw new Error(`Secret ${name} is not issued yet`);
+    return { ca, cert, key };
   }
 
   /** Keeps the Secrets until the signal is given. @throws what the API server refuses, and the signal's reason */
@@ -67,6 +83,8 @@ export class CertificateKeeper {
         await woken;
       }
     } finally {
+      // Clears the timer.
+      wake();
       await reflector.stop();
     }
   }
@@ -84,6 +102,11 @@ export class CertificateKeeper {
       const { certificate, key } = await issue(authorities, name);
       await this.#write(name, { ...wanted, 'tls.crt': certificate, 'tls.key': key }, present, signal);
     }
+    const trust = await this.#read(trustSecret, signal);
+    const files = { 'ca.crt': authorities.central.certificate, 'nodes.crt': authorities.nodes.certificate };
+    if (Object.entries(files).some(([file, text]) => textOf(trust, file) !== text))
+      await this.#write(trustSecret, files, trust, signal);
+    this.#inEffect = authorities;
   }
 
   async #authorities(signal: AbortSignal): Promise<Authorities> {
@@ -137,7 +160,7 @@ export class CertificateKeeper {
 
 /** The authorities that the holder of an identity trusts, by the names of the files. */
 function trusted({ central, nodes }: Authorities, name: IdentityName): Readonly<Record<string, string>> {
-  // All servers have certificates of the central authority; of the databases only the southbound one lets nodes in.
+  // All servers have certificates of the central authority; only the relay lets nodes in.
   const servers = { 'ca.crt': central.certificate };
   return name === 'ovn-central' ? { ...servers, 'clients.crt': central.certificate + nodes.certificate } : servers;
 }

@@ -1,26 +1,39 @@
 /**
- * The identities of the bundled OVN. Two authorities sign them, so that a node's certificate opens the southbound database and never the
- * northbound one, which describes the whole network.
+ * The identities of the bundled OVN. Two authorities sign them, so that a node's certificate opens only the relay of the southbound database,
+ * which gives it a role, and never a member of a database.
  */
 
-/** Name of the Secret with the keys of both authorities. */
+/** Name of the Secret with the keys of both authorities. No pod mounts it. */
 export const authoritySecret = 'ovn-authority';
 
-/** Secrets with a certificate each: `ca.crt`, `tls.crt`, `tls.key`. */
+/** Name of the Secret that all nodes mount. It has no key: `ca.crt` and `nodes.crt` are the certificates of the two authorities. */
+export const trustSecret = 'ovn-trust';
+
+/** Secrets with a certificate of the central authority each: `ca.crt`, `tls.crt`, `tls.key`. */
 export const identities = {
   /** The controller, and the administrator's tools. */
-  ovn: { commonName: 'subnetes-controller', authority: 'central' },
-  /** The database servers and ovn-northd. `clients.crt` holds both authorities. */
-  'ovn-central': { commonName: 'ovn-central', authority: 'central' },
-  /** The ovn-controller of every node. */
-  'ovn-nodes': { commonName: 'ovn-controller', authority: 'nodes' },
+  ovn: { commonName: 'subnetes-controller' },
+  /** The database servers, the relay and ovn-northd. `clients.crt` holds both authorities. */
+  'ovn-central': { commonName: 'ovn-central' },
 } as const;
 
 /** Name of a Secret of {@link identities}. */
 export type IdentityName = keyof typeof identities;
 
-/** Who signs. */
-export type AuthorityName = (typeof identities)[IdentityName]['authority'];
+/** Who signs: `nodes` the certificates of chassis, `central` all others. */
+export type AuthorityName = 'central' | 'nodes';
 
 /** `app.kubernetes.io/component` of the program that issues the certificates, and of its Secrets. */
 export const certificatesComponent = 'ovn-certificates';
+
+/** Its health port, on loopback. */
+export const certificatesHealthPort = 9466;
+
+/** `signerName` of the CertificateSigningRequests by which nodes get the certificates of their chassis. */
+export const chassisSigner = 'subnetes.io/ovn-chassis';
+
+/** The ServiceAccount that may ask for them. */
+export const chassisAccount = 'ovn-controller';
+
+/** Ports of OVN_Southbound on the database nodes: the relay has the role `ovn-controller`, and the member takes no node's certificate. */
+export const southboundPorts = { relay: 6642, member: 6645 } as const;

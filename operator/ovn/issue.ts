@@ -8,6 +8,9 @@ import {
   KeyUsageFlags,
   KeyUsagesExtension,
   PemConverter,
+  Pkcs10CertificateRequest,
+  Pkcs10CertificateRequestGenerator,
+  type PublicKey,
   X509Certificate,
   X509CertificateGenerator,
 } from '@peculiar/x509';
@@ -53,14 +56,47 @@ export async function createAuthorities(now = Date.now()): Promise<Authorities> 
 }
 
 /** Issues a certificate with a new key; it is good for both ends of a connection. */
-export async function issue(authorities: Authorities, name: IdentityName, now = Date.now()): Promise<KeyPair> {
-  const { commonName, authority } = identities[name];
-  const issuer = authorities[authority];
+export async function issue({ central }: Authorities, name: IdentityName, now = Date.now()): Promise<KeyPair> {
   const keys = await webcrypto.subtle.generateKey(algorithm, true, [...usages]);
+  const ends = [ExtendedKeyUsage.clientAuth, ExtendedKeyUsage.serverAuth];
+  const certificate = await sign(central, identities[name].commonName, keys.publicKey, ends, now);
+  return { certificate, key: await exportKey(keys.privateKey) };
+}
+
+/** Issues the certificate of a chassis, for clients only. The role `ovn-controller` takes its common name for the chassis's. */
+export const issueChassis = ({ nodes }: Authorities, chassis: string, key: PublicKey, now = Date.now()) =>
+  sign(nodes, chassis, key, [ExtendedKeyUsage.clientAuth], now);
+
+/** A new key, and a request for its certificate (PKCS #10), as PEM texts. */
+export async function createRequest(name: string): Promise<{ readonly request: string; readonly key: string }> {
+  const keys = await webcrypto.subtle.generateKey(algorithm, true, [...usages]);
+  const options = { name: [{ CN: [name] }], keys, signingAlgorithm: algorithm };
+  const request = await Pkcs10CertificateRequestGenerator.create(options);
+  return { request: `${request.toString('pem')}\n`, key: await exportKey(keys.privateKey) };
+}
+
+/** The public key of a request; `undefined` unless its sender has the private one. */
+export async function requestedKey(text: string): Promise<PublicKey | undefined> {
+  try {
+    const request = new Pkcs10CertificateRequest(text);
+    return (await request.verify()) ? request.publicKey : undefined;
+  } catch {
+    // Not a request, or one of an unknown algorithm.
+    return undefined;
+  }
+}
+
+async function sign(
+  issuer: KeyPair,
+  commonName: string,
+  publicKey: PublicKey | webcrypto.CryptoKey,
+  ends: readonly ExtendedKeyUsage[],
+  now: number,
+): Promise<string> {
   const certificate = await X509CertificateGenerator.create({
-    subject: `CN=${commonName}`,
+    subject: [{ CN: [commonName] }],
     issuer: new X509Certificate(issuer.certificate).subject,
-    publicKey: keys.publicKey,
+    publicKey,
     signingKey: await importKey(issuer.key),
     signingAlgorithm: algorithm,
     notBefore: new Date(now - clockSkew),
@@ -68,16 +104,10 @@ export async function issue(authorities: Authorities, name: IdentityName, now = 
     serialNumber: serialNumber(),
     extensions: [
       new KeyUsagesExtension(KeyUsageFlags.digitalSignature, true),
-      new ExtendedKeyUsageExtension([ExtendedKeyUsage.clientAuth, ExtendedKeyUsage.serverAuth]),
+      new ExtendedKeyUsageExtension([...ends]),
     ],
   });
-  return { certificate: pem(certificate), key: await exportKey(keys.privateKey) };
-}
-
-/** When a certificate is to be replaced: two thirds of its life are over. @throws Error for a text that is no certificate */
-export function renewalTime(certificate: string): number {
-  const { notBefore, notAfter } = new X509Certificate(certificate);
-  return notBefore.getTime() + ((notAfter.getTime() - notBefore.getTime()) * 2) / 3;
+  return pem(certificate);
 }
 
 // RFC 5280 wants a positive number.

@@ -1,10 +1,14 @@
-/** The program that keeps the certificates of the bundled OVN. */
+/** The program that keeps the certificates of the bundled OVN, orders its upgrades, and deletes stale chassis. */
 import { loadConnection } from '../../src/kube/connection.ts';
-import { KubeClient } from '../../src/kube/index.ts';
+import { KubeClient, Reflector } from '../../src/kube/index.ts';
 import { componentLabel } from '../install/programs.ts';
-import { commonFlags, createLog, onShutdown, readFlags } from '../process/index.ts';
+import { commonFlags, createLog, HealthServer, onShutdown, readFlags } from '../process/index.ts';
 import { CertificateKeeper } from './certificate-keeper.ts';
-import { certificatesComponent } from './identities.ts';
+import { ChassisSigner } from './chassis-signer.ts';
+import { certificatesComponent, certificatesHealthPort } from './identities.ts';
+import { StaleChassis } from './stale-chassis.ts';
+import { Upgrader } from './upgrader.ts';
+import { type Node, nodes as nodeType, readinessOf } from './workloads.ts';
 
 const { values } = readFlags('ovn', {
   summary: 'Issues and renews the certificates of the bundled OVN.',
@@ -27,10 +31,28 @@ const client = new KubeClient(
   await loadConnection({ kubeconfig: values.kubeconfig, userAgent: 'subnetes-ovn-certificates' }),
   { fieldManager: 'subnetes-ovn-certificates' },
 );
-new CertificateKeeper({ client, labels: { [componentLabel]: certificatesComponent }, log })
-  .run(stopping.signal)
-  .catch((error: unknown) => {
-    if (stopping.signal.aborted) return;
-    log.error('can not go on', { error });
-    shutdown.end('it failed', 1);
-  });
+const nodes: Reflector<Node> = new Reflector<Node>(client, nodeType, {
+  log,
+  project: (node) => {
+    const { name, uid, resourceVersion } = node.metadata;
+    const conditions = [readinessOf(node)].filter((each) => each !== undefined);
+    return { apiVersion: 'v1', kind: 'Node', metadata: { name, uid, resourceVersion }, status: { conditions } };
+  },
+  onEvent: ({ type }) => type === 'delete' && stale.look(),
+});
+const keeper = new CertificateKeeper({ client, labels: { [componentLabel]: certificatesComponent }, log });
+const signer = new ChassisSigner({ client, authorities: () => keeper.authorities, log });
+const upgrader = new Upgrader({ client, nodes, log });
+const ownNode = process.env.NODE_NAME ?? '';
+const stale = new StaleChassis({ client, nodes, ownNode, tls: () => keeper.materialOf('ovn'), log });
+const ready = {
+  secrets: () => (keeper.authorities ? undefined : 'the certificates are not issued yet'),
+  watches: () => (signer.isReady && upgrader.isReady && nodes.complete ? undefined : 'the first lists are not read'),
+};
+await new HealthServer({ host: '127.0.0.1', port: certificatesHealthPort, ready }).start();
+for (const part of [nodes, signer, upgrader, stale]) part.start();
+keeper.run(stopping.signal).catch((error: unknown) => {
+  if (stopping.signal.aborted) return;
+  log.error('can not go on', { error });
+  shutdown.end('it failed', 1);
+});

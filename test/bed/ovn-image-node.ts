@@ -1,12 +1,29 @@
 // A node without Kubernetes on which the scripts of the bundled OVN run: a network namespace, and the files of the image as their root.
-import { mkdir } from 'node:fs/promises';
+import assert from 'node:assert/strict';
+import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import {
+  type Authorities,
+  createAuthorities,
+  createRequest,
+  issue,
+  issueChassis,
+  type KeyPair,
+  requestedKey,
+} from '../../operator/ovn/issue.ts';
 import { run } from '../../tools/command.ts';
 import { fillOvnRoot } from '../../tools/ovn-image.ts';
 import { BedLedger } from './bed-ledger.ts';
 import { Daemon } from './processes.ts';
 
 const enter = `for folder in proc sys dev; do mount --rbind /$folder "$0/$folder"; done; exec chroot "$0" "$@"`;
+
+/** The key and the certificate that a node gets for its chassis. */
+export async function chassisPair(authorities: Authorities, node: string): Promise<KeyPair> {
+  const { request, key } = await createRequest(node);
+  const publicKey = (await requestedKey(request)) ?? assert.fail('the request has no key');
+  return { certificate: await issueChassis(authorities, node, publicKey), key };
+}
 
 /** Such a node. All its containers share one root, as they share the node's folders in a cluster. */
 export class OvnImageNode {
@@ -15,17 +32,38 @@ export class OvnImageNode {
   readonly netns = `${this.manifest.prefix}-node`;
   readonly #env: Readonly<Record<string, string>>;
 
-  private constructor(datapath: string) {
-    this.#env = { DATAPATH: datapath, NODE_NAME: 'n1', NODE_ADDRESS: '192.0.2.5' };
+  readonly authorities: Authorities;
+
+  private constructor(datapath: string, authorities: Authorities) {
+    this.authorities = authorities;
+    this.#env = { DATAPATH: datapath, NODE_NAME: 'n1', NODE_ADDRESS: '192.0.2.5', MEMBERS: '192.0.2.5' };
   }
 
   static async create(datapath: 'kernel' | 'userspace'): Promise<OvnImageNode> {
-    const node = new OvnImageNode(datapath);
+    const node = new OvnImageNode(datapath, await createAuthorities());
     await mkdir(node.root);
     await Promise.all([fillOvnRoot(node.root), node.addNetns('node')]);
     for (const folder of 'run/openvswitch run/ovn run/subnetes-openvswitch var/lib/openvswitch proc sys dev'.split(' '))
       await mkdir(join(node.root, folder), { recursive: true });
+    await node.#writeCertificates();
     return node;
+  }
+
+  /** What the kubelet mounts, and the certificate that the node has got earlier. */
+  async #writeCertificates(): Promise<void> {
+    const { central, nodes } = this.authorities;
+    const [server, own] = [await issue(this.authorities, 'ovn-central'), await chassisPair(this.authorities, 'n1')];
+    for (const folder of ['etc/ovn-certificates', 'var/lib/ovn-chassis', 'var/lib/ovn', 'run/ovn-relay'])
+      await mkdir(join(this.root, folder), { recursive: true });
+    for (const [name, text] of Object.entries({
+      'ca.crt': central.certificate,
+      'nodes.crt': nodes.certificate,
+      'clients.crt': central.certificate + nodes.certificate,
+      'tls.crt': server.certificate,
+      'tls.key': server.key,
+    }))
+      await writeFile(join(this.root, 'etc/ovn-certificates', name), text);
+    await writeFile(join(this.root, 'var/lib/ovn-chassis/chassis.pem'), own.certificate + own.key);
   }
 
   /** Makes a network namespace that is removed with the node, and returns its name. */

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { run } from '../../tools/command.ts';
 import type { Bed } from '../bed/bed.ts';
 import { systemNamespace } from '../bed/bed-kubernetes.ts';
-import { bundledImages } from '../bed/bundled.ts';
+import { bundledImages, rolledOut } from '../bed/bundled.ts';
 import { distribution } from '../bed/distribution.ts';
 import { builtRelease } from '../bed/release.ts';
 import { runSubnetes } from '../bed/subnetes.ts';
@@ -25,7 +25,7 @@ const firewalls: Readonly<Record<string, Readonly<Record<'on' | 'reload' | 'off'
   n1: {
     on: `ufw allow 10250/tcp
       ufw allow from ${nodes} to any port 6081 proto udp
-      ufw allow from ${nodes} to any port 6641:6644 proto tcp
+      ufw allow from ${nodes} to any port 6641:6645 proto tcp
       ufw --force enable
       systemctl enable ufw`,
     reload: 'ufw reload',
@@ -134,7 +134,9 @@ describe('Subnetes on servers', function () {
       for (const name of (await bed.kubectl('-n', systemNamespace, 'get', 'daemonset,deployment', '-o', 'name'))
         .trim()
         .split('\n'))
-        await bed.kubectl('-n', systemNamespace, 'rollout', 'status', name, '--timeout=140s');
+        if (!name.endsWith('/ovn-central'))
+          await bed.kubectl('-n', systemNamespace, 'rollout', 'status', name, '--timeout=140s');
+      await eventually('the databases are replaced', 140, () => rolledOut(bed, 'ovn-central'));
       await works(30);
     });
     assert.deepEqual(lost, []);

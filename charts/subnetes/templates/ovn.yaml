@@ -32,6 +32,22 @@ rules:
       - watch
       - create
       - update
+  - apiGroups:
+      - ""
+    resources:
+      - pods
+    verbs:
+      - list
+      - delete
+  - apiGroups:
+      - apps
+    resources:
+      - daemonsets
+      - controllerrevisions
+    verbs:
+      - get
+      - list
+      - watch
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
@@ -48,6 +64,104 @@ roleRef:
 subjects:
   - kind: ServiceAccount
     name: ovn-certificates
+    namespace: subnetes-system
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: subnetes-ovn-certificates
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: ovn-certificates
+rules:
+  - apiGroups:
+      - ""
+    resources:
+      - nodes
+    verbs:
+      - get
+      - list
+      - watch
+  - apiGroups:
+      - certificates.k8s.io
+    resources:
+      - certificatesigningrequests
+    verbs:
+      - get
+      - list
+      - watch
+  - apiGroups:
+      - certificates.k8s.io
+    resources:
+      - certificatesigningrequests/approval
+      - certificatesigningrequests/status
+    verbs:
+      - update
+  - apiGroups:
+      - certificates.k8s.io
+    resources:
+      - signers
+    verbs:
+      - approve
+      - sign
+    resourceNames:
+      - subnetes.io/ovn-chassis
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: subnetes-ovn-certificates
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: ovn-certificates
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: subnetes-ovn-certificates
+subjects:
+  - kind: ServiceAccount
+    name: ovn-certificates
+    namespace: subnetes-system
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: ovn-controller
+  namespace: subnetes-system
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: ovn-controller
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: subnetes-ovn-controller
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: ovn-controller
+rules:
+  - apiGroups:
+      - certificates.k8s.io
+    resources:
+      - certificatesigningrequests
+    verbs:
+      - create
+      - get
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: subnetes-ovn-controller
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: ovn-controller
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: subnetes-ovn-controller
+subjects:
+  - kind: ServiceAccount
+    name: ovn-controller
     namespace: subnetes-system
 ---
 apiVersion: apps/v1
@@ -83,8 +197,40 @@ spec:
       priorityClassName: system-node-critical
       nodeSelector:
         kubernetes.io/os: linux
+      affinity:
+        nodeAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            nodeSelectorTerms:
+{{- range .Values.ovn.databaseNodes }}
+              - matchFields:
+                  - key: metadata.name
+                    operator: In
+                    values:
+                      - {{ .name }}
+{{- end }}
       tolerations:
-{{- toYaml .Values.controller.tolerations | nindent 8 }}
+        - key: node.kubernetes.io/not-ready
+          operator: Exists
+        - key: node.kubernetes.io/network-unavailable
+          operator: Exists
+        - key: node.cloudprovider.kubernetes.io/uninitialized
+          operator: Exists
+        - key: node.cluster.x-k8s.io/uninitialized
+          operator: Exists
+        - key: node-role.kubernetes.io/control-plane
+          operator: Exists
+        - key: node-role.kubernetes.io/master
+          operator: Exists
+        - key: node-role.kubernetes.io/etcd
+          operator: Exists
+        - key: CriticalAddonsOnly
+          operator: Exists
+        - operator: Exists
+          effect: NoSchedule
+        - key: node.kubernetes.io/unreachable
+          operator: Equal
+          value: never
+          effect: NoExecute
       securityContext:
         runAsNonRoot: true
         runAsUser: 65532
@@ -118,6 +264,13 @@ spec:
                   name: api-server
                   key: port
                   optional: true
+          readinessProbe:
+            httpGet:
+              host: 127.0.0.1
+              port: 9466
+              path: /readyz
+            periodSeconds: 2
+            timeoutSeconds: 5
           resources:
             requests:
               cpu: 5m
@@ -144,9 +297,7 @@ spec:
       app.kubernetes.io/component: ovn-central
   minReadySeconds: 5
   updateStrategy:
-    type: RollingUpdate
-    rollingUpdate:
-      maxUnavailable: 1
+    type: OnDelete
   template:
     metadata:
       labels:
@@ -316,6 +467,51 @@ spec:
           imagePullPolicy: {{ .Values.image.pullPolicy }}
 {{- end }}
           terminationMessagePolicy: FallbackToLogsOnError
+        - name: relay
+          image: {{ .Values.ovn.image | default (printf "subnetes-ovn:%s" .Chart.AppVersion) }}
+          command:
+            - /usr/lib/subnetes/relay.sh
+          env:
+            - name: NODE_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: spec.nodeName
+            - name: NODE_ADDRESS
+              valueFrom:
+                fieldRef:
+                  fieldPath: status.hostIP
+            - name: MEMBERS
+              value: {{ range $index, $node := .Values.ovn.databaseNodes }}{{ if $index }} {{ end }}{{ $node.address }}{{ end }}
+            - name: DATAPATH
+              value: userspace
+          volumeMounts:
+            - name: certificates
+              mountPath: /etc/ovn-certificates
+              readOnly: true
+            - name: sockets
+              mountPath: /run/ovn
+            - name: relay
+              mountPath: /run/ovn-relay
+          readinessProbe:
+            exec:
+              command:
+                - /usr/lib/subnetes/relay-ready.sh
+            periodSeconds: 5
+            timeoutSeconds: 6
+          resources:
+            requests:
+              cpu: 50m
+              memory: 150Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+{{- if .Values.image.pullPolicy }}
+          imagePullPolicy: {{ .Values.image.pullPolicy }}
+{{- end }}
+          terminationMessagePolicy: FallbackToLogsOnError
       volumes:
         - name: certificates
           secret:
@@ -330,6 +526,8 @@ spec:
             path: /run/ovn
             type: DirectoryOrCreate
         - name: temporary
+          emptyDir: {}
+        - name: relay
           emptyDir: {}
 ---
 apiVersion: apps/v1
@@ -494,7 +692,8 @@ spec:
         kubernetes.io/os: linux
       tolerations:
         - operator: Exists
-      automountServiceAccountToken: false
+      automountServiceAccountToken: true
+      serviceAccountName: ovn-controller
       securityContext:
         seLinuxOptions:
           type: spc_t
@@ -516,10 +715,24 @@ spec:
               value: {{ range $index, $node := .Values.ovn.databaseNodes }}{{ if $index }} {{ end }}{{ $node.address }}{{ end }}
             - name: DATAPATH
               value: userspace
+            - name: KUBERNETES_SERVICE_HOST
+              valueFrom:
+                configMapKeyRef:
+                  name: api-server
+                  key: host
+                  optional: true
+            - name: KUBERNETES_SERVICE_PORT
+              valueFrom:
+                configMapKeyRef:
+                  name: api-server
+                  key: port
+                  optional: true
           volumeMounts:
             - name: certificates
               mountPath: /etc/ovn-certificates
               readOnly: true
+            - name: chassis
+              mountPath: /var/lib/ovn-chassis
             - name: openvswitch-sockets
               mountPath: /run/openvswitch
             - name: sockets
@@ -549,8 +762,12 @@ spec:
       volumes:
         - name: certificates
           secret:
-            secretName: ovn-nodes
+            secretName: ovn-trust
             defaultMode: 256
+        - name: chassis
+          hostPath:
+            path: /var/lib/subnetes/chassis
+            type: DirectoryOrCreate
         - name: openvswitch-sockets
           hostPath:
             path: /run/openvswitch
@@ -588,6 +805,22 @@ rules:
       - watch
       - create
       - update
+  - apiGroups:
+      - ""
+    resources:
+      - pods
+    verbs:
+      - list
+      - delete
+  - apiGroups:
+      - apps
+    resources:
+      - daemonsets
+      - controllerrevisions
+    verbs:
+      - get
+      - list
+      - watch
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
@@ -604,6 +837,104 @@ roleRef:
 subjects:
   - kind: ServiceAccount
     name: ovn-certificates
+    namespace: subnetes-system
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: subnetes-ovn-certificates
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: ovn-certificates
+rules:
+  - apiGroups:
+      - ""
+    resources:
+      - nodes
+    verbs:
+      - get
+      - list
+      - watch
+  - apiGroups:
+      - certificates.k8s.io
+    resources:
+      - certificatesigningrequests
+    verbs:
+      - get
+      - list
+      - watch
+  - apiGroups:
+      - certificates.k8s.io
+    resources:
+      - certificatesigningrequests/approval
+      - certificatesigningrequests/status
+    verbs:
+      - update
+  - apiGroups:
+      - certificates.k8s.io
+    resources:
+      - signers
+    verbs:
+      - approve
+      - sign
+    resourceNames:
+      - subnetes.io/ovn-chassis
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: subnetes-ovn-certificates
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: ovn-certificates
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: subnetes-ovn-certificates
+subjects:
+  - kind: ServiceAccount
+    name: ovn-certificates
+    namespace: subnetes-system
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: ovn-controller
+  namespace: subnetes-system
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: ovn-controller
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: subnetes-ovn-controller
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: ovn-controller
+rules:
+  - apiGroups:
+      - certificates.k8s.io
+    resources:
+      - certificatesigningrequests
+    verbs:
+      - create
+      - get
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: subnetes-ovn-controller
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: ovn-controller
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: subnetes-ovn-controller
+subjects:
+  - kind: ServiceAccount
+    name: ovn-controller
     namespace: subnetes-system
 ---
 apiVersion: apps/v1
@@ -639,8 +970,40 @@ spec:
       priorityClassName: system-node-critical
       nodeSelector:
         kubernetes.io/os: linux
+      affinity:
+        nodeAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            nodeSelectorTerms:
+{{- range .Values.ovn.databaseNodes }}
+              - matchFields:
+                  - key: metadata.name
+                    operator: In
+                    values:
+                      - {{ .name }}
+{{- end }}
       tolerations:
-{{- toYaml .Values.controller.tolerations | nindent 8 }}
+        - key: node.kubernetes.io/not-ready
+          operator: Exists
+        - key: node.kubernetes.io/network-unavailable
+          operator: Exists
+        - key: node.cloudprovider.kubernetes.io/uninitialized
+          operator: Exists
+        - key: node.cluster.x-k8s.io/uninitialized
+          operator: Exists
+        - key: node-role.kubernetes.io/control-plane
+          operator: Exists
+        - key: node-role.kubernetes.io/master
+          operator: Exists
+        - key: node-role.kubernetes.io/etcd
+          operator: Exists
+        - key: CriticalAddonsOnly
+          operator: Exists
+        - operator: Exists
+          effect: NoSchedule
+        - key: node.kubernetes.io/unreachable
+          operator: Equal
+          value: never
+          effect: NoExecute
       securityContext:
         runAsNonRoot: true
         runAsUser: 65532
@@ -674,6 +1037,13 @@ spec:
                   name: api-server
                   key: port
                   optional: true
+          readinessProbe:
+            httpGet:
+              host: 127.0.0.1
+              port: 9466
+              path: /readyz
+            periodSeconds: 2
+            timeoutSeconds: 5
           resources:
             requests:
               cpu: 5m
@@ -700,9 +1070,7 @@ spec:
       app.kubernetes.io/component: ovn-central
   minReadySeconds: 5
   updateStrategy:
-    type: RollingUpdate
-    rollingUpdate:
-      maxUnavailable: 1
+    type: OnDelete
   template:
     metadata:
       labels:
@@ -872,6 +1240,51 @@ spec:
           imagePullPolicy: {{ .Values.image.pullPolicy }}
 {{- end }}
           terminationMessagePolicy: FallbackToLogsOnError
+        - name: relay
+          image: {{ .Values.ovn.image | default (printf "subnetes-ovn:%s" .Chart.AppVersion) }}
+          command:
+            - /usr/lib/subnetes/relay.sh
+          env:
+            - name: NODE_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: spec.nodeName
+            - name: NODE_ADDRESS
+              valueFrom:
+                fieldRef:
+                  fieldPath: status.hostIP
+            - name: MEMBERS
+              value: {{ range $index, $node := .Values.ovn.databaseNodes }}{{ if $index }} {{ end }}{{ $node.address }}{{ end }}
+            - name: DATAPATH
+              value: kernel
+          volumeMounts:
+            - name: certificates
+              mountPath: /etc/ovn-certificates
+              readOnly: true
+            - name: sockets
+              mountPath: /run/ovn
+            - name: relay
+              mountPath: /run/ovn-relay
+          readinessProbe:
+            exec:
+              command:
+                - /usr/lib/subnetes/relay-ready.sh
+            periodSeconds: 5
+            timeoutSeconds: 6
+          resources:
+            requests:
+              cpu: 50m
+              memory: 150Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+{{- if .Values.image.pullPolicy }}
+          imagePullPolicy: {{ .Values.image.pullPolicy }}
+{{- end }}
+          terminationMessagePolicy: FallbackToLogsOnError
       volumes:
         - name: certificates
           secret:
@@ -886,6 +1299,8 @@ spec:
             path: /run/ovn
             type: DirectoryOrCreate
         - name: temporary
+          emptyDir: {}
+        - name: relay
           emptyDir: {}
 ---
 apiVersion: apps/v1
@@ -1060,7 +1475,8 @@ spec:
         kubernetes.io/os: linux
       tolerations:
         - operator: Exists
-      automountServiceAccountToken: false
+      automountServiceAccountToken: true
+      serviceAccountName: ovn-controller
       securityContext:
         seLinuxOptions:
           type: spc_t
@@ -1082,10 +1498,24 @@ spec:
               value: {{ range $index, $node := .Values.ovn.databaseNodes }}{{ if $index }} {{ end }}{{ $node.address }}{{ end }}
             - name: DATAPATH
               value: kernel
+            - name: KUBERNETES_SERVICE_HOST
+              valueFrom:
+                configMapKeyRef:
+                  name: api-server
+                  key: host
+                  optional: true
+            - name: KUBERNETES_SERVICE_PORT
+              valueFrom:
+                configMapKeyRef:
+                  name: api-server
+                  key: port
+                  optional: true
           volumeMounts:
             - name: certificates
               mountPath: /etc/ovn-certificates
               readOnly: true
+            - name: chassis
+              mountPath: /var/lib/ovn-chassis
             - name: openvswitch-sockets
               mountPath: /run/openvswitch
             - name: sockets
@@ -1115,8 +1545,12 @@ spec:
       volumes:
         - name: certificates
           secret:
-            secretName: ovn-nodes
+            secretName: ovn-trust
             defaultMode: 256
+        - name: chassis
+          hostPath:
+            path: /var/lib/subnetes/chassis
+            type: DirectoryOrCreate
         - name: openvswitch-sockets
           hostPath:
             path: /run/openvswitch

@@ -225,6 +225,10 @@ rules:
       - secrets
     verbs:
       - get
+{{- if .Values.ovn.databaseNodes }}
+    resourceNames:
+      - ovn
+{{- end }}
   - apiGroups:
       - coordination.k8s.io
     resources:

@@ -17,7 +17,12 @@ export interface Trouble {
 /** One observation: the result, or how far things are. */
 export type Observation<T> =
   | { readonly result: T }
-  | { readonly state: string; readonly trouble?: Trouble | undefined };
+  | {
+      readonly state: string;
+      readonly trouble?: Trouble | undefined;
+      /** How much is done. The time limit starts again when it grows: a rollout takes as long as the cluster has nodes. */
+      readonly steps?: number;
+    };
 
 /** The limits of a wait. */
 export interface Patience {
@@ -38,7 +43,8 @@ export async function waitUntil<T>(
   { seconds, signal }: Patience,
   observe: () => Promise<Observation<T>>,
 ): Promise<T> {
-  const started = performance.now();
+  let started = performance.now();
+  let steps = 0;
   const reported = new Set<string>();
   let present = { message: '', since: started };
   for (;;) {
@@ -46,6 +52,8 @@ export async function waitUntil<T>(
     const observed = await observe();
     if ('result' in observed) return observed.result;
     const now = performance.now();
+    if (observed.steps !== undefined && observed.steps > steps) started = now;
+    steps = observed.steps ?? 0;
     const { message = '', gravity = 'usual' } = observed.trouble ?? {};
     if (message !== present.message) present = { message, since: now };
     const isLate = now - started > seconds * 1000;

@@ -1,10 +1,10 @@
 /** Waits until the programs run on all nodes that are up, and names the first cause when they don't. */
 import { systemNamespace } from '../../../src/api/index.ts';
-import type { KubeObject, ResourceType } from '../../../src/kube/index.ts';
 import { sources } from '../../../src/model/sources.ts';
 import type { Manifest } from '../../install/manifest.ts';
 import { ovnPrograms } from '../../install/ovn.ts';
 import { componentLabel } from '../../install/programs.ts';
+import { currentHash, hashLabel } from '../../ovn/workloads.ts';
 import { type Api, resourceOf, unlessMissing } from '../cluster/api.ts';
 import { type NodeObject, nodes } from '../cluster/cluster-facts.ts';
 import { isDown } from '../cluster/node-states.ts';
@@ -27,8 +27,15 @@ interface Workload extends Manifest {
       readonly rollingUpdate?: { readonly maxUnavailable?: number | string };
     };
   };
-  readonly status?: { readonly observedGeneration?: number; readonly numberAvailable?: number };
+  readonly status?: {
+    readonly observedGeneration?: number;
+    readonly numberAvailable?: number;
+    readonly updatedNumberScheduled?: number;
+  };
 }
+
+/** Whether all pods must be ready, or also of the present template. */
+type Goal = 'ready' | 'current';
 
 /** The programs of one installation, in the order in which they need each other. */
 export class Rollouts {
@@ -51,16 +58,25 @@ export class Rollouts {
 
   /** Waits for the programs among the objects, one after the other. @throws UsageError with the cause */
   async waitFor(manifests: readonly Manifest[]): Promise<void> {
-    for (const manifest of manifests.filter(({ kind }) => workloadKinds.includes(kind))) {
-      const restarts = new Map<string, number>();
-      const rollout = await waitUntil(manifest.metadata.name, this.#patience, () => this.#observe(manifest, restarts));
+    const workloads = manifests.filter(({ kind }) => workloadKinds.includes(kind));
+    const central = workloads.find(({ metadata }) => metadata.name === ovnPrograms.central);
+    // The nodes' programs need the databases, and the databases are replaced after them.
+    for (const manifest of workloads) {
+      const rollout = await this.#wait(manifest, manifest === central ? 'ready' : 'current');
       progress('ok', stateOf(rollout));
       this.#finished.push(rollout);
     }
+    if (central === undefined || 'result' in (await this.#observe(central, 'current', new Map()))) return;
+    progress('ok', stateOf(await this.#wait(central, 'current')));
+  }
+
+  #wait(manifest: Manifest, goal: Goal): Promise<Rollout> {
+    const restarts = new Map<string, number>();
+    return waitUntil(manifest.metadata.name, this.#patience, () => this.#observe(manifest, goal, restarts));
   }
 
   /** @param restarts how often each container had been restarted when this wait first saw it */
-  async #observe(manifest: Manifest, restarts: Map<string, number>): Promise<Observation<Rollout>> {
+  async #observe(manifest: Manifest, goal: Goal, restarts: Map<string, number>): Promise<Observation<Rollout>> {
     const api = this.#api;
     const { name } = manifest.metadata;
     const workload = (await api.find(resourceOf(manifest), name, systemNamespace)) as Workload | undefined;
@@ -68,7 +84,7 @@ export class Rollouts {
       throw new UsageError(`${manifest.kind} ${systemNamespace}/${name} was deleted meanwhile`);
     let rollout = rolloutOf(workload);
     if (rollout.done && hasSettled(workload, rollout.wanted)) return { result: rollout };
-    const programs = [...this.#finished.map((one) => one.name), name];
+    const programs = [...new Set([...this.#finished.map((one) => one.name), name])];
     const [all, nodeList] = await Promise.all([
       api.listAll<PodState>(sources.Pod.type, {
         namespace: systemNamespace,
@@ -83,7 +99,7 @@ export class Rollouts {
     const stranded = podsOf(name).filter(isExcused);
     const others = podsOf(name).filter((pod) => !isExcused(pod));
     if (workload.kind === 'Deployment') await releaseStranded(api, workload, stranded);
-    else rollout = await advance(api, workload, others, new Set(stranded.map(({ spec }) => spec.nodeName)).size);
+    else rollout = await advance(api, workload, goal, others, new Set(stranded.map(({ spec }) => spec.nodeName)).size);
     if (workload.kind !== 'Deployment' && rollout.done) return { result: rollout };
     // A program that was ready a moment ago may exit now, and is then the cause for those that need it.
     const suspects = programs.flatMap(podsOf).filter((pod) => !isExcused(pod));
@@ -94,7 +110,10 @@ export class Rollouts {
           message: `node ${lost.spec.nodeName} went down during the installation: see its kubelet and its network`,
         }
       : await troubleOf(api, workload, suspects, restarts);
-    return { state: stateOf(rollout), trouble };
+    const replaced = workload.status?.updatedNumberScheduled ?? 0;
+    const state =
+      replaced > 0 && replaced < rollout.wanted ? `${stateOf(rollout)}, ${replaced} replaced` : stateOf(rollout);
+    return { state, trouble, steps: replaced };
   }
 }
 
@@ -117,7 +136,13 @@ async function releaseStranded(api: Api, { spec }: Workload, stranded: readonly 
  * How far a DaemonSet is on the nodes that are up. Kubernetes counts nodes that are down against `maxUnavailable`, and replaces no pod once they
  * have used it up. Then this replaces the pods, one at a time.
  */
-async function advance(api: Api, set: Workload, pods: readonly PodState[], downCount: number): Promise<Rollout> {
+async function advance(
+  api: Api,
+  set: Workload,
+  goal: Goal,
+  pods: readonly PodState[],
+  downCount: number,
+): Promise<Rollout> {
   const { kind, name, wanted: all } = rolloutOf(set);
   const running = pods.filter((pod) => reached.ready(pod) && pod.metadata.deletionTimestamp === undefined);
   const rollout = { kind, name, ready: running.length, wanted: all - downCount, done: false };
@@ -128,15 +153,18 @@ async function advance(api: Api, set: Workload, pods: readonly PodState[], downC
     throw new UsageError(
       `OVN's databases have no majority, because ${downCount} of their ${all} nodes are down: start these nodes, then run the same command again`,
     );
-  const hash = await currentHash(api, set);
+  if (goal === 'ready') return { ...rollout, done: true };
+  const hash = await currentHash(api.client, set.metadata);
   const outdated = running.find(({ metadata }) => metadata.labels?.[hashLabel] !== hash);
   if (hash === undefined || outdated === undefined) return { ...rollout, done: hash !== undefined };
   const { type, rollingUpdate } = set.spec.updateStrategy ?? {};
+  // ovn-certificates replaces these.
+  if (name === ovnPrograms.central && downCount === 0) return rollout;
   const held =
-    type === 'OnDelete'
-      ? 'its updateStrategy is OnDelete, so you replace them'
-      : downCount > 0 && name === ovnPrograms.central
-        ? 'the databases would lose their majority, so Kubernetes replaces them when all their nodes are up'
+    name === ovnPrograms.central
+      ? 'the databases would lose their majority, so they are replaced when all their nodes are up'
+      : type === 'OnDelete'
+        ? 'its updateStrategy is OnDelete, so you replace them'
         : undefined;
   if (held !== undefined) {
     progress('warning', `${name} keeps pods of the last installation: ${held}`);
@@ -155,24 +183,6 @@ async function deletePod(
   options: { readonly gracePeriodSeconds?: number } = {},
 ): Promise<void> {
   await unlessMissing(api.client.delete(sources.Pod.type, metadata, options));
-}
-
-const hashLabel = 'controller-revision-hash';
-const revisions: ResourceType = {
-  group: 'apps',
-  version: 'v1',
-  plural: 'controllerrevisions',
-  kind: 'ControllerRevision',
-  namespaced: true,
-};
-
-/** The label of the pods that a DaemonSet makes now. */
-async function currentHash(api: Api, { metadata: { name, uid } }: Workload): Promise<string | undefined> {
-  const selection = { namespace: systemNamespace, labelSelector: `${componentLabel}=${name}` };
-  return (await api.listAll<KubeObject & { readonly revision: number }>(revisions, selection))
-    .filter(({ metadata }) => metadata.ownerReferences?.some((owner) => owner.uid === uid))
-    .sort((a, b) => a.revision - b.revision)
-    .at(-1)?.metadata.labels?.[hashLabel];
 }
 
 /** Why a program is not ready; undefined when nothing is known to be in its way. */

@@ -51,7 +51,8 @@ export async function ovnTrace(
   const folder = await mkdtemp(join(tmpdir(), 'ovn-trace-'));
   const view = await serveNodeView(endpoints, typeof tls === 'function' ? await tls() : tls, node, folder);
   try {
-    const args = [`--db=${view.endpoints.join(',')}`, '--no-friendly-names', ...firstPacket, flow];
+    // A relay is never the leader.
+    const args = [`--db=${view.endpoints.join(',')}`, '--no-leader-only', '--no-friendly-names', ...firstPacket, flow];
     // Outside of the image it is the system's.
     const present = bundled.filter(([program = '']) => existsSync(program));
     for (const [program, ...loader] of present.length > 0 ? present : [['ovn-trace']]) {

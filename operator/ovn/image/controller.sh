@@ -2,10 +2,18 @@
 # ovn-controller of a node. It ends with --restart, so that the flows and the chassis stay and pods go on talking.
 . /usr/lib/subnetes/common.sh
 control=/run/ovn/ovn-controller.ctl
+own=/var/lib/ovn-chassis/chassis.pem
 restart() {
   ovs-appctl --timeout=10 -t $control exit --restart || terminate
+}
+renew() {
+  while :; do
+    step renew-certificate
+    sleep 60
+  done
 }
 
 step prepare-controller
 beside step await-controller
-serve restart ovn-controller $logging $tls --ca-cert=$certificates/ca.crt --unixctl=$control unix:/run/openvswitch/db.sock
+beside renew
+serve restart ovn-controller $logging --private-key=$own --certificate=$own --ca-cert=$certificates/ca.crt --unixctl=$control unix:/run/openvswitch/db.sock

@@ -4,8 +4,8 @@
 . /usr/lib/subnetes/common.sh
 
 case $1 in
-northbound) name=OVN_Northbound schema=ovn-nb stem=ovnnb_db port=6641 raft=6643 authorities=ca.crt ;;
-southbound) name=OVN_Southbound schema=ovn-sb stem=ovnsb_db port=6642 raft=6644 authorities=clients.crt ;;
+northbound) name=OVN_Northbound schema=ovn-nb stem=ovnnb_db port=6641 public=6641 raft=6643 ;;
+southbound) name=OVN_Southbound schema=ovn-sb stem=ovnsb_db port=6645 public=6642 raft=6644 ;;
 esac
 schema=/usr/share/ovn/$schema.ovsschema
 file=/var/lib/ovn/$stem.db
@@ -14,9 +14,9 @@ others=$(for address in $MEMBERS; do [ "$address" = "$NODE_ADDRESS" ] || echo "$
 
 # Whether another member serves the database: this one lost its disk and must not found a second cluster.
 is_served() {
-  query="[\"_Server\",{\"op\":\"select\",\"table\":\"Database\",\"where\":[[\"name\",\"==\",\"$name\"],[\"connected\",\"==\",true]],\"columns\":[\"cid\"]}]"
+  query="[\"_Server\",{\"op\":\"select\",\"table\":\"Database\",\"where\":[[\"name\",\"==\",\"$name\"],[\"connected\",\"==\",true]],\"columns\":[\"_uuid\"]}]"
   for address in $others; do
-    ovsdb-client --timeout=3 $tls --ca-cert=$certificates/ca.crt query "$(endpoint ssl "$address" $port)" "$query" 2>/dev/null |
+    ovsdb-client --timeout=3 $tls --ca-cert=$certificates/ca.crt query "$(endpoint ssl "$address" $public)" "$query" 2>/dev/null |
       grep -q '"uuid"' && return 0
   done
   return 1
@@ -49,5 +49,5 @@ if [ ! -e $file ]; then
   fi
 fi
 beside convert
-serve terminate ovsdb-server $logging $tls --ca-cert=$certificates/$authorities --unixctl=/run/ovn/$stem.ctl \
+serve terminate ovsdb-server $logging $tls --ca-cert=$certificates/ca.crt --unixctl=/run/ovn/$stem.ctl \
   --remote=punix:${socket#unix:} --remote="$(endpoint pssl "$NODE_ADDRESS" $port | sed -E 's/^pssl:(.*):([0-9]+)$/pssl:\2:\1/')" $file

@@ -1,5 +1,6 @@
 /** The steps around ovn-controller. */
 import { rm, writeFile } from 'node:fs/promises';
+import { awaitCertificate } from './chassis-certificate.ts';
 import { hasFlows, isBeingReplaced } from './flows.ts';
 import {
   appctl,
@@ -30,6 +31,7 @@ export async function prepareController(): Promise<void> {
   await rm(installed, { force: true });
   await appears(databaseSocket);
   await refuseForeignSwitch();
+  await awaitCertificate();
   // ovn-controller deletes the flows that it finds after this many milliseconds; until then it computes the new ones.
   const wait = (await hasFlows()) || (await isBeingReplaced()) ? 8000 : 0;
   await vsctl('--no-wait', 'set', 'Open_vSwitch', '.', `external_ids:ovn-ofctrl-wait-before-clear=${wait}`);
@@ -44,6 +46,9 @@ export async function awaitController(): Promise<void> {
 async function trouble(): Promise<string | undefined> {
   const state = await appctl(controls.controller, 'connection-status').catch(() => undefined);
   if (state === undefined) return 'ovn-controller does not answer';
+  const chassis = (await setting('Open_vSwitch', '.', 'external_ids:system-id')).replaceAll('"', '');
+  if (chassis !== '' && chassis !== process.env.NODE_NAME)
+    return `this node's chassis is named ${chassis}, and its certificate is good only for one with the node's name: see "A chassis with another name" in docs/operations.md`;
   if (await hasInstalledFlows()) return undefined;
   if ((await setting('Open_vSwitch', '.', '_uuid')) === '') return 'the database of Open vSwitch does not answer';
   if (!(await isConfigured())) return undefined;

@@ -1,4 +1,5 @@
 /** What the start scripts of the OVN image do before, beside and after their daemons: `steps.js NAME`. A step exits when it is done, so no node pays for its memory. */
+import { renewCertificate } from './chassis-certificate.ts';
 import { awaitController, prepareController } from './controller.ts';
 import { removeAll } from './removal.ts';
 import { configureSwitch, prepareSwitch, stopSwitch } from './switch.ts';
@@ -13,6 +14,7 @@ const steps: Readonly<Record<string, () => Promise<unknown>>> = {
   'stop-switch': stopSwitch,
   'prepare-controller': prepareController,
   'await-controller': awaitController,
+  'renew-certificate': renewCertificate,
   remove: removeAll,
 };
 

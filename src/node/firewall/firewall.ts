@@ -17,7 +17,7 @@ import { encapsulationOf, hasAddress, tunnelAddressOf } from '../host/chassis.ts
 import { addressesOfNodes } from '../services/service-on-node.ts';
 
 /** OVN's usual ports for its two databases and their Raft clusters. */
-const databasePorts = [6641, 6644] as const;
+const databasePorts = [6641, 6645] as const;
 
 /** Milliseconds for which kube-proxy must be gone before its rules are removed: an upgrade of it, or of k3s, takes less. */
 const PROXY_GONE_MS = 120_000;

@@ -20,6 +20,7 @@ import {
   installBundled,
   ovnSettings,
   podsOf,
+  rolledOut,
 } from '../../bed/bundled.ts';
 import { defaultNetworkConfig, testServer } from '../../bed/cluster.ts';
 import { underlayHostAddress } from '../../bed/external.ts';
@@ -70,6 +71,19 @@ describe('the bundled OVN on real nodes', function () {
       stdout,
     );
     await assertReaches(inNamespace(a.netns), underlayHostAddress.far.ipv4);
+  });
+
+  it('deletes the chassis of a Node that has gone, which the role forbids to the controller', async () => {
+    const sbctl = (...args: readonly string[]) =>
+      inOvn(bed, 'ovn-central', bed.nodes[0]!.name, 'southbound', 'ovn-sbctl', '--no-leader-only', ...args);
+    const node = { apiVersion: 'v1', kind: 'Node', metadata: { name: 'gone', labels: { 'kubernetes.io/os': 'none' } } };
+    await bed.kube.kubectl(['create', '-f', '-'], JSON.stringify(node));
+    await sbctl('chassis-add', 'gone', 'geneve', '192.0.2.99');
+    await bed.kubectl('delete', 'node/gone');
+    const names = async (): Promise<readonly string[]> =>
+      (await sbctl('--bare', '--columns=name', 'list', 'Chassis')).match(/\S+/g) ?? [];
+    await eventually('the chassis is deleted', 30, async () => !(await names()).includes('gone'));
+    assert.deepEqual([...(await names())].sort(), ['n1', 'n2', 'n3']);
   });
 
   for (const program of ['ovn-controller', 'ovn-central'])
@@ -142,10 +156,10 @@ describe('the bundled OVN on real nodes', function () {
 
   it('loads renewed certificates without a restart', async () => {
     // Pods get a network as soon as two of the three servers run.
-    await eventually('all servers of the databases run', 120, () => rolledOut('ovn-central'));
+    await eventually('all servers of the databases run', 120, () => rolledOut(bed, 'ovn-central'));
     const before = await servedCertificate();
     const restarts = await restartCounts();
-    await bed.kubectl('delete', '-n', systemNamespace, 'secret/ovn-central', 'secret/ovn-nodes');
+    await bed.kubectl('delete', '-n', systemNamespace, 'secret/ovn-central', 'secret/ovn-trust');
     const selector = ['-l', 'app.kubernetes.io/component in (ovn-central,ovn-controller)'];
     const pods = (await bed.kubectl('get', 'pods', '-n', systemNamespace, ...selector, '-o', 'name'))
       .trim()
@@ -211,7 +225,7 @@ describe('the bundled OVN on real nodes', function () {
     await bed.kubectl('rollout', 'restart', '-n', systemNamespace, `daemonset/${program}`);
     const deadline = performance.now() + 300_000;
     // Each call ends within the patience of a command; of a node without its switch the API server hears nothing for a while.
-    while (!(await rolledOut(program))) {
+    while (!(await rolledOut(bed, program))) {
       if (performance.now() > deadline) assert.fail(`${program} is not replaced after 300 s`);
       await delay(1_000);
     }
@@ -222,20 +236,6 @@ describe('the bundled OVN on real nodes', function () {
   async function everyNodeFollows(): Promise<void> {
     const sync = ['ovn-nbctl', '--no-leader-only', `--timeout=${patient(60)}`, '--wait=hv', 'sync'];
     await inOvn(bed, 'ovn-central', bed.nodes[0]!.name, 'northbound', ...sync);
-  }
-
-  async function rolledOut(program: string): Promise<boolean> {
-    const text = await bed.kubectl('get', '-n', systemNamespace, `daemonset/${program}`, '-o', 'json');
-    const { metadata, status } = JSON.parse(text) as {
-      readonly metadata: { readonly generation: number };
-      readonly status: Readonly<Record<string, number | undefined>>;
-    };
-    const wanted = status.desiredNumberScheduled;
-    return (
-      status.observedGeneration === metadata.generation &&
-      status.updatedNumberScheduled === wanted &&
-      status.numberAvailable === wanted
-    );
   }
 
   /** Kills the server that leads a database's cluster, as a crash would. */

@@ -8,7 +8,7 @@ import type { InstallSettings } from '../../../operator/install/settings.ts';
 interface Pod {
   readonly imagePullSecrets?: unknown;
   readonly nodeSelector?: unknown;
-  readonly tolerations: readonly { readonly key?: string }[];
+  readonly tolerations: readonly { readonly key?: string; readonly effect?: string }[];
   readonly securityContext?: { readonly seLinuxOptions?: { readonly type: string } };
   readonly volumes?: readonly { readonly hostPath?: unknown }[];
   readonly containers: readonly {
@@ -49,7 +49,7 @@ describe('every pod template', () => {
   it('of a Deployment leaves a node that is down', () => {
     for (const { name, pod } of pods.filter(({ kind }) => kind === 'Deployment'))
       assert.ok(
-        pod.tolerations.every(({ key }) => key !== undefined),
+        pod.tolerations.every(({ key, effect }) => key !== undefined || effect === 'NoSchedule'),
         name,
       );
   });

@@ -1,0 +1,13 @@
+/** The container `relay` of ovn-central. NODE_ADDRESS is the node's address. */
+import type { Log, LogFields } from '../../../src/log.ts';
+import { runRelay } from './relay.ts';
+
+const write = (message: string, fields: LogFields = {}): void =>
+  console.error([message, ...Object.entries(fields).map(([name, value]) => `${name}=${value}`)].join(' '));
+const log: Log = { debug: () => {}, info: write, warn: write, error: write };
+
+process.on('SIGTERM', () => process.exit(0));
+runRelay(process.env.NODE_ADDRESS ?? '', log).catch((error: Error) => {
+  console.error(error.message);
+  process.exit(1);
+});

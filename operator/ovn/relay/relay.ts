@@ -1,0 +1,105 @@
+/**
+ * The port at which nodes reach OVN_Southbound. An ovsdb-server has one list of authorities for all its ports, so a member that took the nodes'
+ * certificates would take them on its RAFT port too. A relay (ovsdb(7)) takes them instead, and checks each write against the role `ovn-controller`.
+ */
+import { type ChildProcess, spawn } from 'node:child_process';
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { KeyedQueue } from '../../../src/kube/keyed-queue.ts';
+import type { Log } from '../../../src/log.ts';
+import { hostPort } from '../../../src/net/text.ts';
+import { OvsdbClient } from '../../../src/ovsdb/index.ts';
+import { type SouthboundTables, southboundDatabase } from '../../../src/southbound/tables.ts';
+import { southboundPorts } from '../identities.ts';
+import { ownerOperations } from './bfd-owners.ts';
+
+const certificates = '/etc/ovn-certificates';
+/** The container's own folder; the readiness probe asks at `relay.sock`. */
+const folder = '/run/ovn-relay';
+
+/** The configuration file of the relay (ovsdb-server(1)). */
+const configuration = (address: string) => ({
+  remotes: {
+    [`pssl:${southboundPorts.relay}:${address.includes(':') ? `[${address}]` : address}`]: { role: 'ovn-controller' },
+    [`punix:${join(folder, 'relay.sock')}`]: { 'read-only': true },
+  },
+  databases: { [southboundDatabase]: { 'service-model': 'relay', source: { 'unix:/run/ovn/ovnsb_db.sock': {} } } },
+});
+
+/**
+ * Runs a relay for as long as the member on this node serves at its own port. A relay by itself would go on serving what it has for half a
+ * minute; without it, nodes turn to another member at once.
+ * @throws Error when a relay exits by itself
+ */
+export async function runRelay(address: string, log: Log): Promise<never> {
+  const file = join(folder, 'relay.json');
+  await writeFile(file, JSON.stringify(configuration(address)));
+  const member = memberClient(address, log);
+  keepBfdOwners(member, log);
+  return new Promise((_resolve, reject) => {
+    let relay: ChildProcess | undefined;
+    const follow = (): void => {
+      // It stores nothing.
+      if (!member.connected) relay?.kill('SIGKILL');
+      if (!member.connected || relay) return;
+      const started = startRelay(file).on('error', reject);
+      relay = started.on('exit', (code, signal) => {
+        if (!started.killed) return reject(new Error(`the relay exited with ${code ?? signal}`));
+        relay = undefined;
+        follow();
+      });
+    };
+    process.on('exit', () => relay?.kill('SIGKILL'));
+    member.on('synced', follow);
+    member.on('disconnected', follow);
+    member.start();
+  });
+}
+
+const startRelay = (file: string): ChildProcess =>
+  spawn(
+    'ovsdb-server',
+    [
+      ...['-vconsole:info', '-vsyslog:off', `--config-file=${file}`, `--unixctl=${join(folder, 'relay.ctl')}`],
+      ...[`--private-key=${certificates}/tls.key`, `--certificate=${certificates}/tls.crt`],
+      `--ca-cert=${certificates}/clients.crt`,
+    ],
+    // It writes a temporary file when it starts.
+    { stdio: 'inherit', env: { ...process.env, TMPDIR: folder } },
+  );
+
+function memberClient(address: string, log: Log): OvsdbClient<SouthboundTables> {
+  const read = (name: string) => readFile(join(certificates, name));
+  return new OvsdbClient<SouthboundTables>({
+    database: southboundDatabase,
+    endpoints: [`ssl:${hostPort(address, southboundPorts.member)}`],
+    tls: async () => ({ ca: await read('ca.crt'), cert: await read('tls.crt'), key: await read('tls.key') }),
+    tables: {
+      BFD: ['logical_port', 'chassis_name', 'status', 'src_port'],
+      Chassis: ['name'],
+      Port_Binding: {
+        columns: ['logical_port', 'chassis'],
+        indexes: ['logical_port'],
+        where: [['type', '==', 'chassisredirect']],
+      },
+    },
+    leaderOnly: false,
+    backoff: { minMs: 100, maxMs: 1_000 },
+    log,
+  });
+}
+
+function keepBfdOwners(member: OvsdbClient<SouthboundTables>, log: Log): void {
+  const { replica } = member;
+  const claimant = (port: string): string | undefined => {
+    const [binding] = replica.table('Port_Binding').find('logical_port', `cr-${port}`);
+    return binding?.chassis === undefined ? undefined : replica.table('Chassis').get(binding.chassis)?.name;
+  };
+  const work = async (): Promise<void> => {
+    const operations = member.connected ? ownerOperations([...replica.table('BFD').rows()], claimant) : [];
+    if (operations.length > 0) await member.transact(operations);
+  };
+  const queue = new KeyedQueue({ name: 'owners of BFD sessions', work, log });
+  replica.on('changes', () => queue.add(''));
+  member.on('synced', () => queue.add(''));
+}

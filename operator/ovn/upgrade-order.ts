@@ -1,0 +1,61 @@
+/**
+ * OVN's order of an upgrade: ovn-controller on all nodes first, then the databases and ovn-northd, whose flows an older ovn-controller may not
+ * understand. Kubernetes can't order DaemonSets, so ovn-central has the strategy OnDelete, and this decides which of its pods goes. Pure.
+ */
+
+/** A pod of a DaemonSet. */
+export interface Member {
+  readonly name: string;
+  readonly node: string;
+  /** Whether the DaemonSet would make it as it is. */
+  readonly isCurrent: boolean;
+  readonly isReady: boolean;
+  readonly isTerminating: boolean;
+  /** For how long it has been ready, or not ready. */
+  readonly seconds: number;
+}
+
+/** A DaemonSet whose present spec Kubernetes has seen. */
+export interface Workload {
+  readonly name: string;
+  readonly image: string;
+  /** The number of its nodes. */
+  readonly wanted: number;
+  readonly minReadySeconds: number;
+  readonly pods: readonly Member[];
+}
+
+/** The pod to delete, or why none may go yet; `undefined` when all are current. */
+export type Move = { readonly replace: string } | { readonly waitsFor: string } | undefined;
+
+/** A member that is not ready for less may only be electing a leader, or joining. */
+const brokenSeconds = 30;
+
+/** @param first the workloads that go before ovn-central @param down the nodes that are down */
+export function nextMove(central: Workload, first: readonly Workload[], down: ReadonlySet<string>): Move {
+  const outdated = central.pods
+    .filter(({ isCurrent, isTerminating }) => !isCurrent && !isTerminating)
+    .sort((a, b) => a.name.localeCompare(b.name));
+  if (outdated[0] === undefined) return undefined;
+  // It serves nobody, and the others may wait for it: the new template may be its cure.
+  const broken = outdated.find(({ isReady, seconds, node }) => !isReady && seconds >= brokenSeconds && !down.has(node));
+  if (broken) return { replace: broken.name };
+  for (const set of first) {
+    // Helm and kubectl change one DaemonSet after the other.
+    if (set.image !== central.image) return { waitsFor: `${set.name} to get the image ${central.image}` };
+    const late = lateIn(set, (pod) => down.has(pod.node) || (pod.isCurrent && serves(pod, set)));
+    if (late) return { waitsFor: late };
+  }
+  // A node that is down is not excused here: the databases would lose their majority.
+  const late = lateIn(central, (pod) => serves(pod, central) && !down.has(pod.node));
+  return late ? { waitsFor: late } : { replace: outdated[0].name };
+}
+
+const serves = ({ isReady, isTerminating, seconds }: Member, { minReadySeconds }: Workload): boolean =>
+  isReady && !isTerminating && seconds >= minReadySeconds;
+
+function lateIn({ name, pods, wanted }: Workload, isDone: (pod: Member) => boolean): string | undefined {
+  const late = pods.find((pod) => !isDone(pod));
+  if (late) return `the pod of ${name} on node ${late.node}`;
+  return pods.length < wanted ? `the rollout of ${name}` : undefined;
+}

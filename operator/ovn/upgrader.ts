@@ -1,0 +1,112 @@
+/** Replaces the outdated pods of ovn-central when upgrade-order.ts says so, whoever has changed the DaemonSet. */
+import { systemNamespace } from '../../src/api/group.ts';
+import { KeyedQueue, type KubeClient, Reflector } from '../../src/kube/index.ts';
+import type { Log } from '../../src/log.ts';
+import { ovnPrograms } from '../install/ovn-workloads.ts';
+import { nextMove, type Workload } from './upgrade-order.ts';
+import {
+  currentHash,
+  type DaemonSet,
+  daemonSets,
+  hashLabel,
+  type Node,
+  type Pod,
+  pods,
+  podsOf,
+  readinessOf,
+} from './workloads.ts';
+
+/** On the userspace datapath, a member is cut off while the Open vSwitch of its node is replaced. */
+const first = [ovnPrograms.controller, ovnPrograms.openVSwitch] as const;
+
+/** How an {@link Upgrader} is set up. */
+export interface UpgraderOptions {
+  readonly client: KubeClient;
+  readonly nodes: Reflector<Node>;
+  readonly log: Log;
+}
+
+/** It watches one DaemonSet, and reads more only while that has outdated pods. */
+export class Upgrader {
+  readonly #options: UpgraderOptions;
+  readonly #central: Reflector<DaemonSet>;
+  readonly #queue: KeyedQueue;
+  #waitsFor = '';
+
+  constructor(options: UpgraderOptions) {
+    const { client, log } = options;
+    this.#options = options;
+    this.#queue = new KeyedQueue({ name: 'upgrade', work: () => this.#move(), intervalMs: 2_000, log });
+    this.#central = new Reflector<DaemonSet>(client, daemonSets, {
+      namespace: systemNamespace,
+      fieldSelector: `metadata.name=${ovnPrograms.central}`,
+      log,
+      onEvent: () => this.#queue.add(''),
+    });
+  }
+
+  /** Whether it sees the DaemonSet. */
+  get isReady(): boolean {
+    return this.#central.complete;
+  }
+
+  start(): void {
+    this.#central.start();
+  }
+
+  async stop(): Promise<void> {
+    this.#queue.stop();
+    await this.#central.stop();
+  }
+
+  async #move(): Promise<void> {
+    const { client, nodes, log } = this.#options;
+    const [set] = this.#central.objects();
+    if (set?.spec.updateStrategy?.type !== 'OnDelete') return;
+    const { updatedNumberScheduled = 0, desiredNumberScheduled = 0 } = set.status ?? {};
+    if (updatedNumberScheduled >= desiredNumberScheduled) return;
+    // Pods become available by time, and without a change of this DaemonSet.
+    this.#queue.add('');
+    await nodes.synced();
+    const down = [...nodes.objects()].filter((node) => readinessOf(node)?.status === 'Unknown');
+    const central = await this.#read(ovnPrograms.central, Number.POSITIVE_INFINITY);
+    const others = await Promise.all(first.map((name) => this.#read(name, down.length)));
+    if (!central || !others.every((each) => each !== undefined)) return;
+    const move = nextMove(central, others, new Set(down.map(({ metadata }) => metadata.name)));
+    if (move === undefined) return;
+    if ('replace' in move) {
+      await client.delete(pods, { namespace: systemNamespace, name: move.replace });
+      log.info('replacing an outdated pod of ovn-central', { pod: move.replace });
+    } else if (move.waitsFor !== this.#waitsFor) log.info('ovn-central keeps its outdated pods', move);
+    this.#waitsFor = 'waitsFor' in move ? move.waitsFor : '';
+  }
+
+  /**
+   * `undefined` until Kubernetes has seen the DaemonSet's spec.
+   * @param excused with more outdated pods than this it is not done, so the pods of a large cluster need not be listed
+   */
+  async #read(name: string, excused: number): Promise<Workload | undefined> {
+    const { client } = this.#options;
+    const { metadata, spec, status } = await client.get<DaemonSet>(daemonSets, { namespace: systemNamespace, name });
+    const hash = await currentHash(client, metadata);
+    if (hash === undefined || status?.observedGeneration !== metadata.generation) return undefined;
+    const { desiredNumberScheduled: wanted = 0, updatedNumberScheduled: updated = 0 } = status ?? {};
+    const listed = wanted - updated > excused ? [] : await podsOf(client, name);
+    const { minReadySeconds = 0, template } = spec;
+    const image = template.spec.containers[0]?.image ?? '';
+    return { name, image, wanted, minReadySeconds, pods: listed.map((pod) => memberOf(pod, hash)) };
+  }
+}
+
+function memberOf(pod: Pod, hash: string): Workload['pods'][number] {
+  const { name, labels, creationTimestamp = '', deletionTimestamp } = pod.metadata;
+  const readiness = readinessOf(pod);
+  return {
+    name,
+    node: pod.spec.nodeName ?? '',
+    isCurrent: labels?.[hashLabel] === hash,
+    isReady: readiness?.status === 'True',
+    isTerminating: deletionTimestamp !== undefined,
+    seconds: (Date.now() - Date.parse(readiness?.lastTransitionTime ?? creationTimestamp)) / 1000,
+  };
+}

@@ -1,0 +1,66 @@
+/** The DaemonSets of the bundled OVN and their pods, as the API server shows them. */
+import { systemNamespace } from '../../src/api/group.ts';
+import type { KubeClient, KubeObject, ResourceType } from '../../src/kube/index.ts';
+import { componentLabel } from '../install/programs.ts';
+
+export const pods: ResourceType = { group: '', version: 'v1', plural: 'pods', kind: 'Pod', namespaced: true };
+export const nodes: ResourceType = { ...pods, plural: 'nodes', kind: 'Node', namespaced: false };
+export const daemonSets: ResourceType = { ...pods, group: 'apps', plural: 'daemonsets', kind: 'DaemonSet' };
+const revisions: ResourceType = { ...daemonSets, plural: 'controllerrevisions', kind: 'ControllerRevision' };
+
+interface Conditions {
+  readonly conditions?: readonly {
+    readonly type: string;
+    readonly status: string;
+    readonly lastTransitionTime?: string;
+  }[];
+}
+
+interface PodSpec {
+  readonly nodeName?: string;
+  readonly containers: readonly { readonly name: string; readonly image: string }[];
+}
+
+export interface Pod extends KubeObject {
+  readonly spec: PodSpec;
+  readonly status?: Conditions & { readonly hostIP?: string };
+}
+
+export interface Node extends KubeObject {
+  readonly status?: Conditions;
+}
+
+export interface DaemonSet extends KubeObject {
+  readonly spec: {
+    readonly minReadySeconds?: number;
+    readonly updateStrategy?: { readonly type: string };
+    readonly template: { readonly spec: PodSpec };
+  };
+  readonly status?: {
+    readonly observedGeneration?: number;
+    readonly desiredNumberScheduled?: number;
+    readonly updatedNumberScheduled?: number;
+  };
+}
+
+export const readinessOf = ({ status }: Pod | Node) => status?.conditions?.find(({ type }) => type === 'Ready');
+
+const ofComponent = (name: string) => ({ namespace: systemNamespace, labelSelector: `${componentLabel}=${name}` });
+
+export const podsOf = async (client: KubeClient, name: string): Promise<readonly Pod[]> =>
+  (await client.list<Pod>(pods, ofComponent(name))).items;
+
+/** The label of a pod that names the template from which its DaemonSet made it. */
+export const hashLabel = 'controller-revision-hash';
+
+/** That label of the pods that a DaemonSet makes now. */
+export async function currentHash(
+  client: KubeClient,
+  { name, uid }: Pick<KubeObject['metadata'], 'name' | 'uid'>,
+): Promise<string | undefined> {
+  const { items } = await client.list<KubeObject & { readonly revision: number }>(revisions, ofComponent(name));
+  return items
+    .filter(({ metadata }) => metadata.ownerReferences?.some((owner) => owner.uid === uid))
+    .sort((a, b) => a.revision - b.revision)
+    .at(-1)?.metadata.labels?.[hashLabel];
+}
