@@ -1,14 +1,18 @@
 /**
- * Notices when the node's ovn-controller has ended. Open vSwitch's database does not tell, because what ovn-controller wrote there stays. The
+ * Notices when the node's ovn-controller or ovs-vswitchd has ended. Open vSwitch's database does not tell, because what they wrote there stays. The
  * agent shares the node's processes (hostPID), and looks at the one process until that is gone.
  */
 import { readFileSync } from 'node:fs';
 import { readdir, readlink } from 'node:fs/promises';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 
-/** How an {@link OvnController} is set up. */
-export type OvnControllerOptions = {
-  /** Called when {@link OvnController.isMissing} changes. */
+/** How a {@link NodeProgram} is set up. */
+export type NodeProgramOptions = {
+  /** The name of its process. */
+  readonly program: string;
+  /** Another program of each node: an agent that does not see it in its own network does not see the node's processes. */
+  readonly witness: string;
+  /** Called when {@link NodeProgram.isMissing} changes. */
   readonly onChange: () => void;
   /** The folder of proc(5). */
   readonly processes?: string;
@@ -17,16 +21,12 @@ export type OvnControllerOptions = {
   readonly toleratedMs?: number;
 };
 
-const program = 'ovn-controller';
-/** It runs on each node: an agent that does not see it in its own network does not see the node's processes. */
-const witness = 'ovs-vswitchd';
-
 /** Names that are read before the event loop gets its turn: a few milliseconds. */
 const namesPerTurn = 200;
 
-/** The ovn-controller of this node. */
-export class OvnController {
-  readonly #options: OvnControllerOptions;
+/** One program of this node. */
+export class NodeProgram {
+  readonly #options: NodeProgramOptions;
   readonly #processes: string;
   #timer: NodeJS.Timeout | undefined;
   /** Its last process; `undefined` before the first was seen. */
@@ -35,7 +35,7 @@ export class OvnController {
   #isMissing = false;
   #stopped = false;
 
-  constructor(options: OvnControllerOptions) {
+  constructor(options: NodeProgramOptions) {
     this.#options = options;
     this.#processes = options.processes ?? '/proc';
   }
@@ -69,6 +69,7 @@ export class OvnController {
   }
 
   async #runs(): Promise<boolean> {
+    const { program, witness } = this.#options;
     if (this.#pid !== undefined && this.#nameOf(this.#pid) === program) return true;
     const entries = await readdir(this.#processes).catch(() => []);
     const pids = entries.filter((entry) => /^[0-9]+$/.test(entry));

@@ -1,16 +1,40 @@
 import assert from 'node:assert/strict';
 import { Cluster } from '../../simulation/cluster.ts';
 
+function readyOf(cluster: Cluster) {
+  const { conditions } = cluster.api.all('NodeNetwork').get('n1')!.status;
+  const { status, reason, message } = conditions.find(({ type }: { readonly type: string }) => type === 'Ready');
+  return [status, reason, message];
+}
+
+describe('a node whose ovs-vswitchd has ended', () => {
+  it('says so in its NodeNetwork, and is Ready again when it runs', async () => {
+    const cluster = new Cluster(1);
+    const { processes } = cluster.nodes[0]!.host;
+    await cluster.time.run(async () => {
+      processes.set('10', 'ovsdb-server');
+      cluster.start();
+      await cluster.time.sleep(10_000);
+      processes.delete('11');
+      await cluster.time.sleep(25_000);
+      assert.deepEqual(readyOf(cluster), [
+        'False',
+        'OpenVSwitchDown',
+        'ovs-vswitchd does not run on node n1: start it.',
+      ]);
+      processes.set('13', 'ovs-vswitchd');
+      await cluster.time.sleep(15_000);
+      assert.deepEqual(cluster.problems(), []);
+    });
+  });
+});
+
 describe('a node whose ovn-controller has ended', () => {
   it('says so in its NodeNetwork and to new pods, and is Ready again when it runs', async () => {
     const cluster = new Cluster(1);
     const { time } = cluster;
     const [node] = cluster.nodes;
-    const ready = () => {
-      const { conditions } = cluster.api.all('NodeNetwork').get('n1')!.status;
-      const { status, reason, message } = conditions.find(({ type }: { readonly type: string }) => type === 'Ready');
-      return [status, reason, message];
-    };
+    const ready = () => readyOf(cluster);
     await time.run(async () => {
       cluster.start();
       await time.sleep(10_000);
