@@ -248,6 +248,20 @@ describe('ways in through a Gateway', function () {
       host.addresses[0],
       'the host at the second address, once the first is gone',
     );
+    const permit = (value: string) => {
+      const path = '/spec/allowedNamespaces/selector/matchExpressions/0/values/0';
+      return cluster.kubectl(
+        'patch',
+        'vsub/campus',
+        '--type=json',
+        '-p',
+        JSON.stringify([{ op: 'replace', path, value }]),
+      );
+    };
+    await permit('nobody');
+    await assertSeen(host.from, '192.0.2.151', undefined, 'the host at an address whose permission is withdrawn');
+    await permit('shop');
+    await assertSeen(host.from, '192.0.2.151', host.addresses[0], 'the host at an address that is permitted again');
   });
 
   describe('a Service of a private Vpc', () => {

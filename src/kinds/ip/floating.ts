@@ -38,8 +38,12 @@ import { idleFamily, whyHeld, whyIdle } from './floating-notes.ts';
 
 /** The rows of one floating address. */
 export function floatingRows(context: Northbound, world: World<Inputs>, key: string): Translation {
-  if (!isSound(world, key)) return { resolved: false, output: nothing };
   const way = world.derive(floatingWay, key);
+  if (!isSound(world, key)) {
+    // The rows of a refused address stay, unless the admin or its owner has ended it.
+    const ip = world.get('IP', key);
+    return { resolved: ip?.programmed === true && (way.state === 'closed' || !ip.spec.target), output: nothing };
+  }
   if (way.state !== 'leads') return { resolved: way.state !== 'unresolved', output: nothing };
   const owner = `IP/${key}`;
   const { gateway, translations, vpc } = way;

@@ -8,7 +8,7 @@ import type { Finding } from '../../model/verdict.ts';
 import { type Family, formatAddress } from '../../net/address.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { addressesOf, ipPhase } from '../addressing/ip.ts';
-import { isSound } from '../addressing/ip-findings.ts';
+import { ipReferences, isSound } from '../addressing/ip-findings.ts';
 import { subnetNetwork } from '../addressing/subnets.ts';
 import { type GatewayWay, gatewayWay } from './gateways.ts';
 
@@ -34,7 +34,7 @@ export type FloatingWay =
     }
   /** It has no target, or the target does not run or has no address that it could lead to. */
   | { readonly state: 'reserved' }
-  /** The Subnet of the target forbids all traffic with the outside. */
+  /** Its namespace may not use its Subnet, or the Subnet of the target forbids all traffic with the outside. */
   | { readonly state: 'closed'; readonly finding: Finding }
   /** Something is missing. What is in the database stays there. */
   | { readonly state: 'unresolved'; readonly finding: Finding | undefined };
@@ -46,17 +46,21 @@ export const floatingWay: Derivation<Inputs, FloatingWay> = {
     const ip = world.get('IP', key);
     const outside = ip && world.derive(subnetNetwork, ip.spec.subnet);
     if (!ip?.spec.target || !outside) return { state: 'reserved' };
+    // What the admin forbids also ends an address whose rows would stay for another fault.
+    const refusal = world.derive(ipReferences, key);
+    if (refusal?.reason === 'RefNotPermitted') return { state: 'closed', finding: refusal };
+    const inner = interfaceOf(world, ip);
+    const facts = inner === undefined ? undefined : world.get('IP', inner);
+    const subnet = facts && world.get('Subnet', facts.spec.subnet);
+    if (subnet?.spec.egress.mode === 'None' && !isPhysical(subnet))
+      return { state: 'closed', finding: egressNone(ip, subnet.meta.name) };
     // An address that is refused does not reach its target, and takes it out of no Egress.
     if (!isSound(world, key)) return { state: 'unresolved', finding: undefined };
-    const inner = interfaceOf(world, ip);
-    if (inner === undefined) return { state: 'reserved' };
-    const facts = world.get('IP', inner)!;
-    const subnet = world.get('Subnet', facts.spec.subnet);
+    if (inner === undefined || !facts) return { state: 'reserved' };
     const network = world.derive(subnetNetwork, facts.spec.subnet);
     const vpc = subnet?.spec.vpc;
     if (!network || vpc === undefined || !isSound(world, inner)) return { state: 'unresolved', finding: undefined };
     if (isPhysical(subnet)) return { state: 'closed', finding: answersElsewhere(ip, facts.spec.subnet) };
-    if (subnet?.spec.egress.mode === 'None') return { state: 'closed', finding: egressNone(ip, subnet.meta.name) };
     const gateway = answeringGateway(world, ip.spec.subnet, [vpc], ip.gateway, key);
     if (!gateway) return { state: 'unresolved', finding: noGateway(ip, vpc) };
     const own = addressesOf(facts, network);
@@ -135,7 +139,7 @@ function answersElsewhere({ spec }: IPFacts, subnet: string): Finding {
 function egressNone({ spec }: IPFacts, subnet: string): Finding {
   return {
     reason: 'EgressNone',
-    message: `${spec.target?.kind} ${spec.target?.name} is in Subnet ${subnet}, which has egress.mode None: nothing enters or leaves its Vpc there. Choose another target, or ask the network admin for another mode.`,
+    message: `${spec.target?.kind} ${spec.target?.name} is in Subnet ${subnet}, which has egress.mode None and so admits no floating address. Choose another target, or ask the network admin for another mode.`,
   };
 }
 

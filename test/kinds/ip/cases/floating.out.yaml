@@ -171,10 +171,10 @@ reports:
       port: t.closed-x
   IP/t/into-a-closed-subnet:
     Accepted: True Accepted
-    ResolvedRefs: "False EgressNone: Pod closed is in Subnet closed, which has egress.mode None: nothing enters or leaves its Vpc there. Choose another target, or ask the network admin for another mode."
+    ResolvedRefs: "False EgressNone: Pod closed is in Subnet closed, which has egress.mode None and so admits no floating address. Choose another target, or ask the network admin for another mode."
     Programmed: True Programmed
-    Ready: "False EgressNone: Pod closed is in Subnet closed, which has egress.mode None: nothing enters or leaves its Vpc there. Choose another target, or ask the network admin for another mode."
-    Stalled: "True EgressNone: Pod closed is in Subnet closed, which has egress.mode None: nothing enters or leaves its Vpc there. Choose another target, or ask the network admin for another mode."
+    Ready: "False EgressNone: Pod closed is in Subnet closed, which has egress.mode None and so admits no floating address. Choose another target, or ask the network admin for another mode."
+    Stalled: "True EgressNone: Pod closed is in Subnet closed, which has egress.mode None and so admits no floating address. Choose another target, or ask the network admin for another mode."
     status:
       ipv4: 192.0.2.154
       ipv6: fd02::154
