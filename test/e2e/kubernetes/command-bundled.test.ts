@@ -50,6 +50,11 @@ describe('subnetes install on nodes without OVN', function () {
     assert.equal((await subnetes('status', '--wait', '--timeout', '60s')).code, 0);
   });
 
+  it('traces a packet through the relay of the southbound database', async () => {
+    const { code, stdout, stderr } = await subnetes('trace', 'default/a', 'default/b', '80');
+    assert.equal(code, 0, stdout + stderr);
+  });
+
   it('changes nothing when it is run again, and its test pods pass a default deny', async () => {
     await cluster.apply(
       networkPolicy('subnetes-system', 'deny', { podSelector: {}, policyTypes: ['Ingress', 'Egress'] }),
