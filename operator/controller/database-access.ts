@@ -6,7 +6,8 @@ import { isIP } from 'node:net';
 import { defaultName, kinds, type NetworkConfig, systemNamespace } from '../../src/api/index.ts';
 import { type KubeClient, type KubeObject, Reflector } from '../../src/kube/index.ts';
 import type { Log } from '../../src/log.ts';
-import type { TlsMaterial } from '../../src/ovsdb/index.ts';
+import { parseEndpoint, type TlsMaterial } from '../../src/ovsdb/index.ts';
+import { equal } from '../../src/store/equal.ts';
 
 /** Milliseconds that a new connection waits for its certificates. */
 const SECRET_MS = 5_000;
@@ -24,8 +25,14 @@ export interface DatabaseFlags extends DatabaseAccess {
   readonly insecureTcp: boolean;
 }
 
+/** The servers of both databases. */
+export type Endpoints = Pick<DatabaseAccess, 'northbound' | 'southbound'>;
+
+type Named = NonNullable<NetworkConfig['spec']['database']>;
+
 /**
  * The access to use; waits for the NetworkConfig when the command line names no northbound database.
+ * @param onMove called, until the signal, whenever the NetworkConfig names other servers. The result's lists follow too.
  * @throws Error with the cure for an endpoint that may not be used
  */
 export async function databaseAccess(
@@ -33,53 +40,77 @@ export async function databaseAccess(
   flags: DatabaseFlags,
   log: Log,
   signal: AbortSignal,
+  onMove?: (endpoints: Endpoints) => void,
 ): Promise<DatabaseAccess> {
-  const access = flags.northbound.length > 0 ? flags : await fromNetworkConfig(client, flags, log, signal);
-  for (const endpoint of [...access.northbound, ...access.southbound])
-    refuseInsecure(endpoint, flags.insecureTcp, access.tls);
-  return access;
-}
-
-async function fromNetworkConfig(
-  client: KubeClient,
-  flags: DatabaseFlags,
-  log: Log,
-  signal: AbortSignal,
-): Promise<DatabaseAccess> {
-  log.info('waiting for NetworkConfig default to name the databases (spec.database.northbound)');
-  const database = await firstDatabase(client, log, signal);
-  return {
-    northbound: database.northbound ?? [],
-    southbound: flags.southbound.length > 0 ? flags.southbound : (database.southbound ?? []),
-    tls:
-      flags.tls ??
-      (database.tlsSecret === undefined ? undefined : await renewedSecret(client, database.tlsSecret, signal)),
+  const check = (endpoints: Endpoints, tls: DatabaseAccess['tls']): void => {
+    for (const endpoint of [...endpoints.northbound, ...endpoints.southbound])
+      refuseInsecure(parseEndpoint(endpoint).text, flags.insecureTcp, tls);
   };
+  if (flags.northbound.length > 0) {
+    check(flags, flags.tls);
+    return flags;
+  }
+  log.info('waiting for NetworkConfig default to name the databases (spec.database.northbound)');
+  const named = new NamedDatabases(client, log, signal);
+  const endpointsOf = ({ northbound = [], southbound = [] }: Named): Endpoints => ({
+    northbound,
+    southbound: flags.southbound.length > 0 ? flags.southbound : southbound,
+  });
+  try {
+    const { tlsSecret: secret } = await named.first;
+    const tls = flags.tls ?? (secret === undefined ? undefined : await renewedSecret(client, secret, signal));
+    const access = { ...endpointsOf(named.latest), tls };
+    check(access, tls);
+    named.onChange = () => {
+      const moved = endpointsOf(named.latest);
+      if (equal({ ...moved, tls }, access)) return;
+      try {
+        check(moved, tls);
+      } catch (error) {
+        log.error('the new servers in NetworkConfig default are not used', { error });
+        return;
+      }
+      log.info('the databases have other servers', { ...moved });
+      Object.assign(access, moved);
+      onMove?.(moved);
+    };
+    if (onMove === undefined) await named.stop();
+    return access;
+  } catch (error) {
+    await named.stop();
+    throw error;
+  }
 }
 
-/** The first `spec.database` with a northbound endpoint. */
-async function firstDatabase(
-  client: KubeClient,
-  log: Log,
-  signal: AbortSignal,
-): Promise<NonNullable<NetworkConfig['spec']['database']>> {
-  let reflector: Reflector<KubeObject> | undefined;
-  try {
-    return await new Promise((resolve, reject) => {
-      signal.addEventListener('abort', () => reject(signal.reason), { once: true });
-      reflector = new Reflector<KubeObject>(client, kinds.NetworkConfig, {
+/** Watches `spec.database` until the signal. A value without a northbound endpoint changes nothing. */
+class NamedDatabases {
+  readonly first: Promise<Named>;
+  latest: Named = {};
+  onChange: () => void = () => {};
+  #reflector: Reflector<KubeObject> | undefined;
+
+  constructor(client: KubeClient, log: Log, signal: AbortSignal) {
+    this.first = new Promise((resolve, reject) => {
+      signal.throwIfAborted();
+      signal.addEventListener('abort', () => this.stop().then(() => reject(signal.reason)), { once: true });
+      this.#reflector = new Reflector<KubeObject>(client, kinds.NetworkConfig, {
         fieldSelector: `metadata.name=${defaultName}`,
         log,
         onError: reject,
         onEvent: ({ type, object }) => {
           const { database } = (object as unknown as NetworkConfig).spec;
-          if (type === 'put' && (database?.northbound ?? []).length > 0) resolve(database!);
+          if (type !== 'put' || !database?.northbound?.length) return;
+          this.latest = database;
+          resolve(database);
+          this.onChange();
         },
       });
-      reflector.start();
+      this.#reflector.start();
     });
-  } finally {
-    await reflector?.stop();
+  }
+
+  async stop(): Promise<void> {
+    await this.#reflector?.stop();
   }
 }
 

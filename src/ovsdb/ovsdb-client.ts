@@ -59,11 +59,18 @@ type MonitorMethod = 'monitor_cond_since' | 'monitor_cond';
 const zeroUuid = '00000000-0000-0000-0000-000000000000';
 const serverDatabase = '_Server';
 
+function parseEndpoints(texts: readonly string[]): readonly Endpoint[] {
+  if (texts.length === 0) throw new TypeError('an OVSDB client needs at least one endpoint');
+  return texts.map(parseEndpoint);
+}
+
 /** See `README.md` of this folder for a program that uses it. */
 export class OvsdbClient<Tables extends TableTypes = TableTypes> {
   readonly replica: Replica<Tables>;
   readonly #options: OvsdbClientOptions<Tables>;
-  readonly #endpoints: readonly Endpoint[];
+  #endpoints: readonly Endpoint[];
+  /** The endpoint in use, none during a pause, and what ends either. */
+  #attempt: { readonly endpoint: Endpoint | undefined; readonly end: AbortController } | undefined;
   readonly #wishes: ReadonlyMap<string, NormalWish>;
   readonly #events = new EventEmitter<ClientEvents>();
   readonly #stopped = new AbortController();
@@ -79,8 +86,7 @@ export class OvsdbClient<Tables extends TableTypes = TableTypes> {
   /** Throws `OvsdbEncodeError` for a malformed endpoint. Nothing happens before `start()`. */
   constructor(options: OvsdbClientOptions<Tables>) {
     this.#options = options;
-    this.#endpoints = options.endpoints.map(parseEndpoint);
-    if (this.#endpoints.length === 0) throw new TypeError('an OVSDB client needs at least one endpoint');
+    this.#endpoints = parseEndpoints(options.endpoints);
     // Any number of callers may wait for synced() at once.
     this.#events.setMaxListeners(0);
     this.#wishes = normalizeWishes(options.tables as Wishes);
@@ -123,9 +129,17 @@ export class OvsdbClient<Tables extends TableTypes = TableTypes> {
     this.#running = this.#run(this.#stopped.signal);
   }
 
+  /** Replaces the list of servers. A connection to one that is still in it stays. Throws as the constructor does. */
+  setEndpoints(endpoints: readonly string[]): void {
+    this.#endpoints = parseEndpoints(endpoints);
+    if (!endpoints.includes(this.#attempt?.endpoint?.text ?? ''))
+      this.#attempt?.end.abort(new Error('the list of servers has changed'));
+  }
+
   /** Disconnects for good; resolves when the connection is closed. The replica keeps its last content. */
   async stop(): Promise<void> {
     this.#stopped.abort(new OvsdbDisconnectedError('the client was stopped', false));
+    this.#attempt?.end.abort(this.#stopped.signal.reason);
     await this.#running;
   }
 
@@ -201,15 +215,21 @@ export class OvsdbClient<Tables extends TableTypes = TableTypes> {
     const backoff = new Backoff(this.#options.backoff ?? { minMs: 100, maxMs: 8000 });
     for (let attempt = 0; !signal.aborted; attempt++) {
       const endpoint = this.#endpoints[attempt % this.#endpoints.length] as Endpoint;
-      const reason = await this.#serve(endpoint, signal);
+      const reason = await this.#serve(endpoint, this.#begin(endpoint));
       const wasInSync = this.#inSync;
       this.#disconnected(endpoint, reason);
       if (signal.aborted) break;
       if (wasInSync) backoff.reset();
       // One round through all servers before a pause: the next one may be the leader.
       const endOfRound = attempt % this.#endpoints.length === this.#endpoints.length - 1;
-      if (wasInSync || endOfRound) await delay(backoff.next(), undefined, { signal }).catch(() => undefined);
+      if (wasInSync || endOfRound)
+        await delay(backoff.next(), undefined, { signal: this.#begin(undefined) }).catch(() => backoff.reset());
     }
+  }
+
+  #begin(endpoint: Endpoint | undefined): AbortSignal {
+    this.#attempt = { endpoint, end: new AbortController() };
+    return this.#attempt.end.signal;
   }
 
   /** One connection from its beginning to its end; answers why it ended. */

@@ -42,6 +42,17 @@ describe('OvsdbClient and its server', () => {
     await bed?.remove();
   });
 
+  it('leaves a server that is taken off its list, and stays with one that is still on it', async () => {
+    const [first, second] = await Promise.all([bed.standalone(schema), bed.standalone(schema)]);
+    const client = await clients.connect({ database: everythingDatabase, endpoints: [first.endpoint], tables });
+    client.setEndpoints([second.endpoint, first.endpoint]);
+    await client.transact([insert(randomUUID())]);
+    const synced = next<{ readonly endpoint: string }>(client, 'synced');
+    client.setEndpoints([second.endpoint]);
+    assert.equal((await synced).endpoint, second.endpoint);
+    assert.deepEqual([...client.replica.table('Thing').rows()], []);
+  });
+
   it('comes back after the server was killed, and hears what changed meanwhile', async () => {
     const server = await bed.standalone(schema);
     const client = await clients.connect({ database: everythingDatabase, endpoints: [server.endpoint], tables });

@@ -1,9 +1,13 @@
 // Restores that random scripts meet rarely.
 import assert from 'node:assert/strict';
+import { inspect } from 'node:util';
 import { sources } from '../../src/model/sources.ts';
+import { unfilledKey } from '../../src/northbound/unfilled.ts';
 import { Cluster } from './cluster.ts';
 import { connectNics, disconnectNics } from './second-nic.ts';
 import { ipsBeforePods } from './steps.ts';
+
+const isOurs = (row: object): boolean => inspect(row, { depth: 5 }).includes('subnetes-owner');
 
 describe('a simulated restore', function () {
   this.timeout(60_000);
@@ -33,6 +37,31 @@ describe('a simulated restore', function () {
         await time.sleep(60_000);
         assert.deepEqual(cluster.problems(), []);
         assert.deepEqual(cluster.nodes[0]!.running, before);
+      });
+    });
+
+  for (const restarts of [false, true])
+    it(`of the bundled northbound database ends with all rows before its mark goes${restarts ? ', also with new controllers' : ''}`, async () => {
+      const cluster = new Cluster(1);
+      const { time, northbound } = cluster;
+      await time.run(async () => {
+        cluster.start();
+        cluster.createPod('p1', 'n1');
+        await time.sleep(8_000);
+        const rows = () =>
+          ['Logical_Router', 'Logical_Switch', 'Logical_Switch_Port'].map(
+            (table) => [...northbound.rows(table).values()].filter(isOurs).length,
+          );
+        const before = rows();
+        if (restarts) for (const program of cluster.programs.slice(0, 2)) cluster.kill(program, 20_000);
+        cluster.restoreNorthbound(new Map(), false);
+        northbound.transact([
+          { op: 'insert', table: 'NB_Global', row: { external_ids: ['map', [[unfilledKey, 'true']]] } },
+        ]);
+        const isMarked = () => inspect(northbound.rows('NB_Global'), { depth: 5 }).includes(unfilledKey);
+        assert.ok(isMarked());
+        for (let waited = 0; isMarked() && waited < 60_000; waited += 10) await time.sleep(10);
+        assert.deepEqual([isMarked(), rows()], [false, before]);
       });
     });
 
