@@ -27,13 +27,17 @@ const shared: BuildOptions = {
 const shebang = '#!/usr/bin/env node';
 
 /** The programs of the image. What they share is in files of its own, and so is what is imported only when it is needed. */
-const programs = ['controller', 'agent', 'uninstall', 'ovn'];
+const entryPoints = {
+  ...Object.fromEntries(['controller', 'agent', 'uninstall', 'ovn'].map((name) => [name, `operator/${name}/main.ts`])),
+  'ovn-keeper': 'operator/ovn/databases/keeper-main.ts',
+};
+const programs = Object.keys(entryPoints);
 const programBuild = {
   ...shared,
   format: 'esm',
   splitting: true,
   metafile: true,
-  entryPoints: Object.fromEntries(programs.map((name) => [name, `operator/${name}/main.ts`])),
+  entryPoints,
   outdir: 'dist',
   // Bundled dependencies written for CommonJS call require; a module has none, so the banner makes one.
   banner: {

@@ -69,7 +69,11 @@ const commands = [
 const scripts = new URL('../operator/ovn/image/', import.meta.url);
 
 /** The programs in TypeScript, by the names of their bundles beside the scripts. */
-const entryPoints = { steps: 'operator/ovn/steps/main.ts', relay: 'operator/ovn/relay/main.ts' };
+const entryPoints = {
+  steps: 'operator/ovn/steps/main.ts',
+  relay: 'operator/ovn/relay/main.ts',
+  member: 'operator/ovn/databases/member-main.ts',
+};
 
 async function bundle() {
   const { outputFiles } = await build({

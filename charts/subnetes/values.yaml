@@ -24,10 +24,12 @@ apiServer:
 #     tlsSecret: ovn # in subnetes-system, with ca.crt, tls.crt and tls.key
 networkConfig: {}
 
-# OVN and Open vSwitch as pods, for nodes that have neither. One node or three hold the databases; "subnetes install" chooses them by itself.
+# OVN and Open vSwitch as pods, for nodes that have neither. Set databaseSelector, databaseNodes, or both.
 # An empty image means subnetes-ovn with the version of the chart; datapath is Kernel or, for kernels without the module openvswitch, Userspace:
-#   databaseNodes: [{name: n1, address: 10.0.0.1}] # its InternalIP
+#   databaseSelector: node-role.kubernetes.io/control-plane # or key=value: these nodes may hold the databases; three do, or one of fewer
+#   databaseNodes: [{name: n1}] # one node or three that hold them while they exist
 ovn:
+  databaseSelector: ""
   databaseNodes: []
   image: ""
   datapath: ""

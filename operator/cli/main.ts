@@ -108,10 +108,10 @@ command('install', 'install or upgrade Subnetes; settings that you omit keep the
       'run OVN and Open vSwitch as pods, or use your own (default: bundled, unless --northbound is given)',
     ).choices(['bundled', 'external']),
   )
+  .option('--database-nodes <names>', 'one node or three that hold the bundled OVN databases while they exist', list)
   .option(
-    '--database-nodes <names>',
-    'one node or three for the bundled OVN databases (default: nodes of the control plane)',
-    list,
+    '--database-selector <labels>',
+    'nodes that may hold the bundled OVN databases, as key or key=value (default: those of the control plane, else all)',
   )
   .addOption(
     new Option(

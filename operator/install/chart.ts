@@ -7,10 +7,11 @@ import packageFile from '../../package.json' with { type: 'json' };
 import { apiVersion, defaultName, systemNamespace } from '../../src/api/group.ts';
 import type { KindSchema } from '../../src/generate/json-schema.ts';
 import { podMonitor, prometheusRule } from '../monitoring/prometheus-operator.ts';
+import { selectorAdvice, selectorPattern } from '../ovn/databases/selector.ts';
 import { configJob } from './config-job.ts';
 import { type Manifest, toYaml } from './manifest.ts';
 import { installation } from './objects.ts';
-import { type BundledOvnSettings, bundledOvn } from './ovn.ts';
+import { type BundledOvnSettings, bundledDatabase, bundledOvn } from './ovn.ts';
 import { nodePaths, programDefaults } from './programs.ts';
 import { type InstallSettings, leaseSettings } from './settings.ts';
 import { valuesSchema } from './values-schema.ts';
@@ -38,7 +39,8 @@ const marked: InstallSettings = {
 
 /** The bundled OVN with one node for the databases, which is repeated for each that the values name. */
 const markedOvn = (datapath: 'Kernel' | 'Userspace'): BundledOvnSettings => ({
-  databaseNodes: [{ name: mark('text', 'node'), address: mark('text', 'addresses') }],
+  databaseNodes: [{ name: mark('text', 'node') }],
+  databaseSelector: mark('text', 'ovn.databaseSelector'),
   image: mark('text', 'ovn.image'),
   datapath,
 });
@@ -50,8 +52,6 @@ const expressions: Readonly<Record<string, string>> = {
   revision: '{{ .Release.Revision }}',
   image: '{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}',
   'ovn.image': '{{ .Values.ovn.image | default (printf "subnetes-ovn:%s" .Chart.AppVersion) }}',
-  addresses:
-    '{{ range $index, $node := .Values.ovn.databaseNodes }}{{ if $index }} {{ end }}{{ $node.address }}{{ end }}',
   'metrics.address':
     '{{ if contains ":" .Values.metrics.address }}[{{ .Values.metrics.address }}]{{ else }}{{ .Values.metrics.address }}{{ end }}',
 };
@@ -102,7 +102,7 @@ export function chartFiles(schemas: readonly KindSchema[]): ReadonlyMap<string, 
 const withOwnSecret = (template: string): string =>
   template.replace(
     /^ +- secrets\n( +)verbs:\n +- get$/m,
-    '$&\n{{- if .Values.ovn.databaseNodes }}\n$1resourceNames:\n$1  - ovn\n{{- end }}',
+    '$&\n{{- if or .Values.ovn.databaseNodes .Values.ovn.databaseSelector }}\n$1resourceNames:\n$1  - ovn\n{{- end }}',
   );
 
 const chart = {
@@ -164,16 +164,42 @@ function toTemplate(manifests: readonly Manifest[]): string {
   );
 }
 
+/** The term of a node affinity for the selector, as ovn-placement.ts writes it. */
+const selectorTerm = (indent: string): string => `{{- with .Values.ovn.databaseSelector }}
+${indent}- matchExpressions:
+{{- range splitList "," . }}
+${indent}    - key: {{ splitList "=" . | first | quote }}
+{{- if contains "=" . }}
+${indent}      operator: In
+${indent}      values: [{{ splitList "=" . | last | quote }}]
+{{- else }}
+${indent}      operator: Exists
+{{- end }}
+{{- end }}
+{{- end }}`;
+
 /** The bundled OVN; its objects differ with the datapath. */
 function ovn(): string {
   const objects = (datapath: 'Kernel' | 'Userspace') =>
-    toTemplate(bundledOvn(markedOvn(datapath), marked)).replace(
-      /^ *- matchFields:\n(?: +.*\n){3} +- ⟦?.*\{\{ \.Values\.node \}\}.*$/gm,
-      (term) => `{{- range .Values.ovn.databaseNodes }}\n${term.replace('.Values.node', '.name')}\n{{- end }}`,
-    );
-  return `{{- if .Values.ovn.databaseNodes }}
-{{- if not (has (len .Values.ovn.databaseNodes) (list 1 3)) }}
+    toTemplate(bundledOvn(markedOvn(datapath), marked))
+      .replace(
+        /^ *- matchFields:\n(?: +.*\n){3} +- ⟦?.*\{\{ \.Values\.node \}\}.*$/gm,
+        (term) =>
+          `{{- range .Values.ovn.databaseNodes }}\n${term.replace('.Values.node', '.name | quote')}\n{{- end }}`,
+      )
+      .replace(/^( *)- matchExpressions:\n.*\.Values\.ovn\.databaseSelector.*\n.*$/m, (_, indent: string) =>
+        selectorTerm(indent),
+      )
+      .replace(
+        '--nodes={{ .Values.node }}',
+        '--nodes={{ range $index, $node := .Values.ovn.databaseNodes }}{{ if $index }},{{ end }}{{ $node.name }}{{ end }}',
+      );
+  return `{{- if or .Values.ovn.databaseNodes .Values.ovn.databaseSelector }}
+{{- if not (has (len (.Values.ovn.databaseNodes | default list)) (list 0 1 3)) }}
 {{- fail "ovn.databaseNodes takes one node or three, so that a majority can decide" }}
+{{- end }}
+{{- if not (regexMatch "${selectorPattern}" (.Values.ovn.databaseSelector | default "none")) }}
+{{- fail "ovn.databaseSelector: ${selectorAdvice}" }}
 {{- end }}
 {{- if eq .Values.ovn.datapath "Userspace" }}
 ${objects('Userspace')}{{- else }}
@@ -202,16 +228,8 @@ data:
 {{- end }}
 {{- end }}
 {{- $spec := deepCopy (.Values.networkConfig | default dict) }}
-{{- if .Values.ovn.databaseNodes }}
-{{- $northbound := list }}
-{{- $southbound := list }}
-{{- range .Values.ovn.databaseNodes }}
-{{- $host := ternary (printf "[%s]" .address) .address (contains ":" .address) }}
-{{- $northbound = append $northbound (printf "ssl:%s:6641" $host) }}
-{{- $southbound = append $southbound (printf "ssl:%s:6642" $host) }}
-{{- end }}
-{{- $database := dict "northbound" $northbound "southbound" $southbound "tlsSecret" "ovn" }}
-{{- $spec = merge $spec (dict "database" $database) }}
+{{- if or .Values.ovn.databaseNodes .Values.ovn.databaseSelector }}
+{{- $spec = merge $spec (dict "database" (dict "tlsSecret" "${bundledDatabase.tlsSecret}")) }}
 {{- end }}
 {{- if $spec }}
 {{- $labels := dict "app.kubernetes.io/managed-by" "Helm" }}
@@ -252,12 +270,12 @@ const monitoring = (): string =>
 const notes = `Subnetes {{ .Chart.AppVersion }} is installed. What next:
   kubectl -n ${systemNamespace} rollout status daemonset/agent
   kubectl get vpcs,vsub
-{{- if and (or .Values.networkConfig .Values.ovn.databaseNodes) (not (.Capabilities.APIVersions.Has "${apiVersion}/NetworkConfig")) }}
+{{- if and (or .Values.networkConfig .Values.ovn.databaseNodes .Values.ovn.databaseSelector) (not (.Capabilities.APIVersions.Has "${apiVersion}/NetworkConfig")) }}
 
 A Job creates NetworkConfig ${defaultName}. If the agents do not become ready, see whether it was refused:
   kubectl -n ${systemNamespace} logs -l app.kubernetes.io/component=network-config
 {{- end }}
-{{- if not (or .Values.networkConfig .Values.ovn.databaseNodes) }}
+{{- if not (or .Values.networkConfig .Values.ovn.databaseNodes .Values.ovn.databaseSelector) }}
 
 No networkConfig was given, so the controller waits for NetworkConfig ${defaultName}, which says where OVN's databases are.
 {{- end }}
@@ -288,10 +306,11 @@ networkConfig:
       { networkConfig: {} },
     ),
     section(
-      `OVN and Open vSwitch as pods, for nodes that have neither. One node or three hold the databases; "subnetes install" chooses them by itself.
+      `OVN and Open vSwitch as pods, for nodes that have neither. Set databaseSelector, databaseNodes, or both.
 An empty image means subnetes-ovn with the version of the chart; datapath is Kernel or, for kernels without the module openvswitch, Userspace:
-  databaseNodes: [{name: n1, address: 10.0.0.1}] # its InternalIP`,
-      { ovn: { databaseNodes: [], image: '', datapath: '' } },
+  databaseSelector: node-role.kubernetes.io/control-plane # or key=value: these nodes may hold the databases; three do, or one of fewer
+  databaseNodes: [{name: n1}] # one node or three that hold them while they exist`,
+      { ovn: { databaseSelector: '', databaseNodes: [], image: '', datapath: '' } },
     ),
     section('Permits tcp: endpoints beyond loopback: any client that reaches the database controls the network.', {
       insecureOvsdbTcp: false,

@@ -11,7 +11,7 @@ import { installationLabels, type Manifest } from './manifest.ts';
 import { bundledOvn } from './ovn.ts';
 import { apiServerConfigMap, programs } from './programs.ts';
 import { rbac } from './rbac.ts';
-import { type InstallSettings, splitHostPort } from './settings.ts';
+import { type InstallSettings, isBundled, splitHostPort } from './settings.ts';
 
 /**
  * The objects of the installation.
@@ -34,10 +34,10 @@ export function installation(schemas: readonly KindSchema[], settings: InstallSe
       },
     },
     ...(crds?.enabled === false ? [] : schemas.map((schema) => withLabels(customResourceDefinition(schema)))),
-    ...rbac(settings.ovn?.databaseNodes !== undefined),
+    ...rbac(isBundled(settings.ovn)),
     ...admissionPolicies(),
     ...(apiServer === undefined ? [] : [apiServerAddress(apiServer)]),
-    ...(settings.ovn?.databaseNodes === undefined ? [] : bundledOvn(settings.ovn, settings)),
+    ...(isBundled(settings.ovn) ? bundledOvn(settings.ovn, settings) : []),
     ...programs(settings),
     ...(metrics?.podMonitor?.enabled === true ? [selectable(podMonitor)] : []),
     ...(metrics?.prometheusRule?.enabled === true ? [selectable(prometheusRule)] : []),

@@ -2,13 +2,13 @@
 import { systemNamespace } from '../../src/api/group.ts';
 import { certificatesHealthPort, chassisAccount, chassisSigner } from '../ovn/identities.ts';
 import type { Manifest } from './manifest.ts';
-import { onDatabaseNodes } from './ovn-central.ts';
+import { besideDatabases, onDatabaseNodes } from './ovn-placement.ts';
 import { metadataOf, ovnPrograms, priorityClassName, unprivileged } from './ovn-workloads.ts';
-import { inNodeNetwork, linuxNodes, programContainer, programDefaults, pullSecrets } from './programs.ts';
+import { inNodeNetwork, linuxNodes, programContainer, pullSecrets } from './programs.ts';
 import type { BundledOvnSettings, InstallSettings } from './settings.ts';
 
 const rbac = 'rbac.authorization.k8s.io';
-const rule = (group: string, resources: readonly string[], verbs: readonly string[]) => ({
+export const rule = (group: string, resources: readonly string[], verbs: readonly string[]) => ({
   apiGroups: [group],
   resources,
   verbs,
@@ -17,7 +17,7 @@ const read = ['get', 'list', 'watch'];
 const requests = 'certificatesigningrequests';
 
 /** A role of a ServiceAccount, and its binding. */
-function granted(account: string, kind: 'Role' | 'ClusterRole', rules: readonly object[]): readonly Manifest[] {
+export function granted(account: string, kind: 'Role' | 'ClusterRole', rules: readonly object[]): readonly Manifest[] {
   const own = metadataOf(account);
   const metadata = kind === 'Role' ? own : { name: `subnetes-${account}`, labels: own.labels };
   return [
@@ -31,16 +31,6 @@ function granted(account: string, kind: 'Role' | 'ClusterRole', rules: readonly 
     },
   ];
 }
-
-const unreachable = 'node.kubernetes.io/unreachable';
-
-/** It follows the databases to tainted nodes, but never runs on one that is down: new nodes wait for it. */
-const tolerations = [
-  ...programDefaults.controller.tolerations.filter(({ key }) => key !== unreachable),
-  { operator: 'Exists', effect: 'NoSchedule' },
-  // It matches no taint. Without it the API server adds one that does, and the scheduler may choose such a node.
-  { key: unreachable, operator: 'Equal', value: 'never', effect: 'NoExecute' },
-];
 
 /** The program that issues the certificates. It reads the authorities' keys, so it runs only where the databases do. */
 export function certificates(settings: BundledOvnSettings, install: InstallSettings): readonly Manifest[] {
@@ -80,7 +70,7 @@ export function certificates(settings: BundledOvnSettings, install: InstallSetti
             priorityClassName,
             nodeSelector: linuxNodes,
             affinity: onDatabaseNodes(settings),
-            tolerations,
+            tolerations: besideDatabases,
             securityContext: { runAsNonRoot: true, runAsUser: 65532, seccompProfile: { type: 'RuntimeDefault' } },
             containers: [
               {

@@ -9,9 +9,10 @@ import type { BundledOvnSettings, InstallSettings } from './settings.ts';
 /** The image when the settings name none. */
 export const defaultOvnImage = `subnetes-ovn:${packageFile.version}`;
 
-/** Names of the DaemonSets and of the Deployment, which are also their components. */
+/** Names of the DaemonSets and of the Deployments, which are also their components. */
 export const ovnPrograms = {
   central: 'ovn-central',
+  keeper: 'ovn-keeper',
   openVSwitch: 'openvswitch',
   controller: 'ovn-controller',
   certificates: certificatesComponent,
@@ -64,7 +65,7 @@ const mountPaths = {
 } as const;
 
 export function ovnContainer(
-  { image = defaultOvnImage, databaseNodes, datapath = 'Kernel' }: BundledOvnSettings,
+  { image = defaultOvnImage, datapath = 'Kernel' }: BundledOvnSettings,
   name: string,
   [script, ...args]: readonly string[],
   mounts: readonly (keyof typeof mountPaths)[],
@@ -76,7 +77,6 @@ export function ovnContainer(
     env: [
       { name: 'NODE_NAME', valueFrom: { fieldRef: { fieldPath: 'spec.nodeName' } } },
       { name: 'NODE_ADDRESS', valueFrom: { fieldRef: { fieldPath: 'status.hostIP' } } },
-      { name: 'MEMBERS', value: databaseNodes.map(({ address }) => address).join(' ') },
       { name: 'DATAPATH', value: datapath.toLowerCase() },
     ],
     volumeMounts: mounts.map((volume) => ({

@@ -1,12 +1,13 @@
 /**
  * OVN and Open vSwitch as pods, for clusters that have none: the databases with ovn-northd on one or three nodes, Open vSwitch and
- * ovn-controller on every node, and the program that issues their certificates. All use the node's own network, because the pods' network is
+ * ovn-controller on every node, the keeper that chooses these nodes, and the program that issues certificates. All use the node's own network, because the pods' network is
  * what they make.
  */
 
 import type { Manifest } from './manifest.ts';
 import { central } from './ovn-central.ts';
 import { certificates } from './ovn-certificates.ts';
+import { keeper } from './ovn-keeper.ts';
 import { openVSwitch, ovnController, removal } from './ovn-nodes.ts';
 import { daemonSet } from './ovn-workloads.ts';
 import type { BundledOvnSettings, InstallSettings } from './settings.ts';
@@ -20,10 +21,11 @@ export type { BundledOvnSettings } from './settings.ts';
  * @throws TypeError for a number of databases that can't agree
  */
 export function bundledOvn(settings: BundledOvnSettings, install: InstallSettings = {}): readonly Manifest[] {
-  const count = settings.databaseNodes.length;
+  const count = settings.databaseNodes?.length ?? 3;
   if (count !== 1 && count !== 3)
     throw new TypeError(`${count} nodes for the databases: name one or three, so that a majority can decide`);
   return [
+    ...keeper(settings, install),
     ...certificates(settings, install),
     ...[central, openVSwitch, ovnController].map((program) => daemonSet(program(settings), install)),
   ];

@@ -5,11 +5,10 @@ import type { NetworkConfigSpecProps } from '../../src/constructs/network-config
 
 /** Settings of the bundled OVN. */
 export interface BundledOvnSettings {
-  /**
-   * The nodes that hold the databases, one or three, with the addresses by which the others reach them (`status.hostIP` of their pods: the
-   * Node's first InternalIP). The first founds the cluster; keep it first.
-   */
-  readonly databaseNodes: readonly { readonly name: string; readonly address: string }[];
+  /** One node or three that hold the databases while they exist. Earlier releases needed their addresses, which are now ignored. */
+  readonly databaseNodes?: readonly { readonly name: string; readonly address?: string }[];
+  /** The nodes that may hold the databases, also in place of a named one: `key` or `key=value`, several separated by commas. */
+  readonly databaseSelector?: string;
   /** Container image (`make image` makes it); default `subnetes-ovn:VERSION`. */
   readonly image?: string;
   /**
@@ -18,6 +17,10 @@ export interface BundledOvnSettings {
    */
   readonly datapath?: 'Kernel' | 'Userspace';
 }
+
+/** Whether OVN runs as pods. Settings that say nothing about its databases do not ask for that. */
+export const isBundled = (ovn: BundledOvnSettings | undefined): ovn is BundledOvnSettings =>
+  ovn?.databaseNodes !== undefined || ovn?.databaseSelector !== undefined;
 
 /** Settings of the installation; every one has a default. */
 export interface InstallSettings {

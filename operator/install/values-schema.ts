@@ -49,11 +49,12 @@ export const valuesShape: Shape = object<ValuesFile>({
   networkConfig: { type: 'object' },
   ovn: object<Part<'ovn'>>({
     databaseNodes: listOf(
-      object<Part<'ovn'>['databaseNodes'][number]>(
+      object<NonNullable<Part<'ovn'>['databaseNodes']>[number]>(
         { name: text, address: text },
-        { required: ['name', 'address'], example: "{name: n1, address: 10.0.0.1}, with the node's InternalIP" },
+        { required: ['name'], example: '{name: n1}' },
       ),
     ),
+    databaseSelector: { ...text, example: 'labels as one text, such as pool=system' },
     image: { ...text, example: 'the whole name, as registry.example/subnetes-ovn:0.2.0' },
     datapath: oneOf('Kernel', 'Userspace'),
   }),

@@ -1,7 +1,11 @@
 // A node without Kubernetes on which the scripts of the bundled OVN run: a network namespace, and the files of the image as their root.
 import assert from 'node:assert/strict';
+import { existsSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { fileOf } from '../../operator/ovn/databases/files.ts';
+import { listeners } from '../../operator/ovn/databases/listeners.ts';
+import type { Database } from '../../operator/ovn/databases/plan.ts';
 import {
   type Authorities,
   createAuthorities,
@@ -17,6 +21,9 @@ import { BedLedger } from './bed-ledger.ts';
 import { Daemon } from './processes.ts';
 
 const enter = `for folder in proc sys dev; do mount --rbind /$folder "$0/$folder"; done; exec chroot "$0" "$@"`;
+
+/** Where the kubelet mounts a pod's token. */
+export const accountFolder = 'var/run/secrets/kubernetes.io/serviceaccount';
 
 /** The key and the certificate that a node gets for its chassis. */
 export async function chassisPair(authorities: Authorities, node: string): Promise<KeyPair> {
@@ -36,7 +43,7 @@ export class OvnImageNode {
 
   private constructor(datapath: string, authorities: Authorities) {
     this.authorities = authorities;
-    this.#env = { DATAPATH: datapath, NODE_NAME: 'n1', NODE_ADDRESS: '192.0.2.5', MEMBERS: '192.0.2.5' };
+    this.#env = { DATAPATH: datapath, NODE_NAME: 'n1', NODE_ADDRESS: '192.0.2.5' };
   }
 
   static async create(datapath: 'kernel' | 'userspace'): Promise<OvnImageNode> {
@@ -53,7 +60,7 @@ export class OvnImageNode {
   async #writeCertificates(): Promise<void> {
     const { central, nodes } = this.authorities;
     const [server, own] = [await issue(this.authorities, 'ovn-central'), await chassisPair(this.authorities, 'n1')];
-    for (const folder of ['etc/ovn-certificates', 'var/lib/ovn-chassis', 'var/lib/ovn', 'run/ovn-relay'])
+    for (const folder of ['etc/ovn-certificates', 'var/lib/ovn-chassis', 'var/lib/ovn', 'run/ovn-relay', accountFolder])
       await mkdir(join(this.root, folder), { recursive: true });
     for (const [name, text] of Object.entries({
       'ca.crt': central.certificate,
@@ -64,6 +71,8 @@ export class OvnImageNode {
     }))
       await writeFile(join(this.root, 'etc/ovn-certificates', name), text);
     await writeFile(join(this.root, 'var/lib/ovn-chassis/chassis.pem'), own.certificate + own.key);
+    await writeFile(join(this.root, accountFolder, 'ca.crt'), central.certificate);
+    await writeFile(join(this.root, accountFolder, 'token'), 'none');
   }
 
   /** Makes a network namespace that is removed with the node, and returns its name. */
@@ -84,6 +93,22 @@ export class OvnImageNode {
   start(name: string, ...command: readonly string[]): Promise<Daemon> {
     const { manifest, netns } = this;
     return Daemon.start({ name, manifest, netns, env: this.#env, command: ['sh', '-c', enter, this.root, ...command] });
+  }
+
+  /** Starts a container of ovn-central, without an API server. A database gets a cluster of its own unless it has one. */
+  async member(name: Database | 'northd'): Promise<Daemon> {
+    if (name !== 'northd' && !existsSync(join(this.root, fileOf(name)))) {
+      const { schema, raftPort } = listeners[name];
+      await this.exec(
+        'ovsdb-tool',
+        'create-cluster',
+        fileOf(name),
+        schema,
+        `ssl:${this.#env.NODE_ADDRESS}:${raftPort}`,
+      );
+    }
+    const nowhere = ['KUBERNETES_SERVICE_HOST=127.0.0.1', 'KUBERNETES_SERVICE_PORT=1'];
+    return this.start(name, 'env', ...nowhere, '/usr/lib/subnetes/member.sh', name);
   }
 
   /** Starts one of the image's scripts. */

@@ -36,7 +36,7 @@ describe('subnetes install in trouble', function () {
 
   it('gives up long before its timeout when a container exits at its start, and quotes why', async () => {
     const said = await install(1, { ovn: { image: defaultImage } });
-    assert.match(said, /ovn-central is not ready after \d\d s: northbound on node n1 exits with \d+: ".*database\.sh/);
+    assert.match(said, /ovn-central is not ready after \d\d s: northbound on node n1 exits with \d+: ".*member\.sh/);
   });
 
   it('does not say that Subnetes runs while the runtime reads another folder', async () => {

@@ -14,16 +14,8 @@ data:
 {{- end }}
 {{- end }}
 {{- $spec := deepCopy (.Values.networkConfig | default dict) }}
-{{- if .Values.ovn.databaseNodes }}
-{{- $northbound := list }}
-{{- $southbound := list }}
-{{- range .Values.ovn.databaseNodes }}
-{{- $host := ternary (printf "[%s]" .address) .address (contains ":" .address) }}
-{{- $northbound = append $northbound (printf "ssl:%s:6641" $host) }}
-{{- $southbound = append $southbound (printf "ssl:%s:6642" $host) }}
-{{- end }}
-{{- $database := dict "northbound" $northbound "southbound" $southbound "tlsSecret" "ovn" }}
-{{- $spec = merge $spec (dict "database" $database) }}
+{{- if or .Values.ovn.databaseNodes .Values.ovn.databaseSelector }}
+{{- $spec = merge $spec (dict "database" (dict "tlsSecret" "ovn")) }}
 {{- end }}
 {{- if $spec }}
 {{- $labels := dict "app.kubernetes.io/managed-by" "Helm" }}

@@ -1,9 +1,337 @@
 # Generated from crds/schemas and operator/install by `make generate`: do not edit.
-{{- if .Values.ovn.databaseNodes }}
-{{- if not (has (len .Values.ovn.databaseNodes) (list 1 3)) }}
+{{- if or .Values.ovn.databaseNodes .Values.ovn.databaseSelector }}
+{{- if not (has (len (.Values.ovn.databaseNodes | default list)) (list 0 1 3)) }}
 {{- fail "ovn.databaseNodes takes one node or three, so that a majority can decide" }}
 {{- end }}
+{{- if not (regexMatch "^[A-Za-z0-9][A-Za-z0-9./_-]*(=[A-Za-z0-9._-]+)?(,[A-Za-z0-9][A-Za-z0-9./_-]*(=[A-Za-z0-9._-]+)?)*$" (.Values.ovn.databaseSelector | default "none")) }}
+{{- fail "ovn.databaseSelector: write key or key=value, and separate several by commas, as in pool=system" }}
+{{- end }}
 {{- if eq .Values.ovn.datapath "Userspace" }}
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: ovn-central
+  namespace: subnetes-system
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: ovn-central
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: ovn-central
+  namespace: subnetes-system
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: ovn-central
+rules:
+  - apiGroups:
+      - ""
+    resources:
+      - configmaps
+    verbs:
+      - patch
+    resourceNames:
+      - ovn-databases
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: ovn-central
+  namespace: subnetes-system
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: ovn-central
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: ovn-central
+subjects:
+  - kind: ServiceAccount
+    name: ovn-central
+    namespace: subnetes-system
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: ovn-keeper
+  namespace: subnetes-system
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: ovn-keeper
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: ovn-keeper
+  namespace: subnetes-system
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: ovn-keeper
+rules:
+  - apiGroups:
+      - ""
+    resources:
+      - configmaps
+    verbs:
+      - get
+      - list
+      - watch
+      - patch
+    resourceNames:
+      - ovn-databases
+  - apiGroups:
+      - ""
+    resources:
+      - configmaps
+    verbs:
+      - create
+  - apiGroups:
+      - ""
+    resources:
+      - pods
+    verbs:
+      - list
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: ovn-keeper
+  namespace: subnetes-system
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: ovn-keeper
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: ovn-keeper
+subjects:
+  - kind: ServiceAccount
+    name: ovn-keeper
+    namespace: subnetes-system
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: subnetes-ovn-keeper
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: ovn-keeper
+rules:
+  - apiGroups:
+      - ""
+    resources:
+      - nodes
+    verbs:
+      - get
+      - list
+      - watch
+      - patch
+  - apiGroups:
+      - subnetes.io
+    resources:
+      - networkconfigs
+    verbs:
+      - get
+      - list
+      - watch
+      - patch
+    resourceNames:
+      - default
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: subnetes-ovn-keeper
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: ovn-keeper
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: subnetes-ovn-keeper
+subjects:
+  - kind: ServiceAccount
+    name: ovn-keeper
+    namespace: subnetes-system
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: subnetes-keeper-own-label
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: ovn-keeper
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - apiGroups:
+          - ""
+        apiVersions:
+          - v1
+        operations:
+          - UPDATE
+        resources:
+          - nodes
+  matchConditions:
+    - name: is-keeper
+      expression: request.userInfo.username == 'system:serviceaccount:subnetes-system:ovn-keeper'
+  variables:
+    - name: labels
+      expression: object.metadata.?labels.orValue({})
+    - name: oldLabels
+      expression: oldObject.metadata.?labels.orValue({})
+  validations:
+    - expression: object.?spec == oldObject.?spec && object.metadata.?annotations == oldObject.metadata.?annotations && object.metadata.?finalizers == oldObject.metadata.?finalizers && object.metadata.?ownerReferences == oldObject.metadata.?ownerReferences && variables.labels.all(key, key == 'subnetes.io.node-restriction.kubernetes.io/databases' || (key in variables.oldLabels && variables.oldLabels[key] == variables.labels[key])) && variables.oldLabels.all(key, key == 'subnetes.io.node-restriction.kubernetes.io/databases' || (key in variables.labels && variables.labels[key] == variables.oldLabels[key]))
+      message: ovn-keeper changes only the label subnetes.io.node-restriction.kubernetes.io/databases of a Node
+      reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: subnetes-keeper-own-label
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: ovn-keeper
+spec:
+  policyName: subnetes-keeper-own-label
+  validationActions:
+    - Deny
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: ovn-keeper
+  namespace: subnetes-system
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: ovn-keeper
+spec:
+  replicas: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/part-of: subnetes
+      app.kubernetes.io/component: ovn-keeper
+  strategy:
+    type: Recreate
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/part-of: subnetes
+        app.kubernetes.io/component: ovn-keeper
+    spec:
+      serviceAccountName: ovn-keeper
+{{- if .Values.imagePullSecrets }}
+      imagePullSecrets:
+{{- toYaml .Values.imagePullSecrets | nindent 8 }}
+{{- end }}
+      hostNetwork: true
+      dnsPolicy: Default
+      terminationGracePeriodSeconds: 15
+      priorityClassName: system-node-critical
+      nodeSelector:
+        kubernetes.io/os: linux
+      affinity:
+        nodeAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            nodeSelectorTerms:
+{{- range .Values.ovn.databaseNodes }}
+              - matchFields:
+                  - key: metadata.name
+                    operator: In
+                    values:
+                      - {{ .name | quote }}
+{{- end }}
+{{- with .Values.ovn.databaseSelector }}
+              - matchExpressions:
+{{- range splitList "," . }}
+                  - key: {{ splitList "=" . | first | quote }}
+{{- if contains "=" . }}
+                    operator: In
+                    values: [{{ splitList "=" . | last | quote }}]
+{{- else }}
+                    operator: Exists
+{{- end }}
+{{- end }}
+{{- end }}
+      tolerations:
+        - key: node.kubernetes.io/not-ready
+          operator: Exists
+        - key: node.kubernetes.io/network-unavailable
+          operator: Exists
+        - key: node.cloudprovider.kubernetes.io/uninitialized
+          operator: Exists
+        - key: node.cluster.x-k8s.io/uninitialized
+          operator: Exists
+        - key: node-role.kubernetes.io/control-plane
+          operator: Exists
+        - key: node-role.kubernetes.io/master
+          operator: Exists
+        - key: node-role.kubernetes.io/etcd
+          operator: Exists
+        - key: CriticalAddonsOnly
+          operator: Exists
+        - operator: Exists
+          effect: NoSchedule
+        - key: node.kubernetes.io/unreachable
+          operator: Equal
+          value: never
+          effect: NoExecute
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 65532
+        seccompProfile:
+          type: RuntimeDefault
+      containers:
+        - name: ovn-keeper
+          image: {{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
+{{- if .Values.image.pullPolicy }}
+          imagePullPolicy: {{ .Values.image.pullPolicy }}
+{{- end }}
+          terminationMessagePolicy: FallbackToLogsOnError
+          command:
+            - node
+            - --enable-source-maps
+            - /usr/lib/subnetes/ovn-keeper.js
+          env:
+            - name: NODE_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: spec.nodeName
+            - name: KUBERNETES_SERVICE_HOST
+              valueFrom:
+                configMapKeyRef:
+                  name: api-server
+                  key: host
+                  optional: true
+            - name: KUBERNETES_SERVICE_PORT
+              valueFrom:
+                configMapKeyRef:
+                  name: api-server
+                  key: port
+                  optional: true
+          args:
+            - --nodes={{ range $index, $node := .Values.ovn.databaseNodes }}{{ if $index }},{{ end }}{{ $node.name }}{{ end }}
+            - --selector={{ .Values.ovn.databaseSelector }}
+          readinessProbe:
+            httpGet:
+              host: 127.0.0.1
+              port: 9464
+              path: /readyz
+            periodSeconds: 2
+            timeoutSeconds: 5
+          resources:
+            requests:
+              cpu: 5m
+              memory: 60Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+---
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -206,8 +534,11 @@ spec:
                   - key: metadata.name
                     operator: In
                     values:
-                      - {{ .name }}
+                      - {{ .name | quote }}
 {{- end }}
+              - matchExpressions:
+                  - key: subnetes.io.node-restriction.kubernetes.io/databases
+                    operator: Exists
       tolerations:
         - key: node.kubernetes.io/not-ready
           operator: Exists
@@ -316,7 +647,8 @@ spec:
         kubernetes.io/os: linux
       tolerations:
         - operator: Exists
-      automountServiceAccountToken: false
+      automountServiceAccountToken: true
+      serviceAccountName: ovn-central
       affinity:
         nodeAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
@@ -326,8 +658,11 @@ spec:
                   - key: metadata.name
                     operator: In
                     values:
-                      - {{ .name }}
+                      - {{ .name | quote }}
 {{- end }}
+              - matchExpressions:
+                  - key: subnetes.io.node-restriction.kubernetes.io/databases
+                    operator: Exists
       securityContext:
         seLinuxOptions:
           type: spc_t
@@ -335,7 +670,7 @@ spec:
         - name: northbound
           image: {{ .Values.ovn.image | default (printf "subnetes-ovn:%s" .Chart.AppVersion) }}
           command:
-            - /usr/lib/subnetes/database.sh
+            - /usr/lib/subnetes/member.sh
             - northbound
           env:
             - name: NODE_NAME
@@ -346,10 +681,20 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.hostIP
-            - name: MEMBERS
-              value: {{ range $index, $node := .Values.ovn.databaseNodes }}{{ if $index }} {{ end }}{{ $node.address }}{{ end }}
             - name: DATAPATH
               value: userspace
+            - name: KUBERNETES_SERVICE_HOST
+              valueFrom:
+                configMapKeyRef:
+                  name: api-server
+                  key: host
+                  optional: true
+            - name: KUBERNETES_SERVICE_PORT
+              valueFrom:
+                configMapKeyRef:
+                  name: api-server
+                  key: port
+                  optional: true
           volumeMounts:
             - name: certificates
               mountPath: /etc/ovn-certificates
@@ -363,14 +708,14 @@ spec:
           readinessProbe:
             exec:
               command:
-                - /usr/lib/subnetes/database-ready.sh
+                - /usr/lib/subnetes/member-ready.sh
                 - northbound
             periodSeconds: 5
             timeoutSeconds: 6
           resources:
             requests:
               cpu: 50m
-              memory: 100Mi
+              memory: 130Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -384,7 +729,7 @@ spec:
         - name: southbound
           image: {{ .Values.ovn.image | default (printf "subnetes-ovn:%s" .Chart.AppVersion) }}
           command:
-            - /usr/lib/subnetes/database.sh
+            - /usr/lib/subnetes/member.sh
             - southbound
           env:
             - name: NODE_NAME
@@ -395,10 +740,20 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.hostIP
-            - name: MEMBERS
-              value: {{ range $index, $node := .Values.ovn.databaseNodes }}{{ if $index }} {{ end }}{{ $node.address }}{{ end }}
             - name: DATAPATH
               value: userspace
+            - name: KUBERNETES_SERVICE_HOST
+              valueFrom:
+                configMapKeyRef:
+                  name: api-server
+                  key: host
+                  optional: true
+            - name: KUBERNETES_SERVICE_PORT
+              valueFrom:
+                configMapKeyRef:
+                  name: api-server
+                  key: port
+                  optional: true
           volumeMounts:
             - name: certificates
               mountPath: /etc/ovn-certificates
@@ -412,14 +767,14 @@ spec:
           readinessProbe:
             exec:
               command:
-                - /usr/lib/subnetes/database-ready.sh
+                - /usr/lib/subnetes/member-ready.sh
                 - southbound
             periodSeconds: 5
             timeoutSeconds: 6
           resources:
             requests:
               cpu: 50m
-              memory: 100Mi
+              memory: 130Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -433,7 +788,8 @@ spec:
         - name: northd
           image: {{ .Values.ovn.image | default (printf "subnetes-ovn:%s" .Chart.AppVersion) }}
           command:
-            - /usr/lib/subnetes/northd.sh
+            - /usr/lib/subnetes/member.sh
+            - northd
           env:
             - name: NODE_NAME
               valueFrom:
@@ -443,20 +799,41 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.hostIP
-            - name: MEMBERS
-              value: {{ range $index, $node := .Values.ovn.databaseNodes }}{{ if $index }} {{ end }}{{ $node.address }}{{ end }}
             - name: DATAPATH
               value: userspace
+            - name: KUBERNETES_SERVICE_HOST
+              valueFrom:
+                configMapKeyRef:
+                  name: api-server
+                  key: host
+                  optional: true
+            - name: KUBERNETES_SERVICE_PORT
+              valueFrom:
+                configMapKeyRef:
+                  name: api-server
+                  key: port
+                  optional: true
           volumeMounts:
             - name: certificates
               mountPath: /etc/ovn-certificates
               readOnly: true
+            - name: databases
+              mountPath: /var/lib/ovn
             - name: sockets
               mountPath: /run/ovn
+            - name: temporary
+              mountPath: /tmp
+          readinessProbe:
+            exec:
+              command:
+                - /usr/lib/subnetes/member-ready.sh
+                - northd
+            periodSeconds: 5
+            timeoutSeconds: 6
           resources:
             requests:
               cpu: 50m
-              memory: 100Mi
+              memory: 130Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -480,8 +857,6 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.hostIP
-            - name: MEMBERS
-              value: {{ range $index, $node := .Values.ovn.databaseNodes }}{{ if $index }} {{ end }}{{ $node.address }}{{ end }}
             - name: DATAPATH
               value: userspace
           volumeMounts:
@@ -581,8 +956,6 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.hostIP
-            - name: MEMBERS
-              value: {{ range $index, $node := .Values.ovn.databaseNodes }}{{ if $index }} {{ end }}{{ $node.address }}{{ end }}
             - name: DATAPATH
               value: userspace
           volumeMounts:
@@ -615,8 +988,6 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.hostIP
-            - name: MEMBERS
-              value: {{ range $index, $node := .Values.ovn.databaseNodes }}{{ if $index }} {{ end }}{{ $node.address }}{{ end }}
             - name: DATAPATH
               value: userspace
           volumeMounts:
@@ -711,8 +1082,6 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.hostIP
-            - name: MEMBERS
-              value: {{ range $index, $node := .Values.ovn.databaseNodes }}{{ if $index }} {{ end }}{{ $node.address }}{{ end }}
             - name: DATAPATH
               value: userspace
             - name: KUBERNETES_SERVICE_HOST
@@ -777,6 +1146,331 @@ spec:
             path: /run/ovn
             type: DirectoryOrCreate
 {{- else }}
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: ovn-central
+  namespace: subnetes-system
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: ovn-central
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: ovn-central
+  namespace: subnetes-system
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: ovn-central
+rules:
+  - apiGroups:
+      - ""
+    resources:
+      - configmaps
+    verbs:
+      - patch
+    resourceNames:
+      - ovn-databases
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: ovn-central
+  namespace: subnetes-system
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: ovn-central
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: ovn-central
+subjects:
+  - kind: ServiceAccount
+    name: ovn-central
+    namespace: subnetes-system
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: ovn-keeper
+  namespace: subnetes-system
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: ovn-keeper
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: ovn-keeper
+  namespace: subnetes-system
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: ovn-keeper
+rules:
+  - apiGroups:
+      - ""
+    resources:
+      - configmaps
+    verbs:
+      - get
+      - list
+      - watch
+      - patch
+    resourceNames:
+      - ovn-databases
+  - apiGroups:
+      - ""
+    resources:
+      - configmaps
+    verbs:
+      - create
+  - apiGroups:
+      - ""
+    resources:
+      - pods
+    verbs:
+      - list
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: ovn-keeper
+  namespace: subnetes-system
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: ovn-keeper
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: ovn-keeper
+subjects:
+  - kind: ServiceAccount
+    name: ovn-keeper
+    namespace: subnetes-system
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: subnetes-ovn-keeper
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: ovn-keeper
+rules:
+  - apiGroups:
+      - ""
+    resources:
+      - nodes
+    verbs:
+      - get
+      - list
+      - watch
+      - patch
+  - apiGroups:
+      - subnetes.io
+    resources:
+      - networkconfigs
+    verbs:
+      - get
+      - list
+      - watch
+      - patch
+    resourceNames:
+      - default
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: subnetes-ovn-keeper
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: ovn-keeper
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: subnetes-ovn-keeper
+subjects:
+  - kind: ServiceAccount
+    name: ovn-keeper
+    namespace: subnetes-system
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: subnetes-keeper-own-label
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: ovn-keeper
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - apiGroups:
+          - ""
+        apiVersions:
+          - v1
+        operations:
+          - UPDATE
+        resources:
+          - nodes
+  matchConditions:
+    - name: is-keeper
+      expression: request.userInfo.username == 'system:serviceaccount:subnetes-system:ovn-keeper'
+  variables:
+    - name: labels
+      expression: object.metadata.?labels.orValue({})
+    - name: oldLabels
+      expression: oldObject.metadata.?labels.orValue({})
+  validations:
+    - expression: object.?spec == oldObject.?spec && object.metadata.?annotations == oldObject.metadata.?annotations && object.metadata.?finalizers == oldObject.metadata.?finalizers && object.metadata.?ownerReferences == oldObject.metadata.?ownerReferences && variables.labels.all(key, key == 'subnetes.io.node-restriction.kubernetes.io/databases' || (key in variables.oldLabels && variables.oldLabels[key] == variables.labels[key])) && variables.oldLabels.all(key, key == 'subnetes.io.node-restriction.kubernetes.io/databases' || (key in variables.labels && variables.labels[key] == variables.oldLabels[key]))
+      message: ovn-keeper changes only the label subnetes.io.node-restriction.kubernetes.io/databases of a Node
+      reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: subnetes-keeper-own-label
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: ovn-keeper
+spec:
+  policyName: subnetes-keeper-own-label
+  validationActions:
+    - Deny
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: ovn-keeper
+  namespace: subnetes-system
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: ovn-keeper
+spec:
+  replicas: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/part-of: subnetes
+      app.kubernetes.io/component: ovn-keeper
+  strategy:
+    type: Recreate
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/part-of: subnetes
+        app.kubernetes.io/component: ovn-keeper
+    spec:
+      serviceAccountName: ovn-keeper
+{{- if .Values.imagePullSecrets }}
+      imagePullSecrets:
+{{- toYaml .Values.imagePullSecrets | nindent 8 }}
+{{- end }}
+      hostNetwork: true
+      dnsPolicy: Default
+      terminationGracePeriodSeconds: 15
+      priorityClassName: system-node-critical
+      nodeSelector:
+        kubernetes.io/os: linux
+      affinity:
+        nodeAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            nodeSelectorTerms:
+{{- range .Values.ovn.databaseNodes }}
+              - matchFields:
+                  - key: metadata.name
+                    operator: In
+                    values:
+                      - {{ .name | quote }}
+{{- end }}
+{{- with .Values.ovn.databaseSelector }}
+              - matchExpressions:
+{{- range splitList "," . }}
+                  - key: {{ splitList "=" . | first | quote }}
+{{- if contains "=" . }}
+                    operator: In
+                    values: [{{ splitList "=" . | last | quote }}]
+{{- else }}
+                    operator: Exists
+{{- end }}
+{{- end }}
+{{- end }}
+      tolerations:
+        - key: node.kubernetes.io/not-ready
+          operator: Exists
+        - key: node.kubernetes.io/network-unavailable
+          operator: Exists
+        - key: node.cloudprovider.kubernetes.io/uninitialized
+          operator: Exists
+        - key: node.cluster.x-k8s.io/uninitialized
+          operator: Exists
+        - key: node-role.kubernetes.io/control-plane
+          operator: Exists
+        - key: node-role.kubernetes.io/master
+          operator: Exists
+        - key: node-role.kubernetes.io/etcd
+          operator: Exists
+        - key: CriticalAddonsOnly
+          operator: Exists
+        - operator: Exists
+          effect: NoSchedule
+        - key: node.kubernetes.io/unreachable
+          operator: Equal
+          value: never
+          effect: NoExecute
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 65532
+        seccompProfile:
+          type: RuntimeDefault
+      containers:
+        - name: ovn-keeper
+          image: {{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
+{{- if .Values.image.pullPolicy }}
+          imagePullPolicy: {{ .Values.image.pullPolicy }}
+{{- end }}
+          terminationMessagePolicy: FallbackToLogsOnError
+          command:
+            - node
+            - --enable-source-maps
+            - /usr/lib/subnetes/ovn-keeper.js
+          env:
+            - name: NODE_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: spec.nodeName
+            - name: KUBERNETES_SERVICE_HOST
+              valueFrom:
+                configMapKeyRef:
+                  name: api-server
+                  key: host
+                  optional: true
+            - name: KUBERNETES_SERVICE_PORT
+              valueFrom:
+                configMapKeyRef:
+                  name: api-server
+                  key: port
+                  optional: true
+          args:
+            - --nodes={{ range $index, $node := .Values.ovn.databaseNodes }}{{ if $index }},{{ end }}{{ $node.name }}{{ end }}
+            - --selector={{ .Values.ovn.databaseSelector }}
+          readinessProbe:
+            httpGet:
+              host: 127.0.0.1
+              port: 9464
+              path: /readyz
+            periodSeconds: 2
+            timeoutSeconds: 5
+          resources:
+            requests:
+              cpu: 5m
+              memory: 60Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+---
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -979,8 +1673,11 @@ spec:
                   - key: metadata.name
                     operator: In
                     values:
-                      - {{ .name }}
+                      - {{ .name | quote }}
 {{- end }}
+              - matchExpressions:
+                  - key: subnetes.io.node-restriction.kubernetes.io/databases
+                    operator: Exists
       tolerations:
         - key: node.kubernetes.io/not-ready
           operator: Exists
@@ -1089,7 +1786,8 @@ spec:
         kubernetes.io/os: linux
       tolerations:
         - operator: Exists
-      automountServiceAccountToken: false
+      automountServiceAccountToken: true
+      serviceAccountName: ovn-central
       affinity:
         nodeAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
@@ -1099,8 +1797,11 @@ spec:
                   - key: metadata.name
                     operator: In
                     values:
-                      - {{ .name }}
+                      - {{ .name | quote }}
 {{- end }}
+              - matchExpressions:
+                  - key: subnetes.io.node-restriction.kubernetes.io/databases
+                    operator: Exists
       securityContext:
         seLinuxOptions:
           type: spc_t
@@ -1108,7 +1809,7 @@ spec:
         - name: northbound
           image: {{ .Values.ovn.image | default (printf "subnetes-ovn:%s" .Chart.AppVersion) }}
           command:
-            - /usr/lib/subnetes/database.sh
+            - /usr/lib/subnetes/member.sh
             - northbound
           env:
             - name: NODE_NAME
@@ -1119,10 +1820,20 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.hostIP
-            - name: MEMBERS
-              value: {{ range $index, $node := .Values.ovn.databaseNodes }}{{ if $index }} {{ end }}{{ $node.address }}{{ end }}
             - name: DATAPATH
               value: kernel
+            - name: KUBERNETES_SERVICE_HOST
+              valueFrom:
+                configMapKeyRef:
+                  name: api-server
+                  key: host
+                  optional: true
+            - name: KUBERNETES_SERVICE_PORT
+              valueFrom:
+                configMapKeyRef:
+                  name: api-server
+                  key: port
+                  optional: true
           volumeMounts:
             - name: certificates
               mountPath: /etc/ovn-certificates
@@ -1136,14 +1847,14 @@ spec:
           readinessProbe:
             exec:
               command:
-                - /usr/lib/subnetes/database-ready.sh
+                - /usr/lib/subnetes/member-ready.sh
                 - northbound
             periodSeconds: 5
             timeoutSeconds: 6
           resources:
             requests:
               cpu: 50m
-              memory: 100Mi
+              memory: 130Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -1157,7 +1868,7 @@ spec:
         - name: southbound
           image: {{ .Values.ovn.image | default (printf "subnetes-ovn:%s" .Chart.AppVersion) }}
           command:
-            - /usr/lib/subnetes/database.sh
+            - /usr/lib/subnetes/member.sh
             - southbound
           env:
             - name: NODE_NAME
@@ -1168,10 +1879,20 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.hostIP
-            - name: MEMBERS
-              value: {{ range $index, $node := .Values.ovn.databaseNodes }}{{ if $index }} {{ end }}{{ $node.address }}{{ end }}
             - name: DATAPATH
               value: kernel
+            - name: KUBERNETES_SERVICE_HOST
+              valueFrom:
+                configMapKeyRef:
+                  name: api-server
+                  key: host
+                  optional: true
+            - name: KUBERNETES_SERVICE_PORT
+              valueFrom:
+                configMapKeyRef:
+                  name: api-server
+                  key: port
+                  optional: true
           volumeMounts:
             - name: certificates
               mountPath: /etc/ovn-certificates
@@ -1185,14 +1906,14 @@ spec:
           readinessProbe:
             exec:
               command:
-                - /usr/lib/subnetes/database-ready.sh
+                - /usr/lib/subnetes/member-ready.sh
                 - southbound
             periodSeconds: 5
             timeoutSeconds: 6
           resources:
             requests:
               cpu: 50m
-              memory: 100Mi
+              memory: 130Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -1206,7 +1927,8 @@ spec:
         - name: northd
           image: {{ .Values.ovn.image | default (printf "subnetes-ovn:%s" .Chart.AppVersion) }}
           command:
-            - /usr/lib/subnetes/northd.sh
+            - /usr/lib/subnetes/member.sh
+            - northd
           env:
             - name: NODE_NAME
               valueFrom:
@@ -1216,20 +1938,41 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.hostIP
-            - name: MEMBERS
-              value: {{ range $index, $node := .Values.ovn.databaseNodes }}{{ if $index }} {{ end }}{{ $node.address }}{{ end }}
             - name: DATAPATH
               value: kernel
+            - name: KUBERNETES_SERVICE_HOST
+              valueFrom:
+                configMapKeyRef:
+                  name: api-server
+                  key: host
+                  optional: true
+            - name: KUBERNETES_SERVICE_PORT
+              valueFrom:
+                configMapKeyRef:
+                  name: api-server
+                  key: port
+                  optional: true
           volumeMounts:
             - name: certificates
               mountPath: /etc/ovn-certificates
               readOnly: true
+            - name: databases
+              mountPath: /var/lib/ovn
             - name: sockets
               mountPath: /run/ovn
+            - name: temporary
+              mountPath: /tmp
+          readinessProbe:
+            exec:
+              command:
+                - /usr/lib/subnetes/member-ready.sh
+                - northd
+            periodSeconds: 5
+            timeoutSeconds: 6
           resources:
             requests:
               cpu: 50m
-              memory: 100Mi
+              memory: 130Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -1253,8 +1996,6 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.hostIP
-            - name: MEMBERS
-              value: {{ range $index, $node := .Values.ovn.databaseNodes }}{{ if $index }} {{ end }}{{ $node.address }}{{ end }}
             - name: DATAPATH
               value: kernel
           volumeMounts:
@@ -1354,8 +2095,6 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.hostIP
-            - name: MEMBERS
-              value: {{ range $index, $node := .Values.ovn.databaseNodes }}{{ if $index }} {{ end }}{{ $node.address }}{{ end }}
             - name: DATAPATH
               value: kernel
           volumeMounts:
@@ -1391,8 +2130,6 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.hostIP
-            - name: MEMBERS
-              value: {{ range $index, $node := .Values.ovn.databaseNodes }}{{ if $index }} {{ end }}{{ $node.address }}{{ end }}
             - name: DATAPATH
               value: kernel
           volumeMounts:
@@ -1494,8 +2231,6 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.hostIP
-            - name: MEMBERS
-              value: {{ range $index, $node := .Values.ovn.databaseNodes }}{{ if $index }} {{ end }}{{ $node.address }}{{ end }}
             - name: DATAPATH
               value: kernel
             - name: KUBERNETES_SERVICE_HOST

@@ -225,7 +225,7 @@ rules:
       - secrets
     verbs:
       - get
-{{- if .Values.ovn.databaseNodes }}
+{{- if or .Values.ovn.databaseNodes .Values.ovn.databaseSelector }}
     resourceNames:
       - ovn
 {{- end }}

@@ -13,7 +13,10 @@ import {
 import { type KubeList, type KubeObject, type Lease, leases, type ResourceType } from '../../../src/kube/index.ts';
 import type { DatabaseLag } from '../../controller/database-lag.ts';
 import { removalName } from '../../install/removal.ts';
-import { Api, unlessMissing } from '../cluster/api.ts';
+import { type Both, databases } from '../../ovn/databases/plan.ts';
+import type { Summary } from '../../ovn/databases/record.ts';
+import { Api, unlessForbidden, unlessMissing } from '../cluster/api.ts';
+import { activitiesOf, databaseRecord } from '../cluster/bundled-databases.ts';
 import { daemonSets, type NodeObject, nodes } from '../cluster/cluster-facts.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
 import { UsageError } from '../errors.ts';
@@ -51,6 +54,8 @@ export interface Status {
     readonly message: string;
     /** Milliseconds that a change takes until ovn-northd, and until the slowest node, has applied it. */
     readonly lag: DatabaseLag;
+    /** Of the bundled databases: members, leaders, and what is being done. */
+    readonly clusters?: Both<Summary> | undefined;
   };
   /** Absent while it is off. */
   readonly encryption?: EncryptionStatus;
@@ -100,12 +105,13 @@ export async function status(flags: StatusFlags, signal: AbortSignal): Promise<n
 /** Reads the state. @throws UsageError when Subnetes is not installed */
 export async function readStatus(api: Api): Promise<Status> {
   const inSystem = { namespace: systemNamespace, labelSelector: 'app.kubernetes.io/part-of=subnetes' };
-  const [controllers, agents, lease, config, nodeList] = await Promise.all([
+  const [controllers, agents, lease, config, nodeList, record] = await Promise.all([
     api.listAll<never>(deployments, inSystem),
     api.listAll<never>(daemonSets, inSystem),
     api.find(leases, 'controller', systemNamespace),
     api.find(kinds.NetworkConfig, defaultName),
     api.listAll<NodeObject>(nodes),
+    unlessForbidden(databaseRecord(api)),
   ]);
   const workloads = [...controllers, ...agents].map(rolloutOf).filter(({ name }) => name !== removalName);
   const programs =
@@ -113,7 +119,13 @@ export async function readStatus(api: Api): Promise<Status> {
   if (programs.length === 0)
     throw new UsageError(`Subnetes is not installed in this cluster (${api.server}): run "subnetes install"`);
   const { total, notReady, expired, problems } = await readObjects(api);
-  const database = { ...databaseOf(config as Observed | undefined), lag: lagOf(lease as Observed | undefined) };
+  const clusters = record?.summaries;
+  const database = {
+    ...databaseOf(config as Observed | undefined),
+    lag: lagOf(lease as Observed | undefined),
+    clusters,
+  };
+  const isSettled = database.ready && activitiesOf(clusters).length === 0;
   const nodesNotReady = nodeList.flatMap(({ metadata, status: state }) => {
     const ready = state?.conditions?.find(({ type }) => type === 'Ready');
     return ready?.status === 'True'
@@ -125,7 +137,7 @@ export async function readStatus(api: Api): Promise<Status> {
   return {
     ready:
       programs.every(({ done }) => done) &&
-      database.ready &&
+      isSettled &&
       encryption?.ready !== false &&
       nodesNotReady.length === 0 &&
       notReady === 0,
@@ -204,7 +216,8 @@ export function screen(status: Status): string {
       database.ready,
       `databases: ${database.ready ? `connected${schema}${times(database.lag)}` : database.message}`,
     ),
-    ...stuck(database.lag).map((text) => line(false, text, 'warning')),
+    ...clusterLines(database.clusters),
+    ...[...activitiesOf(database.clusters), ...stuck(database.lag)].map((text) => line(false, text, 'warning')),
     ...(status.encryption ? encryptionLines(status.encryption) : []),
     ...nodesNotReady.map(({ name, message }) => line(false, `node ${name} is not Ready: ${message}`)),
     line(
@@ -219,6 +232,16 @@ export function screen(status: Status): string {
   ];
   const more = objects.notReady - problems.length;
   return [...lines, ...(more > 0 ? [`    and ${more} more`] : [])].join('\n');
+}
+
+function clusterLines(clusters: Both<Summary> | undefined): readonly string[] {
+  if (clusters === undefined) return [];
+  return databases.map((name) => {
+    const { serves, members, leader } = clusters[name];
+    const where =
+      members.length === 0 ? 'no member reports a leader' : `on ${members.join(', ')}; ${leader ?? 'none'} leads`;
+    return marked(serves ? 'ok' : 'error', `${name}: ${where}`);
+  });
 }
 
 function programLine({ name, kind, ready, wanted, done }: Rollout, leader: string | undefined): string {

@@ -8,7 +8,7 @@ import { installationLabels, type Manifest, toYaml } from '../../install/manifes
 import { installation } from '../../install/objects.ts';
 import { bundledDatabase } from '../../install/ovn.ts';
 import { apiServerConfigMap, componentLabel } from '../../install/programs.ts';
-import { type InstallSettings, splitHostPort } from '../../install/settings.ts';
+import { type InstallSettings, isBundled, splitHostPort } from '../../install/settings.ts';
 import { Api } from '../cluster/api.ts';
 import { type ClusterFacts, configMaps, type NodeObject, readCluster, secrets } from '../cluster/cluster-facts.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
@@ -20,7 +20,7 @@ import { type Applied, applyAll } from './apply.ts';
 import { apiServerOf, defaultRanges, detectedNetwork } from './detected-settings.ts';
 import { distributionOf } from './distributions.ts';
 import { helmRelease, lastSettings, settingsObject } from './installed-settings.ts';
-import { chooseOvn, type OvnFlags } from './ovn-choice.ts';
+import { chooseOvn, type OvnFlags, placeOf } from './ovn-choice.ts';
 import { reportedProblem } from './own-conditions.ts';
 import { testPods } from './pod-test.ts';
 import { type Finding, kubernetesVersion, preflight, settingsFindings } from './preflight.ts';
@@ -186,13 +186,12 @@ async function completed(
   const distribution = distributionOf(facts);
   if (distribution !== undefined) progress('ok', `the distribution is ${distribution.name}`);
   const all = merged(distribution?.cni === undefined ? {} : { cni: distribution.cni }, last, given);
-  const ovn = chooseOvn(flags, all, facts.nodes, facts.networkConfig);
-  const settings = merged(
-    all,
-    ovn === undefined
-      ? {}
-      : { ovn, ...(facts.networkConfig ? {} : { networkConfig: { database: bundledDatabase(ovn) } }) },
-  );
+  // In a values file, too, a selector alone ends the choice by names.
+  const selection =
+    given.ovn?.databaseSelector && !given.ovn.databaseNodes ? { databaseSelector: given.ovn.databaseSelector } : {};
+  const ovn = chooseOvn({ ...selection, ...flags }, all, facts.nodes, facts.networkConfig);
+  const database = facts.networkConfig ? {} : { networkConfig: { database: bundledDatabase } };
+  const settings = ovn === undefined ? all : { ...merged(all, database), ovn };
   const apiServer =
     settings.apiServer ?? (host && port ? hostPort(host, port) : apiServerOf(facts, api.server, distribution));
   const complete = merged(settings, apiServer === undefined ? {} : { apiServer });
@@ -249,8 +248,7 @@ async function databaseFindings(
   const finding = (level: Finding['level'], message: string): readonly Finding[] => [
     { check: 'database', level, message },
   ];
-  if (ovn !== undefined)
-    return finding('ok', `OVN's databases on ${ovn.databaseNodes.map(({ name }) => name).join(', ')}, as pods`);
+  if (isBundled(ovn)) return finding('ok', `OVN's databases ${placeOf(ovn)}`);
   if (northbound.length === 0)
     return finding(
       'error',

@@ -73,8 +73,9 @@ async function readPrograms(api: Pick<Api, 'find'>): Promise<Kept> {
     api.find(deployments, 'controller', systemNamespace),
     api.find(daemonSets, 'agent', systemNamespace),
     api.find(daemonSets, ovnPrograms.central, systemNamespace),
+    api.find(deployments, ovnPrograms.keeper, systemNamespace),
   ]);
-  const [controller, agent, central] = workloads.map(podsOf);
+  const [controller, agent, central, keeper] = workloads.map(podsOf);
   const { image, args = [] } = controller?.containers[0] ?? {};
   const ofAgent = agent?.containers[0]?.args ?? [];
   const folder = (flag: string, usual: string) =>
@@ -87,22 +88,27 @@ async function readPrograms(api: Pick<Api, 'find'>): Promise<Kept> {
       binDir: folder('--cni-bin-dir', nodePaths.plugins),
       confDir: folder('--cni-conf-dir', nodePaths.configurations),
     },
-    ovn: central && bundledOvnOf(central),
+    ovn: central && bundledOvnOf(central, keeper),
   });
   return { settings, version: /:(\d+\.\d+\.\d+[\w.-]*)$/.exec(image ?? '')?.[1] ?? '' };
 }
 
-/** `undefined` if the DaemonSet is not one that an installation made. */
-function bundledOvnOf({ containers: [first], affinity }: PodSpec): BundledOvnSettings | undefined {
-  const variable = (name: string) => first?.env?.find((each) => each.name === name)?.value;
+/** `undefined` if the DaemonSet is not one that an installation made. Earlier releases have no keeper. */
+function bundledOvnOf(
+  { containers: [first], affinity }: PodSpec,
+  keeper: PodSpec | undefined,
+): BundledOvnSettings | undefined {
   const terms = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
   const names = terms.flatMap(({ matchFields }) => matchFields?.[0]?.values ?? []);
-  const addresses = variable('MEMBERS')?.split(' ');
-  if (!first || addresses?.length !== names.length) return undefined;
+  const datapath = first?.env?.find(({ name }) => name === 'DATAPATH')?.value;
+  if (!first || datapath === undefined) return undefined;
+  const flag = '--selector=';
+  const databaseSelector = keeper?.containers[0]?.args?.find((each) => each.startsWith(flag))?.slice(flag.length);
   return {
-    databaseNodes: names.map((name, index) => ({ name, address: addresses[index]! })),
+    databaseNodes: names.map((name) => ({ name })),
+    databaseSelector: databaseSelector ?? '',
     image: first.image,
-    datapath: variable('DATAPATH') === 'userspace' ? 'Userspace' : 'Kernel',
+    datapath: datapath === 'userspace' ? 'Userspace' : 'Kernel',
   };
 }
 

@@ -1,16 +1,18 @@
 /** Whether OVN and Open vSwitch come along as pods, and which nodes hold the databases. */
 import type { NetworkConfig } from '../../../src/api/index.ts';
 import type { BundledOvnSettings } from '../../install/ovn.ts';
-import type { InstallSettings } from '../../install/settings.ts';
+import { type InstallSettings, isBundled } from '../../install/settings.ts';
+import { matches } from '../../ovn/databases/selector.ts';
 import type { NodeObject } from '../cluster/cluster-facts.ts';
-import { isDown, isLinux } from '../cluster/node-states.ts';
+import { isLinux } from '../cluster/node-states.ts';
 import { UsageError } from '../errors.ts';
-import { imageIn } from './values.ts';
+import { imageIn, refuseWrongSelector } from './values.ts';
 
 /** The flags that choose. */
 export interface OvnFlags {
   readonly ovn?: 'bundled' | 'external';
   readonly databaseNodes?: readonly string[];
+  readonly databaseSelector?: string;
   readonly datapath?: 'kernel' | 'userspace';
   readonly registry?: string;
   readonly northbound?: readonly string[];
@@ -27,7 +29,7 @@ export function chooseOvn(
   installed: NetworkConfig['spec'] | undefined,
 ): BundledOvnSettings | undefined {
   // A values file may hold only the image or the datapath.
-  const present = settings.ovn?.databaseNodes === undefined ? undefined : settings.ovn;
+  const present = isBundled(settings.ovn) ? settings.ovn : undefined;
   const wanted = flags.ovn ?? (flags.northbound === undefined ? undefined : 'external');
   if (present === undefined && (wanted === 'external' || settings.networkConfig?.database?.northbound !== undefined))
     return undefined;
@@ -42,50 +44,76 @@ export function chooseOvn(
       );
     return undefined;
   }
+  const { databaseNodes: stored, ...rest } = settings.ovn ?? {};
+  // A selector alone says that the names are not wanted any more.
   const databaseNodes =
-    flags.databaseNodes?.map((name) => named(name, nodes)) ?? present?.databaseNodes ?? chosen(nodes);
-  if (present !== undefined && JSON.stringify(databaseNodes) !== JSON.stringify(present.databaseNodes))
-    throw new UsageError(
-      `the databases are on ${present.databaseNodes.map(({ name }) => name).join(', ')}: moving them is not supported yet`,
-    );
-  if (databaseNodes.length !== 1 && databaseNodes.length !== 3)
+    flags.databaseNodes?.map((name) => named(name, nodes)) ??
+    (flags.databaseSelector === undefined ? stored : undefined);
+  if (databaseNodes !== undefined && databaseNodes.length !== 1 && databaseNodes.length !== 3)
     throw new UsageError('--database-nodes takes one node or three, so that a majority can decide');
-  return {
-    ...settings.ovn,
-    databaseNodes,
+  const databaseSelector = flags.databaseSelector ?? rest.databaseSelector ?? usualSelector(nodes);
+  refuseWrongSelector(databaseSelector, '--database-selector');
+  const chosen: BundledOvnSettings = {
+    ...rest,
+    ...(databaseNodes === undefined ? {} : { databaseNodes }),
+    databaseSelector,
     ...(flags.registry === undefined ? {} : { image: imageIn(flags.registry, 'subnetes-ovn') }),
     ...(flags.datapath === undefined ? {} : { datapath: flags.datapath === 'kernel' ? 'Kernel' : 'Userspace' }),
   };
+  refuseWithoutPlace(chosen, nodes);
+  return chosen;
 }
 
 const controlPlaneLabel = 'node-role.kubernetes.io/control-plane';
 
-/** Three nodes where there are three of a kind, else one; those of the control plane, which stay, before others. */
-function chosen(nodes: readonly NodeObject[]): BundledOvnSettings['databaseNodes'] {
-  const sorted = nodes.filter(isLinux).sort((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1));
-  const controlPlane = sorted.filter(({ metadata }) => metadata.labels?.[controlPlaneLabel] !== undefined);
-  const candidates = controlPlane.length > 0 ? controlPlane : sorted;
-  if (candidates.length === 0)
-    throw new UsageError('the cluster has no nodes, and the OVN databases need one: let one join, then install');
-  // The first founds the cluster, and needs one more for a majority. The third may join when it is back.
-  const up = candidates.filter((node) => !isDown(node));
-  const count = candidates.length >= 3 && up.length >= 2 ? 3 : 1;
-  return [...up, ...candidates.filter(isDown)].slice(0, count).map(addressed);
-}
+/** The nodes of the control plane, which stay; all nodes where a provider runs the control plane. */
+const usualSelector = (nodes: readonly NodeObject[]): string =>
+  nodes.some(({ metadata }) => metadata.labels?.[controlPlaneLabel] !== undefined)
+    ? controlPlaneLabel
+    : 'kubernetes.io/os=linux';
 
 function named(name: string, nodes: readonly NodeObject[]) {
   const node = nodes.find(({ metadata }) => metadata.name === name);
-  if (node !== undefined) return addressed(node);
+  if (node === undefined)
+    throw new UsageError(
+      `node ${name} does not exist; there are ${nodes.map(({ metadata }) => metadata.name).join(', ')}`,
+    );
+  return { name, address: addressOf(node) ?? refuseWithoutAddress(node) };
+}
+
+/** Without such a node the keeper would wait for ever. */
+function refuseWithoutPlace(
+  { databaseNodes = [], databaseSelector = '' }: BundledOvnSettings,
+  nodes: readonly NodeObject[],
+): void {
+  if (nodes.length === 0)
+    throw new UsageError('the cluster has no nodes, and the OVN databases need one: let one join, then install');
+  const eligible = nodes.filter(
+    (node) =>
+      isLinux(node) &&
+      (databaseNodes.some(({ name }) => name === node.metadata.name) ||
+        matches(databaseSelector, { 'kubernetes.io/os': 'linux', ...node.metadata.labels })),
+  );
+  if (eligible[0] === undefined)
+    throw new UsageError(
+      `no node with Linux has the labels ${databaseSelector}, and the OVN databases need one: label one, or give another --database-selector`,
+    );
+  if (!eligible.some(addressOf)) refuseWithoutAddress(eligible[0]);
+}
+
+const addressOf = ({ status }: NodeObject): string | undefined =>
+  status?.addresses?.find(({ type }) => type === 'InternalIP')?.address;
+
+function refuseWithoutAddress({ metadata: { name } }: NodeObject): never {
   throw new UsageError(
-    `node ${name} does not exist; there are ${nodes.map(({ metadata }) => metadata.name).join(', ')}`,
+    `node ${name} has no InternalIP, which the OVN databases need: start its kubelet with --node-ip, because an external cloud provider may set the address only when pods have a network`,
   );
 }
 
-function addressed({ metadata: { name }, status }: NodeObject) {
-  const address = status?.addresses?.find(({ type }) => type === 'InternalIP')?.address;
-  if (address === undefined)
-    throw new UsageError(
-      `node ${name} has no InternalIP, which the OVN databases need: start its kubelet with --node-ip, because an external cloud provider may set the address only when pods have a network`,
-    );
-  return { name, address };
+/** Where the databases run, for the list of checks. */
+export function placeOf({ databaseNodes, databaseSelector }: BundledOvnSettings): string {
+  const selected = `nodes with the labels ${databaseSelector}`;
+  return databaseNodes === undefined
+    ? `on ${selected}, as pods`
+    : `on ${databaseNodes.map(({ name }) => name).join(', ')}, as pods; ${selected} replace a lost one`;
 }

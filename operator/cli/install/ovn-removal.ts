@@ -6,7 +6,10 @@ import type { Manifest } from '../../install/manifest.ts';
 import { type BundledOvnSettings, bundledOvn, bundledOvnRemoval } from '../../install/ovn.ts';
 import { componentLabel } from '../../install/programs.ts';
 import type { InstallSettings } from '../../install/settings.ts';
+import { databaseLabel } from '../../ovn/databases/plan.ts';
+import { configMaps, recordRef } from '../../ovn/databases/record.ts';
 import { type Api, resourceOf, unlessMissing } from '../cluster/api.ts';
+import { type NodeObject, nodes } from '../cluster/cluster-facts.ts';
 
 const pods: ResourceType = { group: '', version: 'v1', plural: 'pods', kind: 'Pod', namespaced: true };
 const daemonSets: ResourceType = { ...pods, group: 'apps', plural: 'daemonsets', kind: 'DaemonSet' };
@@ -47,6 +50,10 @@ export async function removeBundledOvn(
     status?.conditions?.some((condition) => condition.type === 'Ready' && condition.status === 'True') ?? false;
   const late = await nodesWithout(api, name, isReady, signal);
   await remove(removal);
+  // The keeper has ended by now.
+  await unlessMissing(api.client.delete(configMaps, recordRef));
+  for (const { metadata } of await api.listAll<NodeObject>(nodes, { labelSelector: databaseLabel }))
+    await unlessMissing(api.client.patch(nodes, metadata, { metadata: { labels: { [databaseLabel]: null } } }));
   return late;
 }
 

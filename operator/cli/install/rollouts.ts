@@ -4,8 +4,10 @@ import { sources } from '../../../src/model/sources.ts';
 import type { Manifest } from '../../install/manifest.ts';
 import { ovnPrograms } from '../../install/ovn.ts';
 import { componentLabel } from '../../install/programs.ts';
+import { readRecord } from '../../ovn/databases/record.ts';
 import { currentHash, hashLabel } from '../../ovn/workloads.ts';
 import { type Api, resourceOf, unlessMissing } from '../cluster/api.ts';
+import { activitiesOf, databaseRecord } from '../cluster/bundled-databases.ts';
 import { type NodeObject, nodes } from '../cluster/cluster-facts.ts';
 import { isDown } from '../cluster/node-states.ts';
 import { type ContainerState, lastWarning, lastWords, type PodState, podTrouble } from '../cluster/pod-trouble.ts';
@@ -84,6 +86,9 @@ export class Rollouts {
       throw new UsageError(`${manifest.kind} ${systemNamespace}/${name} was deleted meanwhile`);
     let rollout = rolloutOf(workload);
     if (rollout.done && hasSettled(workload, rollout.wanted)) return { result: rollout };
+    const { plans, summaries } = needsDatabases.includes(name) ? await databaseRecord(api) : readRecord(undefined);
+    // Only the controller can end that, and it is installed after these.
+    if (plans?.northbound.isFilling) return { result: rollout };
     const programs = [...new Set([...this.#finished.map((one) => one.name), name])];
     const [all, nodeList] = await Promise.all([
       api.listAll<PodState>(sources.Pod.type, {
@@ -109,13 +114,19 @@ export class Rollouts {
           gravity: 'wrong',
           message: `node ${lost.spec.nodeName} went down during the installation: see its kubelet and its network`,
         }
-      : await troubleOf(api, workload, suspects, restarts);
+      : withActivity(await troubleOf(api, workload, suspects, restarts), activitiesOf(summaries));
     const replaced = workload.status?.updatedNumberScheduled ?? 0;
     const state =
       replaced > 0 && replaced < rollout.wanted ? `${stateOf(rollout)}, ${replaced} replaced` : stateOf(rollout);
     return { state, trouble, steps: replaced };
   }
 }
+
+const needsDatabases: readonly string[] = [ovnPrograms.central, ovnPrograms.openVSwitch, ovnPrograms.controller];
+
+/** The keeper knows better than the pods why the databases do not serve. */
+const withActivity = (trouble: Trouble | undefined, [message]: readonly string[]): Trouble | undefined =>
+  message === undefined || (trouble && trouble.gravity !== 'usual') ? trouble : { gravity: 'usual', message };
 
 const stateOf = ({ name, ready, wanted }: Rollout): string => `${name}: ${ready} of ${wanted} ready`;
 
@@ -151,7 +162,7 @@ async function advance(
     return rollout;
   if (all > 0 && downCount * 2 >= all && name === ovnPrograms.central)
     throw new UsageError(
-      `OVN's databases have no majority, because ${downCount} of their ${all} nodes are down: start these nodes, then run the same command again`,
+      `OVN's databases have no majority, because ${downCount} of their ${all} nodes are down: start these nodes, or delete their Nodes if they are off for good. Then run the same command again`,
     );
   if (goal === 'ready') return { ...rollout, done: true };
   const hash = await currentHash(api.client, set.metadata);

@@ -5,7 +5,7 @@ import { kinds, systemNamespace } from '../../../src/api/index.ts';
 import type { Manifest } from '../../install/manifest.ts';
 import { installation } from '../../install/objects.ts';
 import { confirmationAnnotation, confirmationValue, removal } from '../../install/removal.ts';
-import type { InstallSettings } from '../../install/settings.ts';
+import { type InstallSettings, isBundled } from '../../install/settings.ts';
 import { Api, resourceOf, unlessMissing } from '../cluster/api.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
 import { UsageError } from '../errors.ts';
@@ -98,7 +98,7 @@ async function removeEverything(
   }
   progress('ok', 'nodes and databases are clean');
   const { ovn } = settings;
-  if (ovn?.databaseNodes !== undefined) {
+  if (isBundled(ovn)) {
     const left = await removeBundledOvn(api, ovn, settings, signal);
     if (left.length === 0) progress('ok', 'OVN and Open vSwitch are off the nodes');
     else

@@ -14,8 +14,9 @@ import { hostPort } from '../../../src/net/text.ts';
 import { fieldOf, misfits } from '../../../src/preview/server/shape.ts';
 import { bundledDatabase } from '../../install/ovn.ts';
 import { programDefaults } from '../../install/programs.ts';
-import { type InstallSettings, type LeaseSetting, leaseSettings } from '../../install/settings.ts';
+import { type InstallSettings, isBundled, type LeaseSetting, leaseSettings } from '../../install/settings.ts';
 import { type ValuesFile, valuesShape } from '../../install/values-schema.ts';
+import { selectorAdvice, selectorPattern } from '../../ovn/databases/selector.ts';
 import { UsageError } from '../errors.ts';
 
 /** The flags of `subnetes install` that are values. */
@@ -107,6 +108,12 @@ function refuseWrongValues({ cni, metrics }: InstallSettings, nameOf: (field: st
     );
 }
 
+/** @param place the flag or field that has it @throws UsageError */
+export function refuseWrongSelector(selector: string | undefined, place: string): void {
+  if (selector !== undefined && !new RegExp(selectorPattern).test(selector))
+    throw new UsageError(`${place} "${selector}" is no selector of the databases' nodes: ${selectorAdvice}`);
+}
+
 /** Says what the API server would refuse, before anything is printed or changed. */
 function refuseWrongConfig({ networkConfig }: InstallSettings, nameOf: (field: string) => string): void {
   if (networkConfig === undefined) return;
@@ -171,7 +178,7 @@ export async function settingsOfFile(path: string): Promise<InstallSettings> {
   const { image, apiServer, ...rest } = present(content) as ValuesFile;
   const { repository = 'subnetes', tag = packageFile.version, pullPolicy } = image ?? {};
   const standard = repository === 'subnetes' && tag === packageFile.version;
-  const { databaseNodes } = rest.ovn ?? {};
+  refuseWrongSelector(rest.ovn?.databaseSelector, `${path}: ovn.databaseSelector`);
   // As Helm does with the chart's values.yaml: what the file leaves out of an object keeps its default.
   const { controller, agent } = merged(programDefaults as InstallSettings, rest);
   refuseWrongValues(rest, (field) => `${path}: ${field}`);
@@ -180,10 +187,8 @@ export async function settingsOfFile(path: string): Promise<InstallSettings> {
     ...rest,
     controller: rest.controller && controller,
     agent: rest.agent && agent,
-    networkConfig:
-      databaseNodes === undefined
-        ? rest.networkConfig
-        : { ...rest.networkConfig, database: rest.networkConfig?.database ?? bundledDatabase({ databaseNodes }) },
+    networkConfig: merged(isBundled(rest.ovn) ? { networkConfig: { database: bundledDatabase } } : {}, rest)
+      .networkConfig,
     image: standard ? undefined : `${repository}:${tag}`,
     imagePullPolicy: pullPolicy,
     apiServer: apiServer?.host === undefined ? undefined : hostPort(apiServer.host, apiServer.port ?? 6443),

@@ -8,19 +8,6 @@ certificates=/etc/ovn-certificates
 tls="--private-key=$certificates/tls.key --certificate=$certificates/tls.crt"
 logging='-vconsole:info -vsyslog:off'
 
-# endpoint SCHEME ADDRESS PORT: as OVSDB programs write it
-endpoint() {
-  case $2 in
-  *:*) echo "$1:[$2]:$3" ;;
-  *) echo "$1:$2:$3" ;;
-  esac
-}
-
-# endpoints PORT: all database servers, separated by commas
-endpoints() {
-  for address in $MEMBERS; do endpoint ssl "$address" "$1"; done | tr '\n' ',' | sed 's/,$//'
-}
-
 # step NAME: whatever is more than the start of a program (operator/ovn/steps)
 step() {
   /usr/bin/node /usr/lib/subnetes/steps.js "$@"

@@ -1,5 +1,6 @@
 /** The container `relay` of ovn-central. NODE_ADDRESS is the node's address. */
 import type { Log, LogFields } from '../../../src/log.ts';
+import { whileNodeHas } from './own-address.ts';
 import { runRelay } from './relay.ts';
 
 const write = (message: string, fields: LogFields = {}): void =>
@@ -7,7 +8,8 @@ const write = (message: string, fields: LogFields = {}): void =>
 const log: Log = { debug: () => {}, info: write, warn: write, error: write };
 
 process.on('SIGTERM', () => process.exit(0));
-runRelay(process.env.NODE_ADDRESS ?? '', log).catch((error: Error) => {
+const address = process.env.NODE_ADDRESS ?? '';
+Promise.race([runRelay(address, log), whileNodeHas(address)]).catch((error: Error) => {
   console.error(error.message);
   process.exit(1);
 });

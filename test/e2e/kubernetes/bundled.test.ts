@@ -7,6 +7,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { Api } from '../../../operator/cli/cluster/api.ts';
 import { removeBundledOvn } from '../../../operator/cli/install/ovn-removal.ts';
 import { type Manifest, toYaml } from '../../../operator/install/install.ts';
+import { databaseLabel } from '../../../operator/ovn/databases/plan.ts';
 import { loadConnection } from '../../../src/kube/index.ts';
 import { CommandError, run } from '../../../tools/command.ts';
 import { patient } from '../../../tools/patience.ts';
@@ -84,6 +85,20 @@ describe('the bundled OVN on real nodes', function () {
       (await sbctl('--bare', '--columns=name', 'list', 'Chassis')).match(/\S+/g) ?? [];
     await eventually('the chassis is deleted', 30, async () => !(await names()).includes('gone'));
     assert.deepEqual([...(await names())].sort(), ['n1', 'n2', 'n3']);
+  });
+
+  it('lets the keeper change nothing of a Node but its own label', async () => {
+    const asKeeper = ['--as', `system:serviceaccount:${systemNamespace}:ovn-keeper`, '--dry-run=server'];
+    const patch = (change: object) =>
+      bed.kubectl('patch', 'node/n1', '--type=merge', '-p', JSON.stringify(change), ...asKeeper);
+    await patch({ metadata: { labels: { [databaseLabel]: null } } });
+    for (const change of [
+      { metadata: { labels: { other: 'true' } } },
+      { metadata: { labels: { 'kubernetes.io/os': null } } },
+      { metadata: { annotations: { other: 'true' } } },
+      { spec: { unschedulable: true } },
+    ])
+      await assert.rejects(patch(change), /changes only the label/);
   });
 
   for (const program of ['ovn-controller', 'ovn-central'])
@@ -185,6 +200,7 @@ describe('the bundled OVN on real nodes', function () {
     } finally {
       api.close();
     }
+    assert.equal(await bed.kubectl('get', 'nodes', '-l', databaseLabel, '-o', 'name'), '');
     for (const node of bed.nodes) {
       const { stdout } = await node.exec('ip', ['-j', 'address', 'show', 'dev', 'eth0']);
       assert.match(stdout, new RegExp(node.address.ipv4.replaceAll('.', '\\.')));

@@ -22,12 +22,17 @@ describe('the settings that an installation leaves behind', () => {
   });
 
   it('name what an uninstallation must remove when Helm installed it', async () => {
-    const databaseNodes = ['c', 'a', 'b'].map((name, index) => ({ name, address: `fd00::${index + 1}` }));
+    const databaseNodes = ['c', 'a', 'b'].map((name) => ({ name }));
     const settings = {
       image: 'registry.example/subnetes:1',
       imagePullSecrets: [{ name: 'registry' }],
       cni: { binDir: '/var/lib/bin', confDir: '/var/lib/net.d' },
-      ovn: { databaseNodes, image: 'registry.example/subnetes-ovn:1', datapath: 'Userspace' },
+      ovn: {
+        databaseNodes,
+        databaseSelector: 'pool=system',
+        image: 'registry.example/subnetes-ovn:1',
+        datapath: 'Userspace',
+      },
     } as const;
     const workloads = installation(await kindSchemas(), settings).filter(({ kind }) =>
       /Deployment|DaemonSet/.test(kind),

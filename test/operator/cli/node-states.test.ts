@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import type { NodeObject } from '../../../operator/cli/cluster/cluster-facts.ts';
 import { controllerReplicas, isDown } from '../../../operator/cli/cluster/node-states.ts';
-import { chooseOvn } from '../../../operator/cli/install/ovn-choice.ts';
 
 interface Traits {
   readonly ready?: string;
@@ -61,14 +60,5 @@ describe('what the installer concludes from nodes', () => {
       }),
       2,
     );
-  });
-
-  it('is that a node which is up founds the databases, and that a majority of them is up', () => {
-    const chosen = (...nodes: readonly NodeObject[]) =>
-      chooseOvn({}, {}, nodes, undefined)?.databaseNodes.map(({ name }) => name);
-    const down = { ready: 'Unknown' };
-    assert.deepEqual(chosen(node(1, down), node(2), node(3)), ['n2', 'n3', 'n1']);
-    assert.deepEqual(chosen(node(1, down), node(2, down), node(3)), ['n3']);
-    assert.deepEqual(chosen(node(1, { os: 'windows' }), node(2), node(3)), ['n2']);
   });
 });

@@ -74,8 +74,10 @@ describe('a values file', () => {
   }
 
   for (const [text, cure] of Object.entries({
-    'ovn: {databaseNodes: [n1]}': /ovn\.databaseNodes\[0\] has the wrong type: write \{name: n1, address/,
-    'ovn: {databaseNodes: [{name: n1}]}': /databaseNodes\[0\]\.address is missing/,
+    'ovn: {databaseNodes: [n1]}': /ovn\.databaseNodes\[0\] has the wrong type: write \{name: n1\}/,
+    'ovn: {databaseNodes: [{address: 10.0.0.1}]}': /databaseNodes\[0\]\.name is missing/,
+    'ovn: {databaseSelector: {pool: system}}': /databaseSelector has the wrong type: write labels as one text/,
+    'ovn: {databaseSelector: pool in (a)}': /is no selector of the databases' nodes: write key or key=value/,
     'image: registry.example/subnetes:0.1.0': /image has the wrong type: write \{repository/,
     'apiServer: 10.0.0.1:6443': /write \{host: 10\.0\.0\.1, port: 6443\}/,
     'cni: {bindir: /opt}': /cni\.bindir is not a field here: write binDir$/,

@@ -84,6 +84,7 @@ describe('the Helm chart', function () {
       ovn: { databaseNodes: [{ name: 'n1', address: 'fd00::1' }], image: 'ovn:1', datapath: 'Userspace' },
       networkConfig: { podCidrs: ['10.1.0.0/16'] },
     },
+    'OVN as pods on nodes that a selector chooses': { ovn: { databaseSelector: 'example.com/pool=true,ssd' } },
     'one controller': { controller: { replicas: 1 } },
     'no kinds': { crds: { enabled: false } },
   }))

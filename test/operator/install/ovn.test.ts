@@ -1,6 +1,7 @@
 // The objects of the bundled OVN: what they refer to is there, and settings that can't work are refused.
 import assert from 'node:assert/strict';
-import { bundledDatabase, bundledOvn } from '../../../operator/install/ovn.ts';
+import { bundledOvn } from '../../../operator/install/ovn.ts';
+import { databaseLabel } from '../../../operator/ovn/databases/plan.ts';
 
 const node = (number: number) => ({ name: `n${number}`, address: `10.0.0.${number}` });
 
@@ -32,12 +33,18 @@ describe('the manifests of the bundled OVN', () => {
     assert.throws(() => bundledOvn({ databaseNodes: [node(1), node(2)] }), /one or three/);
   });
 
-  it('name all databases for NetworkConfig', () => {
-    const databaseNodes = [{ name: 'a', address: 'fd00::1' }, node(2), node(3)];
-    assert.deepEqual(bundledDatabase({ databaseNodes }).southbound, [
-      'ssl:[fd00::1]:6642',
-      'ssl:10.0.0.2:6642',
-      'ssl:10.0.0.3:6642',
-    ]);
+  it('keep the pods on named nodes without a label, and the keeper off nodes that may not hold the databases', () => {
+    const manifests = bundledOvn({ databaseNodes: [node(1)], databaseSelector: 'pool=system,ssd' });
+    const termsOf = (name: string): unknown =>
+      JSON.parse(JSON.stringify(manifests.find(({ metadata, spec }) => metadata.name === name && spec))).spec.template
+        .spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms;
+    const named = { matchFields: [{ key: 'metadata.name', operator: 'In', values: ['n1'] }] };
+    for (const name of ['ovn-central', 'ovn-certificates'])
+      assert.deepEqual(termsOf(name), [named, { matchExpressions: [{ key: databaseLabel, operator: 'Exists' }] }]);
+    const matchExpressions = [
+      { key: 'pool', operator: 'In', values: ['system'] },
+      { key: 'ssd', operator: 'Exists' },
+    ];
+    assert.deepEqual(termsOf('ovn-keeper'), [named, { matchExpressions }]);
   });
 });

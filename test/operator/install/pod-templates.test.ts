@@ -28,7 +28,7 @@ describe('every pod template', () => {
   );
 
   it('pulls its images as the settings say', () => {
-    assert.equal(pods.length, 9);
+    assert.equal(pods.length, 10);
     for (const { name, pod } of pods) {
       assert.deepEqual(pod.imagePullSecrets, settings.imagePullSecrets, name);
       for (const container of pod.containers) assert.equal(container.imagePullPolicy, 'Always', name);

@@ -18,7 +18,6 @@ describe("a node's certificate at the bundled databases", function () {
   let member: Daemon;
 
   const words = (line: string) => node.exec(...line.split(' '));
-  const startDatabase = (name: string) => node.start(name, '/usr/lib/subnetes/database.sh', name);
   const isReady = () =>
     node.exec('/usr/lib/subnetes/relay-ready.sh').then(
       () => true,
@@ -63,9 +62,10 @@ describe("a node's certificate at the bundled databases", function () {
       const { certificate, key } = await chassisPair(node.authorities, chassis);
       await writeFile(join(node.root, `tmp/${chassis}.pem`), certificate + key);
     }
-    northbound = await startDatabase('northbound');
-    member = await startDatabase('southbound');
-    for (const name of ['northd', 'relay']) await node.script(name);
+    northbound = await node.member('northbound');
+    member = await node.member('southbound');
+    await node.member('northd');
+    await node.script('relay');
     await eventually('the relay serves', 60, isReady);
     await words('ovsdb-client --timeout=60 wait unix:/run/ovn/ovnnb_db.sock OVN_Northbound connected');
     await words('ovn-nbctl --wait=sb ls-add s -- lsp-add s pod -- lsp-set-options pod requested-chassis=n2');
@@ -171,7 +171,7 @@ describe("a node's certificate at the bundled databases", function () {
     member.signal('SIGTERM');
     await eventually('the relay has gone', 20, async () => !member.running && !(await isReady()));
     await assert.rejects(write('n1', update('Chassis_Private', { name: 'n1' }, { nb_cfg: 8 })), /refused/);
-    member = await startDatabase('southbound');
+    member = await node.member('southbound');
     await eventually('the relay serves', 60, isReady);
     assert.equal(await write('n1', update('Chassis_Private', { name: 'n1' }, { nb_cfg: 8 })), 'ok');
   });

@@ -1,0 +1,25 @@
+/** What the keeper of the bundled databases has stored. */
+import { databases } from '../../ovn/databases/plan.ts';
+import {
+  configMaps,
+  type DatabaseRecord,
+  type RecordObject,
+  readRecord,
+  recordRef,
+} from '../../ovn/databases/record.ts';
+import type { Api } from './api.ts';
+
+/** Without plans if the databases are not bundled. */
+export async function databaseRecord(api: Pick<Api, 'find'>): Promise<DatabaseRecord> {
+  return readRecord((await api.find(configMaps, recordRef.name, recordRef.namespace)) as RecordObject | undefined);
+}
+
+/** What is being done or waited for. What holds for both databases is said once. */
+export function activitiesOf(summaries: DatabaseRecord['summaries']): readonly string[] {
+  if (summaries === undefined) return [];
+  const all = new Set(databases.flatMap((database) => summaries[database].activities));
+  return [...all].map((activity) => {
+    const concerned = databases.filter((database) => summaries[database].activities.includes(activity));
+    return `${concerned.join(' and ')}: ${activity}`;
+  });
+}

@@ -1,0 +1,122 @@
+/** The workload that chooses the nodes of the bundled databases (operator/ovn/databases), and the rights of it and of the members. */
+import { kinds } from '../../src/api/generated/kinds.ts';
+import { defaultName, group, systemNamespace } from '../../src/api/group.ts';
+import { databaseLabel } from '../ovn/databases/plan.ts';
+import { recordRef } from '../ovn/databases/record.ts';
+import type { Manifest } from './manifest.ts';
+import { granted, rule } from './ovn-certificates.ts';
+import { besideDatabases, onEligibleNodes } from './ovn-placement.ts';
+import { metadataOf, ovnPrograms, priorityClassName, unprivileged } from './ovn-workloads.ts';
+import { inNodeNetwork, linuxNodes, programContainer, pullSecrets } from './programs.ts';
+import type { BundledOvnSettings, InstallSettings } from './settings.ts';
+
+/** On loopback. */
+export const keeperHealthPort = 9464;
+
+const read = ['get', 'list', 'watch'];
+const onRecord = (verbs: readonly string[]) => ({
+  ...rule('', ['configmaps'], verbs),
+  resourceNames: [recordRef.name],
+});
+
+/** It can give any node the databases' key, so it runs only on nodes that may have it. */
+export function keeper(settings: BundledOvnSettings, install: InstallSettings): readonly Manifest[] {
+  const metadata = metadataOf(ovnPrograms.keeper);
+  const { name } = metadata;
+  const { databaseNodes = [], databaseSelector = '' } = settings;
+  const container = {
+    ...programContainer(name, install),
+    args: [`--nodes=${databaseNodes.map((node) => node.name).join(',')}`, `--selector=${databaseSelector}`],
+    readinessProbe: {
+      httpGet: { host: '127.0.0.1', port: keeperHealthPort, path: '/readyz' },
+      periodSeconds: 2,
+      timeoutSeconds: 5,
+    },
+    resources: { requests: { cpu: '5m', memory: '60Mi' } },
+    securityContext: unprivileged,
+  };
+  return [
+    { apiVersion: 'v1', kind: 'ServiceAccount', metadata: metadataOf(ovnPrograms.central) },
+    ...granted(ovnPrograms.central, 'Role', [onRecord(['patch'])]),
+    { apiVersion: 'v1', kind: 'ServiceAccount', metadata },
+    ...granted(name, 'Role', [
+      onRecord([...read, 'patch']),
+      rule('', ['configmaps'], ['create']),
+      rule('', ['pods'], ['list']),
+    ]),
+    ...granted(name, 'ClusterRole', [
+      rule('', ['nodes'], [...read, 'patch']),
+      { ...rule(group, [kinds.NetworkConfig.plural], [...read, 'patch']), resourceNames: [defaultName] },
+    ]),
+    ...ownLabelOnly(),
+    {
+      apiVersion: 'apps/v1',
+      kind: 'Deployment',
+      metadata,
+      spec: {
+        replicas: 1,
+        selector: { matchLabels: metadata.labels },
+        // A second one could not listen on the same node.
+        strategy: { type: 'Recreate' },
+        template: {
+          metadata: { labels: metadata.labels },
+          spec: {
+            serviceAccountName: name,
+            ...pullSecrets(install),
+            ...inNodeNetwork,
+            priorityClassName,
+            nodeSelector: linuxNodes,
+            affinity: onEligibleNodes(settings),
+            tolerations: besideDatabases,
+            securityContext: { runAsNonRoot: true, runAsUser: 65532, seccompProfile: { type: 'RuntimeDefault' } },
+            containers: [container],
+          },
+        },
+      },
+    },
+  ];
+}
+
+/** RBAC can't limit a patch to one label. */
+function ownLabelOnly(): readonly Manifest[] {
+  const apiVersion = 'admissionregistration.k8s.io/v1';
+  const metadata = { name: 'subnetes-keeper-own-label', labels: metadataOf(ovnPrograms.keeper).labels };
+  const user = `system:serviceaccount:${systemNamespace}:${ovnPrograms.keeper}`;
+  const within = (a: string, b: string): string =>
+    `variables.${a}.all(key, key == '${databaseLabel}' || (key in variables.${b} && variables.${b}[key] == variables.${a}[key]))`;
+  const same = ['annotations', 'finalizers', 'ownerReferences'].map(
+    (field) => `object.metadata.?${field} == oldObject.metadata.?${field}`,
+  );
+  const spec = {
+    failurePolicy: 'Fail',
+    matchConstraints: {
+      resourceRules: [{ apiGroups: [''], apiVersions: ['v1'], operations: ['UPDATE'], resources: ['nodes'] }],
+    },
+    matchConditions: [{ name: 'is-keeper', expression: `request.userInfo.username == '${user}'` }],
+    variables: [
+      { name: 'labels', expression: 'object.metadata.?labels.orValue({})' },
+      { name: 'oldLabels', expression: 'oldObject.metadata.?labels.orValue({})' },
+    ],
+    validations: [
+      {
+        expression: [
+          'object.?spec == oldObject.?spec',
+          ...same,
+          within('labels', 'oldLabels'),
+          within('oldLabels', 'labels'),
+        ].join(' && '),
+        message: `ovn-keeper changes only the label ${databaseLabel} of a Node`,
+        reason: 'Forbidden',
+      },
+    ],
+  };
+  return [
+    { apiVersion, kind: 'ValidatingAdmissionPolicy', metadata, spec },
+    {
+      apiVersion,
+      kind: 'ValidatingAdmissionPolicyBinding',
+      metadata,
+      spec: { policyName: metadata.name, validationActions: ['Deny'] },
+    },
+  ];
+}

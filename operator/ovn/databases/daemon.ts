@@ -1,0 +1,73 @@
+/** A daemon of OVN as a child of this process, and questions to it. */
+import { type ChildProcess, spawn } from 'node:child_process';
+import { connect } from 'node:net';
+import { JsonRpcConnection } from '../../../src/ovsdb/json-rpc.ts';
+import { addressOf, controlOf, listeners } from './listeners.ts';
+import type { Database, RaftState } from './plan.ts';
+
+/** Milliseconds after which a daemon that was asked to exit is killed. */
+const exitMs = 5_000;
+
+export class Daemon {
+  /** Resolves when it has exited, with the code or the signal. */
+  readonly exited: Promise<string>;
+  readonly #child: ChildProcess;
+  readonly #control: string;
+  #isRunning = true;
+
+  /** Starts it; it logs where this process does. */
+  constructor(program: string, control: string, args: readonly string[]) {
+    this.#control = control;
+    this.#child = spawn(program, [`--unixctl=${control}`, ...args], { stdio: ['ignore', 'inherit', 'inherit'] });
+    this.exited = new Promise<string>((resolve) => {
+      this.#child.once('error', (error) => resolve(error.message));
+      this.#child.once('exit', (code, signal) => resolve(String(code ?? signal)));
+    }).finally(() => {
+      this.#isRunning = false;
+    });
+  }
+
+  get isRunning(): boolean {
+    return this.#isRunning;
+  }
+
+  /** Ends it. After the command `exit`, unlike after a signal, a leader hands over to another server. */
+  async stop(): Promise<void> {
+    if (!this.#isRunning) return;
+    const timer = setTimeout(() => this.#child.kill('SIGKILL'), exitMs);
+    ask(this.#control, 'exit').catch(() => this.#child.kill('SIGTERM'));
+    await this.exited;
+    clearTimeout(timer);
+  }
+}
+
+/** One JSON-RPC request to a control socket or a database socket. @throws when nobody answers within 3 s, or the request is refused */
+export async function ask<T = string>(path: string, method: string, ...params: readonly unknown[]): Promise<T> {
+  const connection = new JsonRpcConnection(connect({ path }), { probeIntervalMs: 0, onNotification: () => {} });
+  const timer = setTimeout(() => connection.close(new Error(`${path} did not answer ${method}`)), 3_000);
+  try {
+    return await connection.request(method, params, (result) => result as T);
+  } finally {
+    clearTimeout(timer);
+    connection.close(new Error('answered'));
+  }
+}
+
+/** What this node's server says about its cluster; `undefined` if it does not answer. */
+export const raftStateOf = (database: Database): Promise<RaftState | undefined> =>
+  ask(controlOf(database), 'cluster/status', listeners[database].name).then(readStatus, () => undefined);
+
+/** Reads the answer to `cluster/status` (ovsdb-server(1)). */
+export function readStatus(text: string): RaftState {
+  const field = (name: string): string | undefined => new RegExp(`^${name}: (.*)$`, 'm').exec(text)?.[1];
+  const servers = [...text.matchAll(/^ +\S+ \(([0-9a-f]{4}) at (\S+?)\)/gm)].map(([, server = '', at = '']) => ({
+    server,
+    address: addressOf(at),
+  }));
+  return {
+    isConnected: field('Status') === 'cluster member' && field('Leader') !== 'unknown',
+    isLeader: field('Role') === 'leader',
+    term: Number(field('Term') ?? 0),
+    servers: servers.sort((a, b) => a.address.localeCompare(b.address) || a.server.localeCompare(b.server)),
+  };
+}

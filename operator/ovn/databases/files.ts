@@ -1,0 +1,166 @@
+/** A member's files: its database, and its orders. Each is replaced in one step. */
+import { execFile } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { open, readFile, rename, rm, stat } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import type { Log } from '../../../src/log.ts';
+import { unfilledKey } from '../../../src/northbound/unfilled.ts';
+import type { Orders } from './duties.ts';
+import { addressOf, endpoint, listeners } from './listeners.ts';
+import type { Both, Database, DatabaseFile } from './plan.ts';
+import { parsed } from './record.ts';
+
+export const fileOf = (database: Database): string => `/var/lib/ovn/${listeners[database].stem}.db`;
+const ordersFileOf = (database: Database): string => `/var/lib/ovn/${listeners[database].stem}.orders`;
+
+/** Where a new cluster has its mark. The controller removes the northbound one; ovn-northd writes the southbound column anew. */
+export const marks: Both<{ readonly table: string; readonly column: string }> = {
+  northbound: { table: 'NB_Global', column: 'external_ids' },
+  southbound: { table: 'SB_Global', column: 'options' },
+};
+
+/** Runs a tool, and returns what it printed. @throws Error with the tool's message */
+export function tool(program: string, ...args: readonly string[]): Promise<string> {
+  return new Promise((resolve, reject) => {
+    execFile(program, args, (error, stdout, stderr) =>
+      error ? reject(new Error(stderr.trim() || error.message)) : resolve(stdout.trim()),
+    );
+  });
+}
+
+const ovsdbTool = (...args: readonly string[]): Promise<string> => tool('ovsdb-tool', ...args);
+
+const unlessMissing = (error: NodeJS.ErrnoException): undefined => {
+  if (error.code !== 'ENOENT') throw error;
+  return undefined;
+};
+
+export const readOrders = async (database: Database): Promise<Orders | undefined> =>
+  parsed<Orders>(await readFile(ordersFileOf(database), 'utf8').catch(unlessMissing));
+
+export const storeOrders = (database: Database, orders: Orders): Promise<void> =>
+  replace(ordersFileOf(database), JSON.stringify(orders));
+
+async function replace(path: string, content: string | Buffer): Promise<void> {
+  const file = await open(`${path}.new`, 'w', 0o640);
+  await file
+    .writeFile(content)
+    .then(() => file.sync())
+    .finally(() => file.close());
+  await rename(`${path}.new`, path);
+  const folder = await open(dirname(path), 'r');
+  await folder.sync().finally(() => folder.close());
+}
+
+/** A file that only names the servers to join is smaller than this, in bytes; any schema is larger. */
+const stubBytes = 4_096;
+
+/** Reads what identifies a member's file. */
+export class FileReader {
+  readonly #path: string;
+  #known: { readonly version: string; readonly names: Omit<DatabaseFile, 'hasRows'> | undefined } | undefined;
+
+  constructor(database: Database) {
+    this.#path = fileOf(database);
+  }
+
+  /**
+   * `undefined` if there is no file, or it is damaged.
+   * @param isInUse whether a server has it open. That replaces it at each compaction, and reading it anew would parse all rows.
+   */
+  async read(isInUse: boolean): Promise<DatabaseFile | undefined> {
+    const found = await stat(this.#path).catch(unlessMissing);
+    if (found === undefined) {
+      if ((await stat(dirname(this.#path))).nlink > 0) return undefined;
+      throw new Error("the node's folder of the databases was deleted; the next container gets a new one");
+    }
+    const version = `${found.ino} ${found.mtimeMs}`;
+    if (!this.#known?.names || (!isInUse && this.#known.version !== version))
+      this.#known = { version, names: await this.#names() };
+    return this.#known.names && { ...this.#known.names, hasRows: found.size > stubBytes };
+  }
+
+  async #names(): Promise<Omit<DatabaseFile, 'hasRows'> | undefined> {
+    const named = (what: string): Promise<string> => ovsdbTool(what, this.#path);
+    try {
+      const server = (await named('db-sid')).slice(0, 4);
+      const address = addressOf(await named('db-local-address'));
+      // A file of an earlier release that has not joined yet knows no cluster.
+      return { cluster: await named('db-cid').catch(() => ''), server, address };
+    } catch {
+      return undefined;
+    }
+  }
+}
+
+/** Gives work a path for a file that nobody else uses. */
+async function withScratch(path: string, work: (scratch: string) => Promise<void>): Promise<void> {
+  await rm(path, { force: true });
+  await work(path).finally(() => rm(path, { force: true }));
+}
+
+/** Replaces the file by one that joins a cluster when it is run. */
+export function writeJoining(
+  database: Database,
+  cluster: string,
+  address: string,
+  others: readonly string[],
+): Promise<void> {
+  const { name, raftPort } = listeners[database];
+  const endpoints = [address, ...others].map((each) => endpoint(each, raftPort));
+  return withScratch(`${fileOf(database)}.joining`, async (scratch) => {
+    await ovsdbTool(`--cid=${cluster}`, 'join-cluster', scratch, name, ...endpoints);
+    await replace(fileOf(database), await readFile(scratch));
+  });
+}
+
+/** Replaces the file by that of a new cluster with one server. It has the rows of the old file, if that can be read, and the mark. */
+export function writeFounding(database: Database, address: string, log: Log): Promise<void> {
+  const { name, schema, raftPort } = listeners[database];
+  const { table, column } = marks[database];
+  const file = fileOf(database);
+  const mark = ['map', [[unfilledKey, 'true']]];
+  return withScratch(`${file}.rows`, async (rows) => {
+    const transact = async (operation: object): Promise<{ readonly count?: number }> => {
+      const [result] = JSON.parse(await ovsdbTool('transact', rows, JSON.stringify([name, { table, ...operation }])));
+      if (result.error) throw new Error(`${table} can't be marked: ${JSON.stringify(result)}`);
+      return result;
+    };
+    const setMark = () => transact({ op: 'mutate', where: [], mutations: [[column, 'insert', mark]] });
+    const { count } = await ovsdbTool('cluster-to-standalone', rows, file)
+      .then(setMark)
+      .catch(async (error: Error) => {
+        log.info('there are no rows to begin with', { reason: error.message });
+        await rm(rows, { force: true });
+        await ovsdbTool('create', rows, schema);
+        return { count: 0 };
+      });
+    if (count === 0) await transact({ op: 'insert', row: { [column]: mark } });
+    await withScratch(`${file}.founding`, async (scratch) => {
+      await ovsdbTool('--election-timer=3000', 'create-cluster', scratch, rows, endpoint(address, raftPort));
+      await replace(file, withLogFrom(await readFile(scratch), Date.now() * 10));
+    });
+  });
+}
+
+/**
+ * Moves the log of a new cluster to higher indexes (ovsdb(5), "Clustered Format"). OVN's programs refuse a server whose index is lower than one that
+ * they have seen, even of another cluster. Indexes that follow the clock are higher than those of every earlier cluster.
+ */
+export function withLogFrom(file: Buffer, offset: number): Buffer {
+  const records: Buffer[] = [];
+  for (let at = 0; at < file.length; ) {
+    const start = file.indexOf('\n', at) + 1;
+    const length = Number(/^OVSDB CLUSTER (\d+) /.exec(file.toString('latin1', at, start))?.[1]);
+    if (!length) throw new Error(`the new database has no record at byte ${at}`);
+    // As text, because rows may have integers of 64 bits. No table has a column of this name, and quotes in values are escaped.
+    const field = at === 0 ? /(?<=[{,]"prev_index":)\d+/ : /(?<=[{,]"index":)\d+/;
+    const text = file
+      .toString('latin1', start, start + length)
+      .replace(field, (index) => String(Number(index) + offset));
+    const body = Buffer.from(text, 'latin1');
+    records.push(Buffer.from(`OVSDB CLUSTER ${body.length} ${createHash('sha1').update(body).digest('hex')}\n`), body);
+    at = start + length;
+  }
+  return Buffer.concat(records);
+}

@@ -1,0 +1,103 @@
+/** The keeper's watches and writes. */
+import { kinds } from '../../../src/api/generated/kinds.ts';
+import { defaultName, systemNamespace } from '../../../src/api/group.ts';
+import type { NetworkConfig } from '../../../src/api/index.ts';
+import { type KubeClient, KubeError, type KubeObject, Reflector, type ResourceType } from '../../../src/kube/index.ts';
+import type { Log } from '../../../src/log.ts';
+import { installationLabels } from '../../install/manifest.ts';
+import { ovnPrograms } from '../../install/ovn-workloads.ts';
+import { componentLabel } from '../../install/programs.ts';
+import type { KeeperApi, KeeperView } from './keeper.ts';
+import type { NodeObject } from './nodes.ts';
+import { type Both, both, databaseLabel } from './plan.ts';
+import { configMaps, type RecordObject, recordRef } from './record.ts';
+
+const nodes: ResourceType = { group: '', version: 'v1', plural: 'nodes', kind: 'Node', namespaced: false };
+const pods: ResourceType = { ...configMaps, plural: 'pods', kind: 'Pod' };
+
+type ConfigObject = KubeObject & Pick<NetworkConfig, 'spec' | 'status'>;
+
+/** A Node without its lists of images and volumes. */
+function trimmed({ status, ...node }: NodeObject): NodeObject {
+  const { addresses = [], conditions = [] } = status ?? {};
+  return { ...node, status: { addresses, conditions: conditions.filter(({ type }) => type === 'Ready') } };
+}
+
+export class KubeKeeperApi implements KeeperApi {
+  readonly #client: KubeClient;
+  readonly #nodes: Reflector<NodeObject>;
+  readonly #records: Reflector<RecordObject>;
+  readonly #configs: Reflector<ConfigObject>;
+
+  /** Begins to watch. */
+  constructor(client: KubeClient, log: Log) {
+    this.#client = client;
+    const common = { log, onEvent: () => {} };
+    const named = (name: string) => ({ ...common, fieldSelector: `metadata.name=${name}` });
+    this.#nodes = new Reflector(client, nodes, { ...common, project: trimmed });
+    this.#records = new Reflector(client, configMaps, { ...named(recordRef.name), namespace: systemNamespace });
+    this.#configs = new Reflector(client, kinds.NetworkConfig, named(defaultName));
+    for (const reflector of this.#reflectors) reflector.start();
+  }
+
+  get #reflectors() {
+    return [this.#nodes, this.#records, this.#configs] as const;
+  }
+
+  /** Whether the copies are as the API server has them. */
+  get isCurrent(): boolean {
+    return this.#reflectors.every(({ complete, doubtful }) => complete && !doubtful);
+  }
+
+  async stop(): Promise<void> {
+    await Promise.all(this.#reflectors.map((reflector) => reflector.stop()));
+  }
+
+  view(): KeeperView | undefined {
+    if (!this.isCurrent) return undefined;
+    const [record] = this.#records.objects();
+    const [config] = this.#configs.objects();
+    const network = config && {
+      endpoints: both((database) => config.spec.database?.[database] ?? []),
+      isUsed: config.status?.defaultsCreated === true || config.status?.databaseSchema !== undefined,
+    };
+    return { nodes: [...this.#nodes.objects()], record, network };
+  }
+
+  async occupiedNodes(): Promise<readonly string[]> {
+    const selection = { namespace: systemNamespace, labelSelector: `${componentLabel}=${ovnPrograms.central}` };
+    const { items } = await this.#client.list<KubeObject & { spec: { nodeName?: string } }>(pods, selection);
+    return items.flatMap(({ spec }) => spec.nodeName ?? []);
+  }
+
+  async write(seen: RecordObject | undefined, data: Readonly<Record<string, string | null>>): Promise<boolean> {
+    const metadata = { ...recordRef, labels: { ...installationLabels, [componentLabel]: ovnPrograms.keeper } };
+    const object = { apiVersion: 'v1', kind: 'ConfigMap', metadata, data } as RecordObject;
+    try {
+      this.#records.putAnswer(
+        await (seen
+          ? this.#client.patch<RecordObject>(
+              configMaps,
+              recordRef,
+              { data },
+              { resourceVersion: seen.metadata.resourceVersion },
+            )
+          : this.#client.create(configMaps, object)),
+      );
+      return true;
+    } catch (error) {
+      if (error instanceof KubeError && error.status === 409) return false;
+      throw error;
+    }
+  }
+
+  async label(name: string, isSet: boolean): Promise<void> {
+    const patch = { metadata: { labels: { [databaseLabel]: isSet ? 'true' : null } } };
+    this.#nodes.putAnswer(await this.#client.patch<NodeObject>(nodes, { name }, patch));
+  }
+
+  async publish(database: Both<readonly string[]>): Promise<void> {
+    const patch = { spec: { database } };
+    this.#configs.putAnswer(await this.#client.patch<ConfigObject>(kinds.NetworkConfig, { name: defaultName }, patch));
+  }
+}

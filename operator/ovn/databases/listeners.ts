@@ -1,0 +1,56 @@
+/** The names, ports and sockets of the bundled databases. */
+import { hostPort } from '../../../src/net/text.ts';
+import { southboundPorts } from '../identities.ts';
+import type { Both, Database } from './plan.ts';
+
+interface Listeners {
+  /** The name in the schema. */
+  readonly name: string;
+  /** The name of its file and its sockets, where OVN's tools look for them. */
+  readonly stem: string;
+  readonly schema: string;
+  /** The port of a member for clients that may write everything. */
+  readonly port: number;
+  readonly raftPort: number;
+  /** The port that the NetworkConfig names. For the southbound database that is the relay's. */
+  readonly publicPort: number;
+}
+
+export const listeners: Both<Listeners> = {
+  northbound: {
+    name: 'OVN_Northbound',
+    stem: 'ovnnb_db',
+    schema: '/usr/share/ovn/ovn-nb.ovsschema',
+    port: 6641,
+    raftPort: 6643,
+    publicPort: 6641,
+  },
+  southbound: {
+    name: 'OVN_Southbound',
+    stem: 'ovnsb_db',
+    schema: '/usr/share/ovn/ovn-sb.ovsschema',
+    port: southboundPorts.member,
+    raftPort: 6644,
+    publicPort: southboundPorts.relay,
+  },
+};
+
+export const endpoint = (address: string, port: number): string => `ssl:${hostPort(address, port)}`;
+
+/** The address in an endpoint. */
+export const addressOf = (text: string): string => text.replace(/^\w+:\[?|\]?:\d+$/g, '');
+
+export const socketOf = (database: Database): string => `/run/ovn/${listeners[database].stem}.sock`;
+
+export const controlOf = (database: Database): string => `/run/ovn/${listeners[database].stem}.ctl`;
+
+const certificates = '/etc/ovn-certificates';
+
+/** The flags of every daemon of ovn-central. */
+export const daemonFlags = [
+  '-vconsole:info',
+  '-vsyslog:off',
+  `--private-key=${certificates}/tls.key`,
+  `--certificate=${certificates}/tls.crt`,
+  `--ca-cert=${certificates}/ca.crt`,
+] as const;

@@ -1,0 +1,96 @@
+/** The program of the containers of `ovn-central`: `member.js northbound|southbound|northd`. */
+import { rmSync, writeFileSync } from 'node:fs';
+import { setTimeout as delay } from 'node:timers/promises';
+import { KubeClient, KubeError, loadConnection } from '../../../src/kube/index.ts';
+import type { Log, LogFields } from '../../../src/log.ts';
+import { NodeMachine } from './machine.ts';
+import { Member } from './member.ts';
+import { Northd } from './northd.ts';
+import { type Database, databases, type Plan, type Report } from './plan.ts';
+import { configMaps, type RecordObject, readRecord, recordRef, reportKey } from './record.ts';
+
+/** What a container does each second. */
+interface Program {
+  /** @returns whether the container is ready */
+  step(): Promise<boolean>;
+  stop(): Promise<void>;
+}
+
+/** Writes lines like those of the daemons, which log to the same place. */
+const logAt = (level: string) => (message: string, fields?: LogFields) => {
+  const details = JSON.stringify(fields, (_key, value) => (value instanceof Error ? value.message : value)) ?? '';
+  console.error(`${new Date().toISOString()}|subnetes|${level}|${message} ${details}`.trimEnd());
+};
+const log: Log = { debug: () => {}, info: logAt('INFO'), warn: logAt('WARN'), error: logAt('ERR') };
+
+async function memberOf(database: Database): Promise<Program> {
+  const node = process.env.NODE_NAME;
+  if (!node) throw new Error('NODE_NAME is not set');
+  const userAgent = 'subnetes-ovn-member';
+  const client = new KubeClient(await loadConnection({ userAgent }), { fieldManager: userAgent });
+  const exchange = async (report: Report): Promise<Plan | undefined> => {
+    const data = { [reportKey(database, node)]: JSON.stringify(report) };
+    try {
+      return readRecord(await client.patch<RecordObject>(configMaps, recordRef, { data }, { deadlineMs: 5_000 }))
+        .plans?.[database];
+    } catch (error) {
+      // The keeper has not created it yet.
+      if (error instanceof KubeError && error.notFound) return undefined;
+      throw error;
+    }
+  };
+  const machine = new NodeMachine(database, log);
+  const member = new Member({ node, machine, exchange, log });
+  let conversion: 'due' | 'running' | 'done' = 'due';
+  return {
+    async step() {
+      const serves = await member.step();
+      if (!serves && conversion === 'done') conversion = 'due';
+      if (serves && conversion === 'due') {
+        conversion = 'running';
+        // A large database takes long, and the reports must go on meanwhile.
+        const converting = machine.convert().then(
+          () => 'done' as const,
+          (error: unknown) => {
+            log.warn('not ready: the schema is not converted', { error });
+            return 'due' as const;
+          },
+        );
+        await Promise.race([delay(500), converting.then((state) => (conversion = state))]);
+      }
+      return serves && conversion === 'done';
+    },
+    stop: () => machine.stop(),
+  };
+}
+
+async function main(name: string): Promise<void> {
+  // ready.sh looks at its age.
+  const readyFile = `/tmp/${name}.ready`;
+  rmSync(readyFile, { force: true });
+  const database = databases.find((each) => each === name);
+  if (!database && name !== 'northd')
+    throw new Error(`there is no program "${name}": write northbound, southbound or northd`);
+  const stopping = new AbortController();
+  for (const signal of ['SIGTERM', 'SIGINT']) process.on(signal, () => stopping.abort());
+  const program = database ? await memberOf(database) : new Northd(log);
+  try {
+    while (!stopping.signal.aborted) {
+      if (await program.step()) writeFileSync(readyFile, 'ready\n');
+      else rmSync(readyFile, { force: true });
+      await delay(1_000, undefined, { signal: stopping.signal }).catch(() => {});
+    }
+  } finally {
+    rmSync(readyFile, { force: true });
+    await program.stop();
+  }
+}
+
+main(process.argv[2] ?? '').then(
+  () => process.exit(0),
+  (error: Error) => {
+    // The pod's status quotes the last line.
+    console.error(error.message);
+    process.exit(1);
+  },
+);

@@ -1,0 +1,61 @@
+/** What the keeper needs to know of Nodes. Pure. */
+import type { KubeObject } from '../../../src/kube/index.ts';
+import { matches } from './selector.ts';
+
+/** A Node, as far as it is read. */
+export interface NodeObject extends KubeObject {
+  readonly spec?: { readonly unschedulable?: boolean; readonly taints?: readonly { readonly key: string }[] };
+  readonly status?: {
+    readonly addresses?: readonly { readonly type: string; readonly address: string }[];
+    readonly conditions?: readonly { readonly type: string; readonly status: string }[];
+  };
+}
+
+export interface NodeView {
+  readonly name: string;
+  /** Its first InternalIP. */
+  readonly address: string | undefined;
+  readonly zone: string | undefined;
+  /** Whether the admin has named it for the databases. */
+  readonly isNamed: boolean;
+  /** Whether it is named, or matches the selector. */
+  readonly isEligible: boolean;
+  readonly isDown: boolean;
+  /** Cordoned, or about to be deleted. */
+  readonly isDraining: boolean;
+}
+
+/** Where the admin wants the databases. */
+export interface Wishes {
+  /** Nodes that hold them while they exist. Their number is that of the members. */
+  readonly nodes: readonly string[];
+  readonly selector: string | undefined;
+}
+
+const hasTaint = ({ spec }: NodeObject, key: string): boolean =>
+  spec?.taints?.some((each) => each.key === key) ?? false;
+
+/** The nodes by name, without those of which the admin says that they are shut down. */
+export function viewsOf(nodes: Iterable<NodeObject>, wishes: Wishes): ReadonlyMap<string, NodeView> {
+  const inService = [...nodes].filter((node) => !hasTaint(node, 'node.kubernetes.io/out-of-service'));
+  return new Map(inService.map((node) => [node.metadata.name, viewOf(node, wishes)]));
+}
+
+function viewOf(node: NodeObject, { nodes, selector }: Wishes): NodeView {
+  const { name, labels = {}, deletionTimestamp } = node.metadata;
+  const isNamed = nodes.includes(name);
+  const isSelected = selector !== undefined && matches(selector, labels);
+  return {
+    name,
+    address: node.status?.addresses?.find(({ type }) => type === 'InternalIP')?.address,
+    zone: labels['topology.kubernetes.io/zone'],
+    isNamed,
+    isEligible: (isNamed || isSelected) && (labels['kubernetes.io/os'] ?? 'linux') === 'linux',
+    // A node without a network plugin is not Ready either, but it starts pods in its own network.
+    isDown: node.status?.conditions?.find(({ type }) => type === 'Ready')?.status === 'Unknown',
+    isDraining:
+      node.spec?.unschedulable === true ||
+      deletionTimestamp !== undefined ||
+      hasTaint(node, 'ToBeDeletedByClusterAutoscaler'),
+  };
+}

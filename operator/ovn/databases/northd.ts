@@ -1,0 +1,65 @@
+/** Runs ovn-northd against the present members. One of all works, the others stand by. */
+import type { Log } from '../../../src/log.ts';
+import { equal } from '../../../src/store/equal.ts';
+import { ask, Daemon, raftStateOf } from './daemon.ts';
+import { isOpen } from './duties.ts';
+import { readOrders } from './files.ts';
+import { daemonFlags, endpoint, listeners, socketOf } from './listeners.ts';
+import { type Database, databases } from './plan.ts';
+
+const control = '/run/ovn/ovn-northd.ctl';
+
+export class Northd {
+  readonly #log: Log;
+  readonly #endpoints = new Map<Database, readonly string[]>();
+  #running: { readonly daemon: Daemon; readonly args: readonly string[] } | undefined;
+  #hasConnected = false;
+
+  constructor(log: Log) {
+    this.#log = log;
+  }
+
+  /** @returns whether it has reached the databases @throws if it has exited */
+  async step(): Promise<boolean> {
+    if (this.#running?.daemon.isRunning === false)
+      throw new Error(`ovn-northd has exited with ${await this.#running.daemon.exited}`);
+    const args = await this.#wantedArgs();
+    if (!equal(args, this.#running?.args)) {
+      await this.stop();
+      this.#log.info(args ? 'starting ovn-northd' : 'ovn-northd waits for the databases', { args });
+      if (args) this.#running = { daemon: new Daemon('ovn-northd', control, [...daemonFlags, ...args]), args };
+    }
+    // It answers nothing while it computes, so it is asked only until it has connected.
+    this.#hasConnected ||= this.#running !== undefined && (await isConnected());
+    return this.#hasConnected;
+  }
+
+  async stop(): Promise<void> {
+    await this.#running?.daemon.stop();
+    this.#running = undefined;
+    this.#hasConnected = false;
+  }
+
+  /** `undefined` while it must not run: from a northbound database that is not filled it would delete the flows of running pods. */
+  async #wantedArgs(): Promise<readonly string[] | undefined> {
+    if (!isOpen(await readOrders('northbound'))) this.#endpoints.clear();
+    else
+      for (const database of databases) {
+        const raft = await raftStateOf(database);
+        const endpoints = raft?.servers.map(({ address }) => endpoint(address, listeners[database].port));
+        if (raft?.isConnected && endpoints) this.#endpoints.set(database, endpoints);
+      }
+    const [northbound, southbound] = databases.map((database) => this.#endpoints.get(database)?.join(','));
+    if (northbound === undefined || southbound === undefined) return undefined;
+    // With the socket, the one beside the leader works while the port is closed for a rebuild, or by a firewall.
+    return [`--ovnnb-db=${northbound}`, `--ovnsb-db=unix:${socketOf('southbound')},${southbound}`];
+  }
+}
+
+/** Only the one beside the southbound leader must reach it: a firewall may block the members' port, and members of earlier releases lack it. */
+async function isConnected(): Promise<boolean> {
+  const reaches = async (name: string): Promise<boolean> =>
+    (await ask(control, `${name}-connection-status`).catch(() => '')).trim() === 'connected';
+  if (!(await reaches('nb'))) return false;
+  return (await reaches('sb')) || (await raftStateOf('southbound'))?.isLeader === false;
+}

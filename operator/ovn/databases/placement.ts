@@ -1,0 +1,60 @@
+/** How many members the databases should have, and on which nodes. Pure. */
+import type { NodeView, Wishes } from './nodes.ts';
+import { type Both, databases, type Plans, type SeatState } from './plan.ts';
+import { hasLasted, patience, type Situation } from './situation.ts';
+
+/** As many as nodes are named; else three from three eligible nodes on. While nodes are being replaced, there are often fewer for a while. */
+export function sizeOf(plans: Plans, wishes: Wishes, situation: Situation): number {
+  if (wishes.nodes.length > 0) return wishes.nodes.length;
+  if (!situation.lasted.has('few nodes')) return 3;
+  return hasLasted(situation, 'few nodes', patience.fewNodes) ? 1 : plans.size;
+}
+
+/** A node that can hold a member. */
+export interface Place extends NodeView {
+  readonly address: string;
+}
+
+/** Among equally good nodes, those stay that are furthest. */
+const progress: Readonly<Record<SeatState, number>> = { member: 3, joining: 2, idle: 1, retired: 1 };
+
+interface Candidate {
+  readonly place: Place;
+  /** The first that differs decides. */
+  readonly merits: readonly number[];
+}
+
+/** The nodes that should hold the members of both databases. A member on a bad node stays while there is no better one. */
+export function wantedPlaces(plans: Plans, situations: Both<Situation>): readonly Place[] {
+  const candidates = [...situations.northbound.nodes.values()].flatMap((node): Candidate[] => {
+    const { name, address } = node;
+    const states = databases.flatMap(
+      (database) => plans[database].seats.find((seat) => seat.node === name)?.state ?? [],
+    );
+    const holds = states.includes('member');
+    const isLost = databases.some((database) => hasLasted(situations[database], `silent ${name}`, patience.silent));
+    const isAvailable = !isLost && (holds || !node.isDown);
+    if (address === undefined || !(holds || (node.isEligible && isAvailable))) return [];
+    const merits = [isAvailable, node.isNamed, node.isEligible, !node.isDraining].map(Number);
+    return [
+      { place: { ...node, address }, merits: [...merits, states.reduce((sum, state) => sum + progress[state], 0)] },
+    ];
+  });
+  const chosen: Place[] = [];
+  while (chosen.length < plans.size) {
+    const ranked = candidates
+      .filter(({ place }) => !chosen.includes(place))
+      .map(({ place, merits }) => ({
+        place,
+        merits: [...merits, Number(chosen.every(({ zone }) => zone !== place.zone))],
+      }));
+    if (ranked.length === 0) break;
+    chosen.push(ranked.reduce((best, next) => (isBetter(next, best) ? next : best)).place);
+  }
+  return chosen;
+}
+
+function isBetter(a: Candidate, b: Candidate): boolean {
+  const difference = a.merits.map((merit, index) => merit - b.merits[index]!).find((each) => each !== 0);
+  return difference === undefined ? a.place.name < b.place.name : difference > 0;
+}

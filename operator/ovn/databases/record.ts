@@ -1,0 +1,60 @@
+/** The ConfigMap that holds the plans and the reports. */
+import { systemNamespace } from '../../../src/api/group.ts';
+import type { KubeObject, ResourceType } from '../../../src/kube/index.ts';
+import { type Both, both, type Database, type Plans, type Report } from './plan.ts';
+
+export const configMaps: ResourceType = {
+  group: '',
+  version: 'v1',
+  plural: 'configmaps',
+  kind: 'ConfigMap',
+  namespaced: true,
+};
+
+export const recordRef = { namespace: systemNamespace, name: 'ovn-databases' } as const;
+
+export interface RecordObject extends KubeObject {
+  readonly data?: Readonly<Record<string, string>>;
+}
+
+/** What the keeper says to people about one database. */
+export interface Summary {
+  readonly serves: boolean;
+  /** The nodes whose servers are in touch with the leader. */
+  readonly members: readonly string[];
+  readonly leader?: string | undefined;
+  /** What is being done or waited for; empty when all is as it should be. */
+  readonly activities: readonly string[];
+}
+
+export interface DatabaseRecord {
+  readonly plans: Plans | undefined;
+  readonly summaries: Both<Summary> | undefined;
+  /** By node. */
+  readonly reports: Both<ReadonlyMap<string, Report>>;
+}
+
+/** A key has at most 253 characters, as the name of a node has. */
+export const reportKey = (database: Database, node: string): string => `${database}.${node}`.slice(0, 253);
+
+/** Reads the ConfigMap. An entry that is no JSON counts as missing. */
+export function readRecord(object: Pick<RecordObject, 'data'> | undefined): DatabaseRecord {
+  const data = object?.data ?? {};
+  const reportsOf = (database: Database): readonly Report[] =>
+    Object.keys(data)
+      .filter((key) => key.startsWith(reportKey(database, '')))
+      .flatMap((key) => parsed<Report>(data[key]) ?? []);
+  return {
+    plans: parsed<Plans>(data.plans),
+    summaries: parsed<Both<Summary>>(data.summaries),
+    reports: both((database) => new Map(reportsOf(database).map((report) => [report.node, report]))),
+  };
+}
+
+export function parsed<T>(text: string | undefined): T | undefined {
+  try {
+    return (JSON.parse(text ?? 'null') as T | null) ?? undefined;
+  } catch {
+    return undefined;
+  }
+}

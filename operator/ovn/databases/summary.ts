@@ -1,0 +1,66 @@
+/** The state of a database in words, for `subnetes status` and the keeper's log. Pure. */
+import { belongs, type Database, type Plan, type Seat } from './plan.ts';
+import type { Summary } from './record.ts';
+import { hasStopped, isConnected, mayHaveMajority, recent, type Sight, servedOf, silentSeats } from './situation.ts';
+
+export function summaryOf(database: Database, plan: Plan, sight: Sight): Summary {
+  const served = plan.phase === 'Serving' ? servedOf(plan, sight) : undefined;
+  const troubles = plan.seats.flatMap(({ node }) => {
+    const trouble = recent(sight, node)?.trouble;
+    return trouble ? [`the member on ${node} fails: ${trouble}`] : [];
+  });
+  const filling = served && plan.isFilling ? [fillings[database]] : [];
+  return {
+    serves: served !== undefined && !plan.isFilling,
+    members: plan.seats.filter((seat) => belongs(seat) && isConnected(plan, sight, seat)).map(({ node }) => node),
+    leader: served?.isLeader ? served.node : undefined,
+    activities: [
+      ...troubles,
+      ...filling,
+      ...(served ? plan.seats.flatMap((seat) => activityOf(plan, sight, seat) ?? []) : [obstacleOf(plan, sight)]),
+    ],
+  };
+}
+
+const fillings = {
+  northbound: 'rebuilt; ovn-northd waits until the controller has filled it, and the nodes keep their flows',
+  southbound: 'rebuilt; the nodes keep their flows until ovn-northd has filled it',
+} as const;
+
+const names = (seats: readonly Seat[]): string => seats.map(({ node }) => node).join(', ');
+
+/** Why no cluster serves. */
+function obstacleOf(plan: Plan, sight: Sight): string {
+  if (plan.phase === 'Founding') {
+    if (plan.founder) return `creating the cluster on ${plan.founder.node}`;
+    if (plan.seats.length > 0) return `waiting for the pod of ovn-central on ${names(plan.seats)}`;
+    return 'no node can hold it: one must be up, have an InternalIP, and be named or match ovn.databaseSelector';
+  }
+  const silent = silentSeats(plan, sight).filter((seat) => plan.phase !== 'Stopping' || !hasStopped(plan, sight, seat));
+  if (mayHaveMajority(plan, silent)) {
+    const earlier = plan.phase === 'Adopting' ? ', which report once they are of this release' : '';
+    return `waiting for a report from ${names(silent)}, where it may still run: see the pods of ovn-central there${earlier}. If these nodes are off for good, delete their Nodes, and it is rebuilt`;
+  }
+  if (plan.phase !== 'Stopping') return 'waiting for a leader; without one it is rebuilt within 2 minutes';
+  return plan.cluster ? 'the majority is lost; stopping all members, to rebuild it' : 'making sure that no server runs';
+}
+
+function activityOf(plan: Plan, sight: Sight, seat: Seat): string | undefined {
+  const { node, state, server } = seat;
+  const isHeard = sight.heard.has(node);
+  switch (state) {
+    case 'idle':
+      return isHeard ? `clearing the disk of ${node}` : `waiting for the pod of ovn-central on ${node}`;
+    case 'joining':
+      return `${node} joins; the members must reach each other's TCP ports 6643 and 6644`;
+    case 'member':
+      if (!isHeard)
+        return `${node} does not report; another node replaces it when its Node is deleted, or after 10 minutes`;
+      return isConnected(plan, sight, seat)
+        ? undefined
+        : `${node} does not reach the leader; after 3 minutes it joins anew`;
+    case 'retired':
+      if (server !== undefined || isHeard) return `removing the member on ${node}`;
+      return `the member on ${node} is removed, and has not confirmed that it has stopped: start the node, or delete its Node`;
+  }
+}

@@ -1,0 +1,26 @@
+import assert from 'node:assert/strict';
+import { screen } from '../../../operator/cli/commands/status.ts';
+
+describe('the bundled databases in "subnetes status"', () => {
+  it('have their members and leaders, and each activity once', () => {
+    const clusters = {
+      northbound: { serves: true, members: ['n1', 'n2'], leader: 'n2', activities: ['removing the member on n3'] },
+      southbound: { serves: false, members: [], activities: ['removing the member on n3', 'waiting for a leader'] },
+    };
+    const text = screen({
+      ready: false,
+      programs: [],
+      leader: undefined,
+      database: { ready: true, schema: undefined, message: '', lag: {}, clusters },
+      nodesNotReady: [],
+      objects: { total: 0, notReady: 0, expired: 0 },
+      problems: [],
+    });
+    assert.deepEqual(text.match(/\w+bound.*/g), [
+      'northbound: on n1, n2; n2 leads',
+      'southbound: no member reports a leader',
+      'northbound and southbound: removing the member on n3',
+      'southbound: waiting for a leader',
+    ]);
+  });
+});
