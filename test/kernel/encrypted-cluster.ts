@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { findCondition, type NetworkConfig, type NetworkConfigEncryption, type NodeKey } from '../../src/api/index.ts';
 import { run } from '../../tools/command.ts';
 import type { Cluster, RunningPod } from '../bed/cluster.ts';
+import { kernelDatapath } from '../bed/datapath.ts';
 import { Daemon } from '../bed/processes.ts';
 import { Stream } from '../packets/stream.ts';
 import { assertReaches, eventually } from '../packets/traffic.ts';
@@ -40,13 +41,15 @@ export class EncryptedCluster {
       await assertReaches(first.from, ipv4, name, 30);
       await Stream.serve(manifest, netns, streamPort);
       const ready = { kind: 'line', pattern: /ready/ } as const;
-      await Daemon.start({
-        name: `loads-${name}`,
-        manifest,
-        netns,
-        command: [...loads, 'serve', `${loadPort}`],
-        ready,
-      });
+      // It needs SCTP.
+      if (kernelDatapath)
+        await Daemon.start({
+          name: `loads-${name}`,
+          manifest,
+          netns,
+          command: [...loads, 'serve', `${loadPort}`],
+          ready,
+        });
       const command = ['ping', '-n', '-q', '-i', '0.1', '-p', marker, ipv4];
       await Daemon.start({ name: `marker-${name}`, manifest, netns: first.netns, command });
     }
