@@ -23,6 +23,7 @@
 //   agent-cost    VPCS=5 private Vpcs with two pods each;  IDLE_SECONDS=60
 //   first-packet  IN_PLACE=100,1000,10000 pods, beyond 1,000 copies;  FIRST_PACKETS=50 of each sort
 //   data-path     DATA_POLICIES=100;  DATA_SECONDS=1 of TCP for each path, in DATA_ROUNDS=3
+//   encryption    ENCRYPTION_SECONDS=3 of TCP in ENCRYPTION_ROUNDS=5, in a guest
 import { fileURLToPath } from 'node:url';
 import { agentCost } from './agent-cost.ts';
 import { agents } from './agents.ts';
@@ -31,6 +32,7 @@ import { removeBenchCluster } from './cluster.ts';
 import { cni } from './cni.ts';
 import { dataPath } from './data-path.ts';
 import { economy } from './economy.ts';
+import { encryption } from './encryption.ts';
 import { firstPacket } from './first-packet.ts';
 import { latency } from './latency.ts';
 import { type Finding, type ItemName, itemNames, judged } from './measurement.ts';
@@ -62,6 +64,7 @@ const items: Readonly<Record<ItemName, { readonly title: string; readonly measur
   'agent-cost': { title: 'What an agent costs its node', measure: agentCost },
   'first-packet': { title: 'From a bound pod to its first packet', measure: firstPacket },
   'data-path': { title: 'Packets between pods', measure: dataPath },
+  encryption: { title: 'Encryption between nodes', measure: encryption },
 };
 
 const only = process.env.ONLY?.split(',');

@@ -17,6 +17,7 @@ export const itemNames = [
   'agent-cost',
   'first-packet',
   'data-path',
+  'encryption',
 ] as const;
 
 /** The name of an item. */
