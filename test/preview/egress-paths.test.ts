@@ -126,7 +126,7 @@ describe('the topology page', () => {
       const { notes, changes } = planOverlay('', { objects, rows: [], pods: [loss] }, page(start()));
       return [notes, changes.map(({ effect }) => effect)];
     };
-    const text = 'Pod t/a: lose something.';
+    const text = 'Pods of namespace t (only a) lose something.';
     assert.deepEqual(overlay([{ object: 'Subnet/default', action: 'change' }]), [[], [text]]);
     assert.deepEqual(overlay([]), [[text], []]);
   });
