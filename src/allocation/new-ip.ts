@@ -4,6 +4,7 @@ import { apiVersion, inUseFinalizer, labels, systemNamespace } from '../api/inde
 import type { KubeObject } from '../kube/index.ts';
 import type { Inputs, IPFacts } from '../model/facts.ts';
 import { ipsByMac } from '../model/indexes.ts';
+import { nameHash } from '../model/name-hash.ts';
 import { mainInterface } from '../model/pod-ip.ts';
 import { type Keeper, ownerReferenceOf } from '../model/stateful-sets.ts';
 import { type Address, type Family, formatAddress } from '../net/address.ts';
@@ -137,4 +138,25 @@ export function completion(
 /** The fields of the status that bind an IP to a pod, apart from the attachment. */
 export function binding({ spec }: IPFacts, { meta, node }: Inputs['Pod']): object {
   return { uid: meta.uid, node, ...(spec.target?.kind === 'VirtualMachine' ? { pod: meta.name } : {}) };
+}
+
+/** The IP whose address a Gateway serves for a Service. The allocator gives it an address. */
+export function newServiceIP(
+  { meta: { name, namespace, uid } }: Inputs['Service'],
+  { subnet, address }: { readonly subnet: string; readonly address?: string | undefined },
+) {
+  const metadata = {
+    // The same request gives the same name, so it is never created twice.
+    name: `service-${name}-${nameHash(uid, subnet, address ?? '')}`,
+    namespace,
+    labels: { [labels.managedBy]: 'controller' },
+    ownerReferences: [{ apiVersion: 'v1', kind: 'Service', name, uid }],
+  };
+  const spec = {
+    subnet,
+    ...(address === undefined ? {} : { addresses: [address] }),
+    target: { kind: 'Service', name, uid },
+    reclaimPolicy: 'Delete',
+  };
+  return { apiVersion, kind: 'IP', metadata, spec };
 }

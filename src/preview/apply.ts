@@ -185,7 +185,7 @@ function keptNote(current: StoredObject, next: ManifestObject, manifest: Manifes
   const fields =
     current.kind === 'Namespace'
       ? more(next.metadata.labels, manifest.metadata.labels, 'metadata.labels')
-      : more(except(next.spec ?? {}, 'ipFamilies'), updated(next, manifest).spec, 'spec');
+      : more(except(next.spec ?? {}, 'ipFamilies'), updated(next, manifest).spec ?? {}, 'spec');
   if (fields.length === 0) return undefined;
   return `kubectl apply keeps ${fields.join(', ')}, which it did not write. Helm and other tools remove what they wrote`;
 }

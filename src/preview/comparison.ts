@@ -1,11 +1,15 @@
 /** The world before and after `kubectl apply` or `kubectl delete` of some manifests, once all controllers have followed. */
+import { ipStep } from '../allocation/lifecycle.ts';
 import { type Condition, defaultName, findCondition, kinds, type Violation } from '../api/index.ts';
 import { keyOf } from '../model/facts.ts';
 import { equal } from '../store/equal.ts';
+import { isOfGateway } from '../topology/addressing/ip.ts';
 import { candidates } from '../topology/addressing/subnet-selection.ts';
+import { gatewayNeeds } from '../topology/egress/gateways.ts';
 import { applied, created, type Manner } from './apply.ts';
 import { complete, idOf, isPlanned, isSource, nameOf, placed, type StoredObject } from './complete.ts';
 import { slicesOf, withSlices } from './endpoint-slices.ts';
+import { outerAddresses } from './outer-addresses.ts';
 import { Rollouts } from './rollouts.ts';
 import { isWorkload, knownKind, type ManifestObject } from './server/kinds.ts';
 import { ServiceAddresses } from './server/service-addresses.ts';
@@ -58,7 +62,27 @@ export function compare(
   if (movePods(objects, cluster.replaced, before, after)) after = simulate([...objects.values()], before, tick);
   const served = withSlices(after.objects, slicesOf(before), slicesOf(after));
   const { actions, refused, notes } = cluster;
-  return { before, after: served ? simulate(served, before, tick) : after, actions, refused, notes };
+  return {
+    before,
+    after: settled(served ? simulate(served, before, tick) : after, before, tick),
+    actions,
+    refused,
+    notes,
+  };
+}
+
+/** A Service gets an IP, and then that IP's address. */
+const mostSteps = 3;
+
+/** A simulation after the controller has given Services their outer addresses. */
+function settled(first: Simulation, before: Simulation | undefined, tick: Tick | undefined): Simulation {
+  let simulation = first;
+  for (let step = 0; step < mostSteps; step++) {
+    const changed = outerAddresses(simulation).map((object) => [idOf(object), object] as const);
+    if (changed.length === 0) break;
+    simulation = simulate([...new Map([...simulation.objects, ...changed]).values()], before, tick);
+  }
+  return simulation;
 }
 
 /** The objects of a cluster, which take one request after the other. */
@@ -91,7 +115,7 @@ class Cluster {
     const first = simulate(whole, undefined, options.tick);
     const planned = [...slicesOf(first)].filter(([id]) => isPlanned(first.objects.get(id)!));
     const served = withSlices(first.objects, new Map(), new Map(planned));
-    this.before = served ? simulate(served, undefined, options.tick) : first;
+    this.before = settled(served ? simulate(served, undefined, options.tick) : first, undefined, options.tick);
     const workloads = known.filter((each) => !isSource(each)).map(complete);
     this.objects = new Map([...this.before.objects, ...workloads.map((each) => [idOf(each), each] as const)]);
     this.#rollouts = new Rollouts(this.objects);
@@ -184,17 +208,26 @@ function withdraw(objects: Map<string, StoredObject>, ids: readonly string[], be
   for (let left = ids.filter((id) => objects.has(id)); left.length > 0; ) {
     const marked = simulate([...objects.values()], before, tick);
     const free = left.filter((id) => ready(marked, id)?.reason !== 'InUse');
-    for (const id of free) objects.delete(id);
-    left = free.length === 0 ? [] : left.filter((id) => objects.has(id));
+    const gone = [...free, ...unneededIps(marked)].filter((id) => objects.delete(id));
+    left = gone.length === 0 ? [] : left.filter((id) => objects.has(id));
   }
 }
 
-/** Removes the addresses of pods that are gone, as the controller does. */
+/** The IPs that the controller created for Gateways, routers and Services, and deletes once their rows are gone. */
+const unneededIps = ({ world }: Simulation): readonly string[] =>
+  world.all('IP').flatMap((key) => {
+    const ip = world.get('IP', key)!;
+    return (isOfGateway(ip) ? !gatewayNeeds(world, key) : ipStep(world, key) === 'delete') ? [`IP/${key}`] : [];
+  });
+
+/** Removes the addresses of pods and Services that are gone, as the controller does. */
 function releaseAddresses(objects: Map<string, StoredObject>): void {
   for (const [id, object] of objects) {
     const { kind, name, uid } = targetOf(object) ?? {};
-    if (kind !== 'Pod' || uid === undefined) continue;
-    if (objects.get(`Pod/${object.metadata.namespace}/${name}`)?.metadata.uid !== uid) objects.delete(id);
+    if ((kind !== 'Pod' && kind !== 'Service') || uid === undefined) continue;
+    const target = objects.get(`${kind}/${object.metadata.namespace}/${name}`);
+    if (target?.metadata.uid !== uid || (kind === 'Service' && target.spec?.type !== 'LoadBalancer'))
+      objects.delete(id);
   }
 }
 

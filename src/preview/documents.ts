@@ -130,7 +130,8 @@ function itemsOf(value: unknown, path: Path): readonly { readonly item: unknown;
   if (!isFields(value) || typeof value.kind !== 'string' || !value.kind.endsWith('List'))
     return [{ item: value, path }];
   const { apiVersion, kind, items } = value;
-  if (!Array.isArray(items)) return items === null ? [] : [{ item: value, path }];
+  if (apiVersion === undefined || !Array.isArray(items))
+    return apiVersion && items === null ? [] : [{ item: value, path }];
   const typed = (item: unknown): unknown =>
     kind !== 'List' && isFields(item) && !item.kind && !item.apiVersion
       ? { ...item, apiVersion, kind: kind.slice(0, -'List'.length) }
@@ -169,6 +170,7 @@ function isMeantAsObject(value: unknown): boolean {
 }
 
 function whatIsMissing(value: unknown): string {
+  if (isFields(value) && value.kind === 'List' && !value.apiVersion) return 'apiVersion is missing: write v1';
   const metadata: Fields = isFields(value) && isFields(value.metadata) ? value.metadata : {};
   const field = ['name', 'namespace'].find((each) => ['number', 'boolean'].includes(typeof metadata[each]));
   return field === undefined

@@ -56,7 +56,7 @@ describe('lint', () => {
   });
 
   it('reads Windows line ends, a byte-order mark, lists, and skips kinds of others', () => {
-    const list = `kind: List\nitems:\n- ${vpc.slice(0, -5).replaceAll('\n', '\n  ')}\n- {apiVersion: example.org/v1, kind: Widget, metadata: {name: x}}\n`;
+    const list = `apiVersion: v1\nkind: List\nitems:\n- ${vpc.slice(0, -5).replaceAll('\n', '\n  ')}\n- {apiVersion: example.org/v1, kind: Widget, metadata: {name: x}}\n`;
     assert.deepEqual(found(`\uFEFF${list.replaceAll('\n', '\r\n')}`), []);
     assert.equal(readManifest('test.yaml', list).documents.length, 2);
   });

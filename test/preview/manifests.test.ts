@@ -1,5 +1,6 @@
 // Manifests as people have them, through lint and plan. test/preview/server compares both with the real thing.
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { sarif } from '../../operator/cli/manifests/sarif.ts';
 import { readManifest } from '../../src/preview/documents.ts';
 import { lint } from '../../src/preview/lint.ts';
@@ -158,6 +159,13 @@ describe('a plan against files', () => {
     assert.match(planned([first!], [second!]), /^create Service\/default\/b: refused.*belongs to Service default\/a/);
   });
 
+  it('gives a Service of type LoadBalancer an address of a pool, and takes it away with the pool', () => {
+    const outer = [deployment(), service('type: LoadBalancer, selector: {app: web}, ports: [{port: 80}]')];
+    const pool = ours('LoadBalancerIPPool', 'ranges: [203.0.113.1-203.0.113.9]');
+    assert.match(planned(outer, [pool]), /\nLoad_Balancer /);
+    assert.match(planned([...outer, pool], [pool], {}, true), /\nLoad_Balancer /);
+  });
+
   it('warns that client-side apply mixes up TCP and UDP of one port', () => {
     const [one, both] = ['', ', {name: b, port: 53, protocol: UDP}'].map((more) => [
       service(`ports: [{name: a, port: 53}${more}]`),
@@ -165,6 +173,11 @@ describe('a plan against files', () => {
     assert.match(planned(one!, both!), /use --server-side/);
     assert.doesNotMatch(planned(one!, both!, { serverSide: true }), /use --server-side/);
     assert.equal(planned(both!, both!), '');
+  });
+
+  it('deletes a Gateway with its addresses, and all that waits for them', () => {
+    const all = [readFileSync(new URL('../../examples/05-gateway/main.yaml', import.meta.url), 'utf8')];
+    assert.doesNotMatch(planned(all, all, {}, true), /waits for/);
   });
 
   it('deletes what is in a namespace with it', () => {

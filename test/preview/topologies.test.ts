@@ -231,7 +231,7 @@ const right: Readonly<Record<string, string>> = {
   'two Vpcs with the same addresses': join(vpc, web, lab, object('Subnet', 'b', 'vpc: lab, cidrs: [10.2.0.0/24]')),
   'anchors and merge keys': join(
     vpc,
-    `kind: List\nitems:\n- apiVersion: subnetes.io/v1alpha1\n  kind: Subnet\n  metadata: {name: a}\n  spec: &spec {vpc: shop, cidrs: [10.3.0.0/24]}\n- apiVersion: subnetes.io/v1alpha1\n  kind: Subnet\n  metadata: {name: b}\n  spec: {<<: *spec, cidrs: [10.4.0.0/24]}\n`,
+    `apiVersion: v1\nkind: List\nitems:\n- apiVersion: subnetes.io/v1alpha1\n  kind: Subnet\n  metadata: {name: a}\n  spec: &spec {vpc: shop, cidrs: [10.3.0.0/24]}\n- apiVersion: subnetes.io/v1alpha1\n  kind: Subnet\n  metadata: {name: b}\n  spec: {<<: *spec, cidrs: [10.4.0.0/24]}\n`,
   ),
   'the output of helm template, with Windows line ends':
     `\uFEFF---\n# Source: net/templates/none.yaml\n---\n# Source: net/templates/a.yaml\n${join(vpc, web)}`.replaceAll(

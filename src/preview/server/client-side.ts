@@ -52,7 +52,7 @@ function mergedList(
 ): readonly unknown[] {
   const keyOf = (entry: unknown): unknown => (mergeKey && isFields(entry) ? entry[mergeKey] : entry);
   const withKey = (list: readonly unknown[], key: unknown) => list.filter((entry) => keyOf(entry) === key);
-  const written = [...new Set(wanted.map(keyOf))].flatMap((key) => {
+  const entriesOf = (key: unknown): unknown[] => {
     const [present, before, after] = [withKey(current, key), withKey(last, key), withKey(wanted, key)];
     const merged = after.map((entry, index) => threeWay(present[index], before[index], entry, items, confused));
     if (!mergeKey || (present.length <= 1 && before.length <= 1 && after.length === 1)) return merged.slice(0, 1);
@@ -63,7 +63,12 @@ function mergedList(
     const [first, ...others] = before.length > after.length ? [] : present;
     const parts = [...(first === undefined ? [] : [first]), ...changes];
     return parts.length === 0 ? [] : [withoutNulls(Object.assign({}, ...parts)), ...others];
-  });
+  };
+  const groups = new Map([...new Set(wanted.map(keyOf))].map((key) => [key, entriesOf(key)]));
+  const written = [
+    ...wanted.flatMap((entry) => groups.get(keyOf(entry))!.splice(0, 1)),
+    ...[...groups.values()].flat(),
+  ];
   const known = new Set([...last, ...wanted].map(keyOf));
   return interleaved(current, written, keyOf, (entry) => !known.has(keyOf(entry)));
 }

@@ -62,13 +62,17 @@ export function* podMistakes(spec: PodSpec): Mistakes {
     });
   yield ['nodeName', nameMistake(spec.nodeName)];
   yield* labelMistakes('nodeSelector', spec.nodeSelector);
-  yield ['hostname', shortNameMistake(spec.hostname)];
-  yield ['subdomain', shortNameMistake(spec.subdomain)];
   yield ['restartPolicy', oneOf(spec.restartPolicy, 'Always', 'OnFailure', 'Never')];
   yield ['dnsPolicy', oneOf(dnsPolicy, 'ClusterFirst', 'ClusterFirstWithHostNet', 'Default', 'None')];
   if (dnsPolicy === 'None' && !spec.dnsConfig?.nameservers)
     yield ['dnsConfig.nameservers', missing('dnsPolicy None needs one')];
 }
+
+/** A StatefulSet overwrites both. */
+export const hostnameMistakes = (at: string, { hostname, subdomain }: PodSpec): Mistakes => [
+  [`${at}.hostname`, shortNameMistake(hostname)],
+  [`${at}.subdomain`, shortNameMistake(subdomain)],
+];
 
 export function* containerMistakes({ name, image, imagePullPolicy, ports }: Container): Mistakes {
   yield ['name', name === '' ? missing() : shortNameMistake(name)];
@@ -102,6 +106,7 @@ export function* workloadMistakes({ kind, spec }: { readonly kind: string; reado
   const { labels } = template.metadata;
   yield ['spec.replicas', replicas < 0 && 'is too small: write at least 0'];
   yield ['spec.serviceName', shortNameMistake(serviceName || undefined)];
+  if (kind !== 'StatefulSet') yield* hostnameMistakes('spec.template.spec', template.spec);
   const restarts = 'spec.template.spec.restartPolicy';
   if (kind === 'Job') {
     yield [restarts, restartPolicy === 'Always' && missing('a Job needs OnFailure or Never')];

@@ -7,7 +7,7 @@ import { parseLooseCidr } from '../../net/loose.ts';
 import { clusterPolicyMistakes } from './cluster-policy.ts';
 import { defaulted } from './defaults.ts';
 import { kubernetesShapes } from './generated/kubernetes.ts';
-import { knownKind, type ManifestObject } from './kinds.ts';
+import { type KnownKind, knownKind, type ManifestObject } from './kinds.ts';
 import {
   cidrMistake,
   each,
@@ -25,7 +25,14 @@ import {
   shortNameMistake,
   valueMistake,
 } from './mistakes.ts';
-import { containerMistakes, containerPortMistakes, podMistakes, probeMistakes, workloadMistakes } from './pods.ts';
+import {
+  containerMistakes,
+  containerPortMistakes,
+  hostnameMistakes,
+  podMistakes,
+  probeMistakes,
+  workloadMistakes,
+} from './pods.ts';
 import { serviceMistakes } from './service.ts';
 import { below, type Fields, fieldOf, isFields, type Misfit, memberOf, misfits } from './shape.ts';
 
@@ -41,7 +48,7 @@ export function refusals(object: ManifestObject): readonly Misfit[] {
   // Rules need the right types, and a misspelt field would be missing as well.
   if (formal.some(({ cause, path }) => cause !== 'unknown' && (!isOwn || path.startsWith('metadata')))) return formal;
   const stored = defaulted(object);
-  const found = [...formal, ...located('metadata', identityMistakes(stored, known.namespaced))];
+  const found = [...formal, ...sizeMisfits(object), ...located('metadata', identityMistakes(stored, known))];
   const visit = (value: unknown, shape: Shape | undefined, path: string): void => {
     if (shape === undefined || typeof value !== 'object') return;
     if (Array.isArray(value))
@@ -74,11 +81,19 @@ export const located = (path: string, mistakes: Mistakes): readonly Misfit[] =>
     return { path: whole, ...(typeof mistake === 'string' ? { message: mistake } : mistake) };
   });
 
-function* identityMistakes({ kind, metadata }: ManifestObject, isNamespaced: boolean): Mistakes {
+function* identityMistakes({ kind, metadata }: ManifestObject, { namespaced, shape }: KnownKind): Mistakes {
   const { name = '', namespace } = metadata;
   const isShort = ['Namespace', 'Service', 'StatefulSet'].includes(kind) || (kind === 'Job' && name.length > 63);
   if (!Object.hasOwn(kinds, kind)) yield ['name', isShort ? shortNameMistake(name) : nameMistake(name)];
-  yield ['namespace', isNamespaced && shortNameMistake(namespace)];
+  yield ['namespace', namespaced && shortNameMistake(namespace)];
+  if (shape.title === undefined) return;
+  const isBare = (name: string) =>
+    !name.includes('/') && !['kubernetes', 'orphan', 'foregroundDeletion'].includes(name);
+  yield* each(
+    'finalizers',
+    (metadata as Metadata).finalizers,
+    (name) => isBare(name) && `needs a domain: write example.org/${name}`,
+  );
 }
 
 type Texts = Readonly<Record<string, string>>;
@@ -98,6 +113,13 @@ function* metadataMistakes({ labels, annotations = {}, finalizers }: Metadata): 
   const size = Buffer.byteLength(Object.entries(annotations).flat().join(''));
   yield ['annotations', size > mostAnnotated && 'are too long: write at most 256 KiB'];
   yield* each('finalizers', finalizers, keyMistake);
+}
+
+/** Client-side apply keeps the whole manifest in an annotation. */
+function sizeMisfits(object: ManifestObject): readonly Misfit[] {
+  const message = 'have no room for this manifest, which client-side apply keeps there: apply it with --server-side';
+  const isTooLarge = object.metadata.uid === undefined && Buffer.byteLength(JSON.stringify(object)) > mostAnnotated;
+  return isTooLarge ? [{ path: 'metadata.annotations', message, cause: 'cluster' }] : [];
 }
 
 interface PolicyPort {
@@ -198,6 +220,7 @@ const rules: Readonly<Record<string, (value: never) => Mistakes>> = {
     ['value', valueMistake(value)],
     ['effect', oneOf(effect, 'NoSchedule', 'PreferNoSchedule', 'NoExecute')],
   ],
+  Pod: ({ spec }: { readonly spec: never }) => hostnameMistakes('spec', spec),
   PodSpec: podMistakes,
   Container: containerMistakes,
   ContainerPort: containerPortMistakes,

@@ -145,7 +145,7 @@ export function serverSide(
   if (malformed) return malformed;
   const isOwn = (manager: Manager): boolean => manager.applies && manager.name === name;
   const earlier = walk(name === 'kubectl' ? (last ?? {}) : {}, shape).whole;
-  for (const path of force ? [] : wanted.owned) {
+  for (const path of force ? [] : wanted.all) {
     const other = managers.find((manager) => !isOwn(manager) && manager.paths.has(path));
     const values = wanted.whole.has(path) ? [wanted.whole.get(path), earlier.get(path)] : [undefined];
     if (!other || (present.all.has(path) && values.some((each) => isDeepStrictEqual(each, present.whole.get(path)))))

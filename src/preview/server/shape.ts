@@ -8,7 +8,7 @@ import type { JsonType, Shape } from '../../generate/shape.ts';
 export interface Misfit extends Violation {
   /**
    * `type`: nothing can read the value. `unknown`: no field of a similar name exists, so a later release may have this one. `missing`: a stored
-   * object may have it. `legacy`: earlier releases accept it. `cluster`: it depends on the flags of the API server.
+   * object may have it. `legacy`: earlier releases accept it. `cluster`: it depends on the flags of the API server or of kubectl.
    */
   readonly cause?: 'type' | 'unknown' | 'missing' | 'legacy' | 'cluster';
 }

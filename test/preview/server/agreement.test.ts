@@ -73,6 +73,44 @@ describe('beside kubectl and the API server', function () {
     assert.ok(accepted > texts.length / 5 && accepted < texts.length * 0.8, `${accepted} accepted`);
   });
 
+  it('lint agrees with them about names, versions, lists and sizes', async () => {
+    const heads = ['v1 Service', 'v1 Namespace', 'networking.k8s.io/v1 NetworkPolicy', 'subnetes.io/v1alpha1 Vpc'];
+    const text = (head: string, metadata: string, spec = head.endsWith('Service') ? 'clusterIP: None' : '') =>
+      `apiVersion: ${head.replace(' ', '\nkind: ')}\nmetadata: {${metadata}}\nspec: {${spec}}\n`;
+    const names = ['a', '1a', 'a.b', 'A', 'a_b', 'a'.repeat(64), '7', 'no', '', 'a, namespace: ', 'a, namespace: A'];
+    const more = ['finalizers: [a]', 'finalizers: [a.b/c]', 'labels: {a: 1}', 'annotations: {a: true}', 'nme: a'];
+    const others = [
+      'v1 NetworkPolicy',
+      'extensions/v1beta1 NetworkPolicy',
+      'v1 service',
+      'subnetes.io/v1 Vpc',
+      'v1 Vpc',
+    ];
+    const item = '{apiVersion: v1, kind: Namespace, metadata: {name: a}}';
+    const peers = Array.from({ length: 9000 }, (_, index) => `{ipBlock: {cidr: 10.${index >> 8}.${index & 255}.0/24}}`);
+    const texts = [
+      ...heads.flatMap((head) =>
+        [...names, ...more.map((each) => `a, ${each}`)].map((name) => text(head, `name: ${name}`)),
+      ),
+      ...others.map((head) => text(head, 'name: a')),
+      ...['apiVersion: v1\nkind: List', 'kind: List', 'apiVersion: v1\nkind: NamespaceList'].map(
+        (head) => `${head}\nitems: [${item}]`,
+      ),
+      text(heads[2]!, 'name: a', `egress: [{to: [${peers}]}]`),
+    ];
+    const named = texts.map((each, index) => each.replace(/name: a(?=[,}])/, `name: case-${index}`));
+    const answer = await kubectlOver(named, ['apply', '--dry-run=server'], api);
+    const differences = named.flatMap((each, index) => {
+      const [first] = refusalsOf(each);
+      const [document] = readManifest('test.yaml', each).documents;
+      const isAccepted = document !== undefined && answer.accepted(document.object);
+      return isAccepted === !first
+        ? []
+        : `${each.slice(0, 200)}\nlint: ${first?.message}\nserver: ${answer.complaint(index).slice(0, 300)}`;
+    });
+    assert.ok(differences.length === 0, shown(differences));
+  });
+
   it('plan makes of each object what they make of it', async () => {
     const samples = [...kubernetesSamples(true), ...ownSamples];
     const editor = new Editor(samples);

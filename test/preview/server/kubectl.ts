@@ -39,7 +39,7 @@ export async function kubectlOver(
     );
     const printed = stdout.split(/^(?=\{)/m).flatMap((text) => (text.startsWith('{') ? [JSON.parse(text)] : []));
     const said = stderr.split(/^(?=Error |error[: ]|The |Apply failed)/m);
-    const done = new Set(stdout.split('\n').map((line) => line.replace(/\.[^/]*\//, '/').split(' ')[0]));
+    const done = new Set(stdout.split('\n').map((line) => line.replace(/^(\w+)[^/]*/, '$1').split(' ')[0]));
     return {
       accepted: ({ kind, metadata }) => done.has(`${kind.toLowerCase()}/${metadata.name}`),
       objects: printed.flatMap((each) => (each.kind === 'List' ? each.items : each)),
