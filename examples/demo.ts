@@ -43,7 +43,7 @@ const before = once ? [] : await Bed.sweep({ label });
 if (before.length > 0) screen.step(`an earlier demo was up (${before.join(', ')}): removed, this one takes its place`);
 
 screen.step(
-  'a Kubernetes cluster of three nodes on this machine: control plane, kubelets with containerd, OVN, Subnetes (the demo takes about two minutes) …',
+  'a Kubernetes cluster of three nodes on this machine: control plane, kubelets with containerd, OVN, Subnetes (the demo takes two to three minutes) …',
 );
 // The pods of "subnetes capture" and "subnetes check" use the product's image.
 const images = { ownImages: await demoImages(screen.step), preloaded: [productImage] };
