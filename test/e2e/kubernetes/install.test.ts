@@ -10,6 +10,7 @@ import { removal } from '../../../operator/install/removal.ts';
 import { run } from '../../../tools/command.ts';
 import { systemNamespace } from '../../bed/bed-kubernetes.ts';
 import { type Cluster, defaultNetworkConfig, interfacesOf, type RunningPod } from '../../bed/cluster.ts';
+import { kernelDatapath } from '../../bed/datapath.ts';
 import { installAsPods, installSettings, uninstallPods } from '../../bed/installed.ts';
 import { realCluster, testServers } from '../../bed/real-cluster.ts';
 import { runSubnetes } from '../../bed/subnetes.ts';
@@ -104,6 +105,23 @@ describe('the installation on real nodes', function () {
     assert.ok(results.length > 15);
     assert.match(await readFile(file, 'utf8'), /failures="2"/);
     assert.doesNotMatch((await namesOf('namespaces')).join(), /check/);
+  });
+
+  it('finds by a capture on each node that the userspace datapath does not encrypt', async function () {
+    if (kernelDatapath) this.skip();
+    const set = (encryption: string | null) =>
+      cluster.kubectl('patch', 'vconf', 'default', '--type=merge', '-p', JSON.stringify({ spec: { encryption } }));
+    await set('Enabled');
+    const { stdout, stderr } = await subnetes('check', 'connectivity', '-o', 'json').finally(() => set(null));
+    await cluster.wait('vconf/default');
+    assert.notEqual(stdout, '', stderr);
+    const results = JSON.parse(stdout) as { what: string; expected: boolean; measured: boolean; detail: string }[];
+    const captures = results.filter(({ what }) => what.startsWith('capture: '));
+    assert.equal(captures.length, 4);
+    for (const { expected, measured, detail } of captures) {
+      assert.equal(measured, !expected);
+      assert.match(detail, expected ? /no data through WireGuard/ : /\.6081: /);
+    }
   });
 
   it('captures the packets of one pod, and leaves nothing', async () => {
