@@ -191,16 +191,14 @@ describe('ways in through a Gateway', function () {
         await eventually(`${other.name} reaches ${address}`, patience, () => fetchTcp(other.from, address, port, 1));
       }
     // The MAC addresses move with the target. The bridges of both nodes have seen them at another port.
-    for (const [pod, node] of [
-      [web, 'n2'],
-      [db, 'n1'],
+    for (const [pod, node, client] of [
+      [web, 'n2', host],
+      [db, 'n1', attached],
     ] as const) {
       await retarget(pod.name);
       await cluster.kubectl(...['wait', '-n', 'shop', 'vaddr/db', `--for=jsonpath={.status.translatedOn}=${node}`]);
       for (const [index, address] of ['192.0.2.150', 'fd02::150'].entries()) {
-        await eventually(`attached reaches ${address} on ${node}`, patience, () =>
-          fetchTcp(attached.from, address, port, 1),
-        );
+        await eventually(`${address} is reached on ${node}`, patience, () => fetchTcp(client.from, address, port, 1));
         await assertSeen(pod.from, host.addresses[index]!, address, `${pod.name} at ${host.addresses[index]}`);
       }
     }
