@@ -50,7 +50,7 @@ describe('a Service of a private Vpc', () => {
       )
       .apply(
         'Pod red/b {nodeName: n1}',
-        `EndpointSlice red/hook with {endpoints: [{addresses: [10.4.0.9], targetRef: {kind: Pod, namespace: red, name: b}}]}`,
+        `EndpointSlice red/hook with {addressType: IPv4, endpoints: [{addresses: [10.4.0.9], targetRef: {kind: Pod, namespace: red, name: b}}]}`,
       );
     const reach = nodeReachOf(history.now.world, 'red/hook');
     assert.match(reach?.message ?? '', /without their own route/);
