@@ -113,7 +113,9 @@ class Cluster {
       object.kind === 'Service' && isWritten(object) ? this.#services.allocated(complete(object)) : object,
     );
     const first = simulate(whole, undefined, options.tick);
-    const planned = [...slicesOf(first)].filter(([id]) => isPlanned(first.objects.get(id)!));
+    const planned = [...slicesOf(first)].filter(
+      ([id, slices]) => slices.length > 0 && isPlanned(first.objects.get(id)!),
+    );
     const served = withSlices(first.objects, new Map(), new Map(planned));
     this.before = settled(served ? simulate(served, undefined, options.tick) : first, undefined, options.tick);
     const workloads = known.filter((each) => !isSource(each)).map(complete);

@@ -81,7 +81,7 @@ export function withSlices(
   const changed = new Set(
     // The slices of a Service that loses its selector stay.
     [...[...before.keys()].filter((id) => !objects.has(id)), ...after.keys()].filter(
-      (id) => !isDeepStrictEqual(before.get(id) ?? [], after.get(id) ?? []),
+      (id) => !isDeepStrictEqual(before.get(id), after.get(id)),
     ),
   );
   if (changed.size === 0) return undefined;

@@ -324,7 +324,7 @@ class Run implements Simulation {
         const translation = northbound?.(context, this.world, key) ?? { resolved: true, output: nothing };
         const { resolved } = translation;
         const held = resolved ? undefined : this.#before?.outputs.get(owner);
-        const programmed = resolved || held !== undefined || this.#wasProgrammed(owner);
+        const programmed = resolved || (held ? held.rows.length > 0 : this.#wasProgrammed(owner));
         const state = resolved ? 'programmed' : programmed ? 'held' : 'withheld';
         this.#store.put('Programming', owner, { state, realised: programmed });
         const wanted = resolved ? whole(translation) : held;
