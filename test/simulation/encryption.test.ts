@@ -164,6 +164,27 @@ describe('encryption in a simulated cluster', function () {
       await settle(cluster);
     }));
 
+  for (const [encryption, fate] of [
+    ['Disabled', 'removes what is left over'],
+    ['Enabled', 'goes on encrypting'],
+  ] as const)
+    it(`${encryption}: an agent that starts without a NetworkConfig ${fate}`, () =>
+      simulate(1, async (cluster) => {
+        set(cluster, encryption);
+        await settle(cluster);
+        const { tables } = cluster.nodes[0]!.host;
+        for (const program of cluster.programs)
+          cluster.kill(program, program.name.startsWith('agent') ? 2_000 : 600_000);
+        const { type } = sources.NetworkConfig;
+        cluster.api.call('PATCH', type, { metadata: { name: 'default', finalizers: [] } });
+        cluster.api.call('DELETE', type, { metadata: { name: 'default' } });
+        assert.equal(configOf(cluster), undefined);
+        tables.set('inet subnetes-left', 'table inet subnetes-left {}');
+        await cluster.time.sleep(30_000);
+        if (encryption === 'Enabled') assert.deepEqual(fates(cluster), ['encrypted', 'encrypted']);
+        else assert.equal(tables.has('inet subnetes-left'), false);
+      }));
+
   it('waits for a node without the module, names it, and goes on when it has one', () =>
     simulate(1, async (cluster) => {
       const { wireGuard } = cluster.nodes[1]!.host;

@@ -10,7 +10,7 @@ import type { Derivation, World } from '../../store/store.ts';
 import { encryptionState, keyOf } from '../../topology/encryption/state.ts';
 import { type AgentInputs, handshakeKey, local } from '../facts.ts';
 import { encapsulationOf, tunnelAddressOf } from '../host/chassis.ts';
-import { bypassOf, guardedPorts, isPhaseUnknown } from '../host/tunnel-guard.ts';
+import { bypassOf, guardedPorts, isPhaseUnknown, keepsEncryption } from '../host/tunnel-guard.ts';
 import { encryptedPorts, guardOf, intakeTable } from './tables.ts';
 
 type Groups = ReadonlyMap<string, readonly KernelObject[]>;
@@ -59,7 +59,7 @@ export const peersOf: Derivation<
 
 /** The devices with their peers, by generation. */
 export function wireGuardKernel(world: World<AgentInputs>, node: string): Groups | undefined {
-  if (isPhaseUnknown(world)) return undefined;
+  if (keepsEncryption(world)) return undefined;
   const state = world.derive(encryptionState, '');
   if (!state || bypassOf(world, node) !== undefined) return new Map();
   // That of the NIC: a packet from before the switch must still enter, and then travels in fragments.
@@ -88,7 +88,7 @@ export function encryptedRoutesKernel(
   world: World<AgentInputs>,
   node: string,
 ): readonly KernelObject[] | Groups | undefined {
-  if (isPhaseUnknown(world)) return undefined;
+  if (keepsEncryption(world)) return undefined;
   const state = world.derive(encryptionState, '');
   if (!state) return new Map();
   if (state.phase === 'Stopping' || bypassOf(world, node) !== undefined) return [];

@@ -15,6 +15,13 @@ export const guardOwner = `encryption-guard/${guardTable}`;
 export const isPhaseUnknown = (world: World<AgentInputs>): boolean =>
   !configOf(world) || (isEncryptionWanted(world) && !world.derive(encryptionState, ''));
 
+/** Whether devices and routes stay as they are. Without a NetworkConfig, only a node that enforces waits: its agent removes nothing meanwhile. */
+export function keepsEncryption(world: World<AgentInputs>): boolean {
+  if (configOf(world)) return isPhaseUnknown(world);
+  const present = world.get('OpenVSwitch', local)?.present;
+  return present === undefined || present[guardedPortsKey] !== undefined;
+}
+
 const isVxlanUsual = (world: World<AgentInputs>): boolean => configOf(world)?.spec.encapsulation !== 'Geneve';
 
 /** Why tunnel packets from or to the node could pass the guards, as sentences; `undefined` if they cannot. */
