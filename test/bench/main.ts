@@ -23,7 +23,7 @@
 //   agent-cost    VPCS=5 private Vpcs with two pods each;  IDLE_SECONDS=60
 //   first-packet  IN_PLACE=100,1000,10000 pods, beyond 1,000 copies;  FIRST_PACKETS=50 of each sort
 //   data-path     DATA_POLICIES=100;  DATA_SECONDS=1 of TCP for each path, in DATA_ROUNDS=3
-//   encryption    ENCRYPTION_SECONDS=3 of TCP in ENCRYPTION_ROUNDS=5, in a guest
+//   encryption    ENCRYPTION_SECONDS=3 of TCP in ENCRYPTION_ROUNDS=5, in a guest;  KEY_CHANGES=10 beside AGENTS=200,2000 nodes
 import { fileURLToPath } from 'node:url';
 import { agentCost } from './agent-cost.ts';
 import { agents } from './agents.ts';

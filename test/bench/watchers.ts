@@ -19,6 +19,7 @@ interface Traffic {
 /** The watchers of nodes n0, n1 and so on. */
 export class Watchers {
   readonly #server: ApiServer;
+  readonly #further: readonly SourceKind[];
   readonly #secureContext: SecureContext;
   readonly #sessions: ClientHttp2Session[] = [];
   readonly #traffic = new Map<SourceKind, Traffic>();
@@ -26,7 +27,9 @@ export class Watchers {
   #ended = 0;
   #failure: unknown;
 
-  constructor(server: ApiServer) {
+  /** @param further kinds that agents watch only while a feature is on */
+  constructor(server: ApiServer, further: readonly SourceKind[] = []) {
+    this.#further = further;
     this.#server = server;
     const { ca, cert, key } = server.admin;
     this.#secureContext = createSecureContext({
@@ -53,7 +56,10 @@ export class Watchers {
       session.on('error', () => undefined); // its watches end, which is counted
       this.#sessions.push(session);
       // Kinds of other projects are not installed.
-      const watches = watchesOf(node).filter(([kind]) => !isOptional(kind));
+      const watches = [
+        ...watchesOf(node).filter(([kind]) => !isOptional(kind)),
+        ...this.#further.map((kind) => [kind] as const),
+      ];
       await Promise.all(watches.map(([kind, fieldSelector = '']) => this.#watch(session, kind, fieldSelector)));
     });
   }
