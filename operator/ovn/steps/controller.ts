@@ -32,8 +32,10 @@ export async function prepareController(): Promise<void> {
   await appears(databaseSocket);
   await refuseForeignSwitch();
   await awaitCertificate();
+  // The replacement of ovs-vswitchd can begin or end between two of these questions.
+  const isForwarding = (await isBeingReplaced()) || (await hasFlows()) || (await isBeingReplaced());
   // ovn-controller deletes the flows that it finds after this many milliseconds; until then it computes the new ones.
-  const wait = (await hasFlows()) || (await isBeingReplaced()) ? 8000 : 0;
+  const wait = isForwarding ? 8000 : 0;
   await vsctl('--no-wait', 'set', 'Open_vSwitch', '.', `external_ids:ovn-ofctrl-wait-before-clear=${wait}`);
 }
 
