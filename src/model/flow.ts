@@ -14,6 +14,8 @@ export interface FlowEnd {
   readonly workload?: { readonly kind: string; readonly name: string };
   /** All labels of the pod. */
   readonly labels?: Readonly<Record<string, string>>;
+  /** The node of the pod. No policy keeps that node from it. */
+  readonly node?: string;
   /** The Vpc of the pod, if the reader may know it. */
   readonly vpc?: string;
   /** The name that pods resolved to the address, if a policy has that name. */
