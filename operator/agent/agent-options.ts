@@ -3,6 +3,7 @@ import type { KubeClient, KubeConnection } from '../../src/kube/index.ts';
 import type { Log } from '../../src/log.ts';
 import type { LineObserver } from '../../src/reconcile/line.ts';
 import type { LocalDatabaseOptions } from './local-database.ts';
+import type { ProbeObserver } from './metrics.ts';
 import type { Datapath } from './pods/pod-link.ts';
 import type { AddTimes } from './pods/sandboxes.ts';
 
@@ -27,6 +28,8 @@ export type AgentOptions = {
   readonly nodeRoot?: string | undefined;
   /** The kind of datapath; found out when absent. */
   readonly datapath: Datapath | undefined;
+  /** How the agent probes other nodes through the overlay; absent: not at all. */
+  readonly probes?: { readonly intervalMs: number; readonly observer: ProbeObserver } | undefined;
   /** The agent's version. */
   readonly version: string;
   readonly log: Log;

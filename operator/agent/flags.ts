@@ -38,6 +38,12 @@ export const agentFlags = {
       meaning: "root of the node's own files, where the agent finds the kubelet's folder and /sys for devices of pods",
       absent: '/proc/1/root',
     },
+    'probe-interval': {
+      type: 'string',
+      value: 'SECONDS',
+      default: '15',
+      meaning: 'time between two probes of other nodes through the overlay; 0 sends none',
+    },
     'health-address': {
       type: 'string',
       value: 'HOST:PORT',

@@ -6,7 +6,7 @@ import { loadConnection } from '../../src/kube/index.ts';
 import { createLog, createMetrics, HealthServer, onShutdown, readFlags } from '../process/index.ts';
 import { Agent } from './agent.ts';
 import { agentFlags } from './flags.ts';
-import { addMetrics, conntrackMetrics, kernelMetrics, lineMetrics } from './metrics.ts';
+import { addMetrics, conntrackMetrics, kernelMetrics, lineMetrics, probeMetrics } from './metrics.ts';
 
 const { values } = readFlags('agent', agentFlags);
 
@@ -29,6 +29,12 @@ function datapathOf(flag: string | undefined): 'System' | 'Userspace' | undefine
   return usage(`--datapath ${flag}: write system or netdev, or leave it out`);
 }
 
+/** In milliseconds. Linux answers one probe a second (`icmp_ratelimit`). */
+function probeInterval(flag: string): number {
+  if (!/^\d{1,4}$/.test(flag)) usage(`--probe-interval ${flag}: write whole seconds up to 9999, or 0 for no probes`);
+  return Number(flag) * 1000;
+}
+
 /** `host:port`, with brackets around IPv6. */
 function splitAddress(text: string): readonly [host: string, port: number] {
   const colon = text.lastIndexOf(':');
@@ -38,6 +44,7 @@ function splitAddress(text: string): readonly [host: string, port: number] {
 const node = values.node ?? process.env.NODE_NAME ?? usage('--node is missing: write the name of the Node');
 // The usual 10 ms would be most of what an idle agent costs.
 const metrics = createMetrics('agent', 40);
+const intervalMs = probeInterval(values['probe-interval']);
 const agent: Agent = new Agent({
   node,
   connection: await loadConnection({ kubeconfig: values.kubeconfig, userAgent: 'subnetes-agent' }),
@@ -48,6 +55,7 @@ const agent: Agent = new Agent({
   plugin: values.plugin === undefined ? undefined : { source: values.plugin, folder: values['cni-bin-dir'] },
   nodeRoot: values['node-root'],
   datapath: datapathOf(values.datapath),
+  probes: intervalMs > 0 ? { intervalMs, observer: probeMetrics(metrics.registry) } : undefined,
   version: packageFile.version,
   log,
   observeCall: metrics.observeCall,

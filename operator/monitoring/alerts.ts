@@ -95,6 +95,20 @@ export const alerts: readonly Alert[] = [
     ],
   },
   {
+    name: 'SubnetesTunnelsBroken',
+    severity: 'critical',
+    query: 'subnetes_tunnel_peers{loses!="nothing"} > 0',
+    for: '2m',
+    summary: 'Tunnels from {{ $labels.instance }} to other nodes lose {{ $labels.loses }} packets',
+    effect:
+      'If all packets get lost, pods on these nodes cannot reach each other. If large ones do, connections open and then hang.',
+    steps: [
+      '`kubectl get vnode` shows `TunnelsBroken` at the node that is cut off, and `SomeTunnelsBroken` at nodes that miss only some others. The message names them.',
+      'For all packets: open the UDP port that the message names between these nodes, also in security groups of a cloud.',
+      'For large packets: raise the MTU of the switches and routers between them, or lower `spec.mtu` of the NetworkConfig.',
+    ],
+  },
+  {
     name: 'SubnetesEncryptionIncomplete',
     severity: 'critical',
     query: 'subnetes_encryption_enforced == 0 or subnetes_encryption_pairs_encrypted < subnetes_encryption_pairs',

@@ -56,6 +56,15 @@ groups:
           summary: More than a tenth of the requests of the {{ $labels.program }} to the API server fail
           description: "Everything that needs the API server is slow: new pods, changes of networks. Packets flow."
           runbook: operator/monitoring/README.md#subnetesapierrors
+      - alert: SubnetesTunnelsBroken
+        expr: subnetes_tunnel_peers{loses!="nothing"} > 0
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: Tunnels from {{ $labels.instance }} to other nodes lose {{ $labels.loses }} packets
+          description: If all packets get lost, pods on these nodes cannot reach each other. If large ones do, connections open and then hang.
+          runbook: operator/monitoring/README.md#subnetestunnelsbroken
       - alert: SubnetesEncryptionIncomplete
         expr: subnetes_encryption_enforced == 0 or subnetes_encryption_pairs_encrypted < subnetes_encryption_pairs
         for: 10m

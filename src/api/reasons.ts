@@ -580,6 +580,14 @@ export const reasonEntries = [
     cure: 'Restart ovs-vswitchd on the node.',
   },
   {
+    reason: 'SomeTunnelsBroken',
+    type: 'Ready',
+    status: 'True',
+    kinds: ['NodeNetwork'],
+    meaning: 'Some of the nodes that the agent probes through the overlay do not answer, or only to small packets.',
+    cure: 'Check the tunnel port and the MTU on the path to the nodes that the message names.',
+  },
+  {
     reason: 'PodsPending',
     type: 'Ready',
     status: 'True',
@@ -902,6 +910,15 @@ export const reasonEntries = [
     endedBy: 'person',
     meaning: 'Encryption is enforced, and the node cannot encrypt. It gets no pods and no Gateway.',
     cure: "Give the node the module wireguard and the kernel's datapath without hardware offload, or remove it from the cluster.",
+  },
+  {
+    reason: 'TunnelsBroken',
+    type: 'Ready',
+    status: 'False',
+    kinds: ['NodeNetwork'],
+    endedBy: 'person',
+    meaning: 'None of the nodes that the agent probes through the overlay answers full-size packets.',
+    cure: 'Open the tunnel port between the nodes, or correct the MTU, as the message says.',
   },
   {
     reason: 'MTUTooSmall',

@@ -32,6 +32,8 @@ const elsewhere: Partial<Record<Reason, Elsewhere>> = {
   MirrorsExhausted: { needs: 'a node', test: 'e2e/mirror.test.ts' },
   RolledBack: { needs: 'a node', test: 'e2e/provider-network.test.ts' },
   RestartNeeded: { needs: 'a node', test: 'e2e/provider-network.test.ts' },
+  TunnelsBroken: { needs: 'a node', test: 'e2e/tunnel-probes.test.ts' },
+  SomeTunnelsBroken: agentReport,
   AgentLost: { needs: 'a node', test: 'operator/agent-presence.test.ts' },
   FirewallBlocks: { needs: 'a node', test: 'kernel/node-tables.test.ts' },
   EncryptionPending: { needs: 'a node', test: 'kernel/encryption-faults.test.ts' },

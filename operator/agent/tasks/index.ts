@@ -10,6 +10,7 @@ import { pods } from './pods.ts';
 import { routeRescue } from './route-rescue.ts';
 import { services } from './services.ts';
 import { standIns } from './stand-ins.ts';
+import { tunnelProbes } from './tunnel-probes.ts';
 import { uplinks } from './uplinks.ts';
 
 /** Pods are served last, when everything from before a restart is known. */
@@ -24,5 +25,6 @@ export const tasks: readonly ((core: Core) => Task)[] = [
   encryption,
   uplinks,
   routeRescue,
+  tunnelProbes,
   pods,
 ];

@@ -11,7 +11,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Gauge } from 'prom-client';
 import { stringify } from 'yaml';
-import { addMetrics, lineMetrics as agentLine } from '../../../operator/agent/metrics.ts';
+import { addMetrics, lineMetrics as agentLine, probeMetrics } from '../../../operator/agent/metrics.ts';
 import { lineMetrics as controllerLine } from '../../../operator/controller/line-metrics.ts';
 import { alerts } from '../../../operator/monitoring/alerts.ts';
 import { panels } from '../../../operator/monitoring/dashboard.ts';
@@ -74,6 +74,7 @@ describe('alerts and dashboard', function () {
     const metrics = createMetrics('agent');
     const line = agentLine(metrics.registry);
     const add = addMetrics(metrics.registry);
+    probeMetrics(metrics.registry);
     new Gauge({
       name: 'subnetes_agent_sandboxes',
       help: 'as in operator/agent/main.ts',
