@@ -6,8 +6,11 @@ import type { Log } from '../../../src/log.ts';
 import { familyOf } from '../../../src/net/address.ts';
 import type { UdpEndpoint } from '../../../src/node/services/udp-endpoints.ts';
 
-/** Pauses before each flush. The agent cannot see when OVN has applied the change: the later ones are for a slow or absent controller. */
-const pausesMs = [1_000, 5_000, 60_000];
+/**
+ * Pauses before each flush. The agent cannot see when OVN has applied the change: the later ones are for a slow or absent
+ * controller. They double, so that a client waits at most as long again as OVN took.
+ */
+const pausesMs = [1_000, 2_000, 4_000, 8_000, 16_000, 32_000];
 
 /** The endpoints that were removed lately. */
 export class RemovedEndpoints {
