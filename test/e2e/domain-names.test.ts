@@ -231,8 +231,7 @@ describe('policies with domain names', function () {
       (await cluster.bed.nbctl('--bare', '--columns=vips', 'list', 'Load_Balancer')).includes(`${servers[0]}:53`),
     );
     // A query that is under way while the node changes its flows can be lost, and this client asks once.
-    await cluster.bed.nbctl('--wait=hv', '--timeout=60', 'sync');
-    await Promise.all(cluster.bed.nodes.map((node) => node.appctl('ovs-vswitchd', 'revalidator/purge')));
+    await cluster.bed.flowsInForce();
     const names = [...fresh(3), 'other.org'];
     assert.deepEqual(await connect(client, names), allOk(names));
   });

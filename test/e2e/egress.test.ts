@@ -115,7 +115,7 @@ describe('egress by the nodes', function () {
     await assertSeen(live, live.addresses, [outside.far.ipv4, outside.far.ipv6]);
     await egress({ mode: 'None' });
     // Ready does not wait for the nodes, and one echo request without an answer may be a slow one.
-    await cluster.bed.nbctl('--wait=hv', 'sync');
+    await cluster.bed.flowsInForce();
     await eventually('nothing leaves', 20, async () => (await ping(live.from, outside.ipv4, { wait: 0.3 })) === 0);
     for (const address of both) await assertSilent(live.from, address, two.ipv4);
     for (const address of [...two.addresses, ...addressesOf('n2')]) await assertReaches(live.from, address);

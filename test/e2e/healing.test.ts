@@ -56,7 +56,7 @@ describe('the northbound database', function () {
     }).catch(() => {});
     assert.deepEqual(now, whole, what);
     // Until then the nodes may have the flows of the damage.
-    await cluster.bed.nbctl('--wait=hv', 'sync');
+    await cluster.bed.flowsInForce();
   }
 
   const portOf = async (pod: string): Promise<string> =>

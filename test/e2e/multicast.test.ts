@@ -115,7 +115,7 @@ for _ in range(${count}): s.sendto(b'x', ('${to}', 5007)); time.sleep(0.01)`,
       const routers = await cluster.bed.nbctl('--bare', '--columns=options', 'list', 'Logical_Router');
       return !`${switches}${routers}`.includes('mcast');
     });
-    await cluster.bed.nbctl('--wait=hv', 'sync');
+    await cluster.bed.flowsInForce();
     await assertReceivedBy(group, 'neighbour');
   });
 });

@@ -176,7 +176,7 @@ describe('pods on a physical network', function () {
       ...['-p', JSON.stringify({ spec: { dhcp: { mode: 'Enabled' } } })],
     );
     await cluster.wait('subnets.subnetes.io/office');
-    await cluster.bed.nbctl('--wait=hv', 'sync');
+    await cluster.bed.flowsInForce();
   };
 
   it('get their address and routes by DHCP, and the network hears nothing of it [every OVN, test-all]', async () => {

@@ -122,7 +122,7 @@ describe('a Private Subnet', function () {
     await cluster.apply(isolated([]));
     // One late reply looks like a refusal.
     await cluster.wait('subnets.subnetes.io/db');
-    await cluster.bed.nbctl('--wait=hv', 'sync');
+    await cluster.bed.flowsInForce();
     await eventually('web is refused', 20, async () => (await ping(web.from, db.ipv4 ?? '', { wait: 0.5 })) === 0);
     await assertSilent(web.from, db.ipv4 ?? '', batch.ipv4);
     await assertReaches(cluster.fromNode('n1'), db.ipv4 ?? '', 'db from its node');

@@ -80,7 +80,7 @@ describe('limits', function () {
     );
     await says(cluster, 'slow', 'Ready', 'True InForce');
     // The status does not wait for the nodes, and a moment without the limit spoils an average.
-    await cluster.bed.nbctl('--wait=hv', 'sync');
+    await cluster.bed.flowsInForce();
     let backup = 0;
     // The unlimited one is paced: flat out it takes the two limited ones their share of a userspace switch on two cores.
     const measure = async () => {

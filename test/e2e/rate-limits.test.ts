@@ -40,7 +40,7 @@ describe('limits', function () {
     const [slow1, slow2, free, peer1, peer2] = pods;
     await says(cluster, 'slow', 'Ready', 'True InForce');
     // The status does not wait for the nodes, and a moment without the limit spoils an average.
-    await cluster.bed.nbctl('--wait=hv', 'sync');
+    await cluster.bed.flowsInForce();
     const marked = await Capture.start(peer1.netns, `src host ${slow1.ipv4 ?? ''} and ip[1] == 0xb8`);
     for (const udp of [false, true]) {
       const how = udp ? { udp, rateMbit: 40 } : {};
@@ -82,7 +82,7 @@ describe('limits', function () {
     );
     await cluster.kubectl('patch', 'vqos/slower', '-n', namespace, '--type=merge', '-p', '{"spec":{"priority":100}}');
     await says(cluster, 'slower', 'Ready', 'True InForce');
-    await cluster.bed.nbctl('--wait=hv', 'sync');
+    await cluster.bed.flowsInForce();
     await near(() => between(slow1, peer1), 2, 'with the more important policy');
     await cluster.kubectl('delete', 'vqos/slower', 'vqos/slow', '-n', namespace);
     await eventually('the rows are gone', 10, async () => (await rows(cluster)) === 0);

@@ -169,7 +169,7 @@ describe('an address that changes its holder', function () {
       );
       servers = [...servers, await stream(media.netns, 'serve', port)];
       const clusterIPs = await cluster.kubectl('get', 'service/media', '-o', 'jsonpath={.spec.clusterIPs[*]}');
-      await cluster.bed.nbctl('--wait=hv', 'sync');
+      await cluster.bed.flowsInForce();
       await Promise.all([
         python(central, 'subscribe', String(port), ...host.addresses, ...clusterIPs.split(' ')),
         ...[floated, floatedBlue, bystander].map((pod) => python(pod, 'subscribe', String(port), ...host.addresses)),

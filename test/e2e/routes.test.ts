@@ -97,7 +97,7 @@ describe('routes of a Vpc', function () {
   /** Waits until the Vpc says that its present generation is in force, and the nodes have its flows. */
   async function inForce(): Promise<void> {
     await cluster.wait('vpcs.subnetes.io/team', 'condition=Ready', 30);
-    await cluster.bed.nbctl('--wait=hv', 'sync');
+    await cluster.bed.flowsInForce();
   }
 
   it('lead to a network behind a node until they are removed', async () => {

@@ -126,7 +126,7 @@ describe('Services', function () {
     for (const address of await serviceOf('sticky', [a, b], { sessionAffinity: 'ClientIP' })) {
       await answeredBy(a.from, address, 'a', 'b');
       // That speaks for n1 alone.
-      await cluster.bed.nbctl('--wait=hv', 'sync');
+      await cluster.bed.flowsInForce();
       for (const client of [c, d]) {
         const names = await whoAnswer(client.from, address, 10);
         assert.equal(names.size, 1, `${client.name} at ${address}: ${[...names].join(', ')}`);
@@ -149,7 +149,7 @@ describe('Services', function () {
     for (const address of addresses) {
       await eventually(`no endpoint answers on n2 at ${address}`, 15, async () => !(await answer(d.from, address, 1)));
       // One late answer looks like none.
-      await cluster.bed.nbctl('--wait=hv', 'sync');
+      await cluster.bed.flowsInForce();
       assert.equal(await answer(d.from, address, 1), undefined);
       assert.equal(await answer(c.from, address, 10), 'a', 'the control');
     }
@@ -159,7 +159,7 @@ describe('Services', function () {
       const found = await cluster.bed.nbctl('--bare', '--columns=name', 'list', 'Load_Balancer');
       return !found.includes('service/default/near/');
     });
-    await cluster.bed.nbctl('--wait=hv', 'sync');
+    await cluster.bed.flowsInForce();
     for (const address of await serviceOf('next', [a, b], local)) {
       await answeredBy(c.from, address, 'a');
       await answeredBy(d.from, address, 'b');
@@ -282,7 +282,12 @@ describe('Services', function () {
         await cluster.apply(...endpointSlices('busy', 'default', [{ name: 'dns', protocol: 'UDP', port }], [pod]));
         await eventually(`${pod.name} answers all clients`, 15, async () =>
           clients.every(({ answer }) => answer === pod.name),
-        );
+        ).catch(async (error: Error) => {
+          const table = await cluster.bed.node('n1').appctl('ovs-vswitchd', 'dpctl/dump-conntrack');
+          const entries = table.split('\n').filter((line) => line.includes(`port=${port}`));
+          const vips = await cluster.bed.sbctl('--bare', '--columns=vips', 'find', 'Load_Balancer', 'protocol=udp');
+          assert.fail([error.message, clients.map(({ answer }) => answer), ...entries, vips].join('\n'));
+        });
       }
     } finally {
       await Promise.all(clients.map((client) => client.stop()));

@@ -107,7 +107,7 @@ describe('features that meet', function () {
       packet: { from, to: ['192.0.2.150', 'fd02::150'][index]!, protocol: 'TCP', port } as const,
     }));
     // An answer has one more sentence while a node is behind.
-    await cluster.bed.nbctl('--wait=hv', 'sync');
+    await cluster.bed.flowsInForce();
     const answers = (await inspect(cluster, questions)).map(({ answer }) => answer);
     assert.deepEqual(
       answers,

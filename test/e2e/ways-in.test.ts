@@ -294,7 +294,7 @@ describe('ways in through a Gateway', function () {
         const client = host.addresses[own.includes(':') ? 1 : 0];
         await eventually(`${own} answers`, patience, async () => (await seenAs(host.from, own, 80, 1)) === client);
         // One answer does not speak for both nodes.
-        await cluster.bed.nbctl('--wait=hv', 'sync');
+        await cluster.bed.flowsInForce();
         const seen = await Promise.all(Array.from({ length: 12 }, () => seenAs(host.from, own, 80, 10)));
         assert.deepEqual(new Set(seen), new Set([client]), 'every endpoint answers');
         for (const pod of [db, ...endpoints]) {
@@ -394,7 +394,7 @@ describe('ways in through a Gateway', function () {
         );
         // Otherwise the old way answers first, and the change comes in the middle of the connections.
         await cluster.wait('gateways.subnetes.io/red');
-        await cluster.bed.nbctl('--wait=hv', 'sync');
+        await cluster.bed.flowsInForce();
         for (const own of ['192.0.2.152', '192.0.2.153'])
           await assertSeen(host.from, own, client, `the host at ${own}`);
         for (const own of ['fd02::152', 'fd02::153']) await assertSeen(host.from, own, client6, `the host at ${own}`);

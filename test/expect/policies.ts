@@ -47,6 +47,6 @@ export async function inForce(cluster: Cluster, namespace: string): Promise<void
     );
     return rows.trim() !== '';
   });
-  await cluster.bed.nbctl('--wait=hv', 'sync');
+  await cluster.bed.flowsInForce();
   await cluster.kubectl('delete', 'networkpolicy', name, '-n', namespace, '--wait=false');
 }
