@@ -62,6 +62,10 @@ type failure struct {
 func (f *failure) Error() string { return f.Msg }
 
 func main() {
+	if len(os.Args) == 2 && os.Args[1] == "monitor" {
+		fmt.Fprintln(os.Stderr, "cannot watch nftables:", monitor())
+		os.Exit(1)
+	}
 	stdin, err := io.ReadAll(os.Stdin)
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "cannot read standard input:", err)

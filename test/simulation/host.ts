@@ -172,7 +172,7 @@ export class Host {
     if (args.includes('monitor')) {
       const tell = (line: string): void =>
         void time.after(0.2, () => (child.stdout as PassThrough).write(`${line}\n`), owner);
-      this.#monitors.set(pid, { protocol: file === 'nft' ? '12' : '0', tell });
+      this.#monitors.set(pid, { protocol: file.endsWith('/cni') ? '12' : '0', tell });
       owner.onKill.add(() => this.#monitors.delete(pid));
     }
     return child;
@@ -203,7 +203,7 @@ export class Host {
       for (const [, name = ''] of input.matchAll(/^delete table (\S+ \S+)/gm)) this.tables.delete(name);
       for (const [, name = ''] of input.matchAll(/^table (\S+ \S+) \{/gm)) {
         this.tables.set(name, input);
-        this.#tell('12', `add rule ${name} chain`);
+        this.#tell('12', `rule ${name}`);
       }
       return '';
     }

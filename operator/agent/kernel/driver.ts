@@ -34,7 +34,7 @@ export interface Driver<T extends KernelObject = KernelObject> {
   subjects?(object: T): readonly string[];
   /** Whether a line of `ip monitor` with such a word, or one from the objects' own namespace, calls for a check. Without this, each does. */
   hears?(line: string, objects: readonly T[]): boolean;
-  /** Another monitor that reports damage. It runs in each namespace whose objects need it, and drivers share it. */
+  /** Another monitor that reports damage. It runs while objects need it, and drivers share it. */
   readonly monitor?: {
     readonly program: 'nft' | 'tc';
     needs?(object: T): boolean;

@@ -1,10 +1,12 @@
 /**
  * Tells the reconciler which parts may be damaged. One `ip monitor` reports links, addresses and routes of the node, and one those of all other
- * namespaces. nft and tc can watch one namespace only, so each that needs them has its own. A timer covers what the kernel does not announce.
+ * namespaces. One more program reports nftables of all namespaces. tc can watch one only, so each that needs it has its own.
+ * A timer covers what the kernel does not announce.
  */
+import { fileURLToPath } from 'node:url';
 import type { KernelObject } from '../../../src/kernel/objects.ts';
 import type { Log } from '../../../src/log.ts';
-import { NetlinkMonitor } from '../host/netlink-monitor.ts';
+import { NetlinkMonitor, type NetlinkMonitorOptions } from '../host/netlink-monitor.ts';
 import type { Driver } from './driver.ts';
 import type { Part } from './parts.ts';
 import type { Place } from './place.ts';
@@ -16,8 +18,13 @@ export type KernelEventsOptions = {
   readonly log: Log;
 };
 
+type Command = NetlinkMonitorOptions['command'];
+
 /** Milliseconds between two calls of `Driver.poll`. */
 const POLL_MS = 2_000;
+
+/** The CNI plugin's executable also watches nftables (operator/cni/monitor.go). It lies beside the agent's bundle. */
+const plugin = fileURLToPath(new URL(import.meta.url.endsWith('.ts') ? '../../../dist/cni' : 'cni', import.meta.url));
 
 /** The events of one node. */
 export class KernelEvents {
@@ -27,7 +34,7 @@ export class KernelEvents {
   #parts: readonly Part[] = [];
   /** Runs while the agent has objects behind veth pairs. */
   #inner: NetlinkMonitor | undefined;
-  /** The monitors of nft and tc, by program and namespace. */
+  /** The monitor of nftables, and those of tc by their namespaces. */
   readonly #monitors = new Map<string, { readonly netns: string | undefined; readonly monitor: NetlinkMonitor }>();
   /** The namespace behind each veth pair, by its end on the node. */
   #peers: ReadonlyMap<string, string> = new Map();
@@ -106,11 +113,14 @@ export class KernelEvents {
     const links = (await node.networkIfRead())?.links;
     if (links) {
       this.#hasNewPeers = false;
+      const known = new Map(this.#numbered);
       this.#numbered.clear();
       for (const [peer, netns] of this.#peers) {
         const number = links.get(peer)?.peer?.namespace;
         if (number !== undefined) this.#numbered.set(number, netns);
       }
+      // The kernel reports nothing of a namespace before it has a number.
+      for (const [number, netns] of this.#numbered) if (known.get(number) !== netns) this.#tell('nft', netns, '');
     }
     for (const number of [...this.#unknown]) this.#receiveInner(`[nsid ${number}]`);
     this.#unknown.clear();
@@ -123,37 +133,52 @@ export class KernelEvents {
     for (const part of this.#parts) {
       const { monitor } = part.driver;
       if (!monitor || !part.place || !objectsOf(part).some((object) => monitor.needs?.(object) ?? true)) continue;
-      // Not everything on the node: nft 1.0.6 reads invalid memory when it prints elements of some sets of other programs, and may crash.
-      for (const only of monitor.program === 'nft' && part.netns === undefined ? [['rules'], ['chains']] : [[]]) {
-        const key = `${monitor.program} ${only} ${part.netns}`;
-        unwanted.delete(key);
-        if (!this.#monitors.has(key))
-          this.#monitors.set(key, { netns: part.netns, monitor: this.#startMonitor(monitor.program, only, part) });
-      }
+      const netns = monitor.program === 'nft' ? undefined : part.netns;
+      const key = `${monitor.program} ${netns}`;
+      unwanted.delete(key);
+      if (this.#monitors.has(key)) continue;
+      this.#monitors.set(key, {
+        netns,
+        monitor: monitor.program === 'nft' ? this.#watchTables() : this.#watchTc(part),
+      });
     }
     for (const key of unwanted) await this.#stopMonitor(key);
   }
 
-  /** No pod waits for its start: the objects are checked once more when it listens. */
-  #startMonitor(program: 'nft' | 'tc', only: readonly string[], { netns, place }: Part): NetlinkMonitor {
-    const onChange = (line: string): void =>
-      this.#doubt((part) => {
-        const { monitor } = part.driver;
-        return part.netns === netns && monitor?.program === program && monitor.hears(line, objectsOf(part));
-      });
-    const monitor = new NetlinkMonitor({
-      command:
-        place?.path === undefined
-          ? [program, 'monitor', ...only]
-          : // It keeps the namespace alive, so it must end with an agent that is killed.
-            ['nsenter', `--net=${place.path}`, 'setpriv', '--pdeathsig', 'KILL', program, 'monitor'],
-      subject: `${program === 'nft' ? `nftables ${only[0] ?? 'rules'}` : 'qdiscs and filters'} of ${netns ?? 'the node'}`,
-      protocol: program === 'nft' ? 12 : 0,
-      onChange,
-      log: this.#options.log,
+  /** Lines such as `[nsid 3]rule inet NAME`. */
+  #watchTables(): NetlinkMonitor {
+    return this.#startMonitor([plugin, 'monitor'], 'nftables', 12, (line) => {
+      const [, number, change = ''] = /^(?:\[nsid (\d+)\])?(.*)/.exec(line) ?? [];
+      const netns = this.#numbered.get(Number(number));
+      if (line === '') for (const each of new Set(this.#parts.map((part) => part.netns))) this.#tell('nft', each, '');
+      else if (netns !== undefined) this.#tell('nft', netns, change);
+      // Sets of the node change often, and the agent's own only together with a rule, or on purpose.
+      else if (number === undefined && /^(table|chain|rule) /.test(change)) this.#tell('nft', undefined, change);
     });
+  }
+
+  #watchTc({ netns, place }: Part): NetlinkMonitor {
+    const command: Command =
+      place?.path === undefined
+        ? ['tc', 'monitor']
+        : // It keeps the namespace alive, so it must end with an agent that is killed.
+          ['nsenter', `--net=${place.path}`, 'setpriv', '--pdeathsig', 'KILL', 'tc', 'monitor'];
+    const subject = `qdiscs and filters of ${netns ?? 'the node'}`;
+    return this.#startMonitor(command, subject, 0, (line) => this.#tell('tc', netns, line));
+  }
+
+  /** No pod waits for its start: the objects are checked once more when it listens. */
+  #startMonitor(command: Command, subject: string, protocol: number, onChange: (line: string) => void): NetlinkMonitor {
+    const monitor = new NetlinkMonitor({ command, subject, protocol, onChange, log: this.#options.log });
     void monitor.startSupervised().then(() => onChange(''));
     return monitor;
+  }
+
+  #tell(program: 'nft' | 'tc', netns: string | undefined, line: string): void {
+    this.#doubt((part) => {
+      const { monitor } = part.driver;
+      return part.netns === netns && monitor?.program === program && monitor.hears(line, objectsOf(part));
+    });
   }
 
   async #stopMonitor(key: string): Promise<void> {

@@ -1,7 +1,7 @@
 /**
  * What a node does for Services, in a table of its own (nft(8)). Ports stand in
  * maps, so that a packet costs the same whatever their number; the maps stand in the rules, without names, so that every change of one
- * changes a rule, which `nft monitor` reports.
+ * changes a rule, which the agent notices.
  */
 import { cables, chain, ipOf, quoted, set } from '../../kernel/nft.ts';
 import { type KernelObject, sysctl, type Table, table } from '../../kernel/objects.ts';

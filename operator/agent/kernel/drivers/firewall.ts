@@ -25,7 +25,7 @@ export class FirewallDriver implements Driver<Firewall | UntrackedPorts> {
   readonly monitor = {
     program: 'nft',
     hears: (line: string): boolean => {
-      const [, table = ''] = /^\w+ (?:rule|chain) \S+ (\S+)/.exec(line) ?? [];
+      const [, table = ''] = /^\w+ \S+ (\S+)$/.exec(line) ?? [];
       if (line !== '' && (table === '' || table === 'nat' || !isFirewall(table))) return false;
       this.#gathering ??= setTimeout(() => {
         this.#gathering = undefined;

@@ -27,7 +27,7 @@ export class NetnsDriver implements Driver<Netns> {
   readonly creates = true;
   #prefix = '';
   #onDoubt: (() => void) | undefined;
-  /** A monitor keeps a namespace alive without its file, and so with its interfaces: only the folder shows a deletion. */
+  /** An open file keeps a namespace alive without its file, and so with its interfaces: only the folder shows a deletion. */
   #watcher: FSWatcher | undefined;
 
   /** The folder does not show that a file was only unmounted. */

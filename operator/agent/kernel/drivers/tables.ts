@@ -13,9 +13,9 @@ export class TableDriver implements Driver<Table> {
   readonly kinds = ['Table'] as const;
   readonly monitor = {
     program: 'nft',
-    // Lines such as `add rule inet NAME chain …`.
+    // Lines such as `rule inet NAME`.
     hears: (line: string, tables: readonly Table[]) =>
-      this.#distrust(tables.filter((table) => line === '' || `${line} `.includes(` ${tableId(table)} `))),
+      this.#distrust(tables.filter((table) => line === '' || line.endsWith(` ${tableId(table)}`))),
   } as const;
   /** What was written for each table, and how the kernel showed it then: nft prints the same rules in its own words. */
   readonly #written = new WeakMap<Table, { readonly input: string; readonly shown: string }>();

@@ -22,6 +22,10 @@ const damages: Readonly<Record<Kind, readonly string[]>> = {
     'nft delete table netdev subnetes-uplinks',
     'nft flush table netdev subnetes-advertisements',
     'nft flush chain netdev subnetes-$OUTER leaves',
+    "nft 'add table inet subnetes { flags dormant; }'",
+    // From now on the node has a number for its own namespace, as container runtimes can leave it.
+    `unshare -m sh -ec 'mount -t tmpfs none /run/netns; ip netns attach own $$; ip netns list | grep -q id: || ip netns set own auto'
+     nft flush table inet subnetes`,
     'red nft flush ruleset',
     "red nft 'chain inet vpc forward { policy accept; }'",
   ],
