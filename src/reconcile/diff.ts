@@ -222,8 +222,10 @@ function changedColumns(
     if (!replica.has(row.table, column)) continue;
     const want = row.columns[column];
     const have = present[column];
-    const isSame = rules.optionalBooleans?.includes(column) ? want === have : sameColumn(want, have);
-    if (!isSame) changed[column] = want;
+    const isOptional = rules.optionalBooleans?.includes(column);
+    if (isOptional ? want === have : sameColumn(want, have)) continue;
+    // Any other boolean column can't be empty.
+    changed[column] = want ?? (have === true && !isOptional ? false : undefined);
   }
   return Object.keys(changed).length > 0 ? changed : undefined;
 }
