@@ -45,7 +45,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: "One question to the controller: what happens to a packet, or which rows an object has in OVN. The commands subnetes trace and subnetes northbound create it, and the controller deletes it after ten minutes."
+          description: "One question to the controller: what happens to a packet, which rows an object has in OVN, or which connections begin. The commands subnetes trace, northbound and flows create it, and the controller deletes it ten minutes later, or a minute after the last reader of flows."
           properties:
             apiVersion:
               type: string
@@ -124,6 +124,60 @@ spec:
                       message: write exactly one of pod and from
                     - rule: has(self.port) != (self.protocol == 'ICMP')
                       message: "TCP, UDP and SCTP need a port, and ICMP has none: write port: 80, or protocol: ICMP"
+                flows:
+                  type: object
+                  description: "The connections that are shown: those of this namespace's pods; in namespace subnetes-system any."
+                  properties:
+                    follow:
+                      type: boolean
+                      description: Whether new connections are shown, as long as the annotation subnetes.io/renewed changes every minute.
+                    sinceSeconds:
+                      type: integer
+                      description: How far back in the history the answer begins, in seconds.
+                      minimum: 1
+                      maximum: 3600
+                    namespace:
+                      type: string
+                      description: The namespace of a pod at one end.
+                      maxLength: 63
+                      x-kubernetes-validations:
+                        - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                          message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                          messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                    pod:
+                      type: string
+                      description: The name of that pod.
+                      maxLength: 253
+                      x-kubernetes-validations:
+                        - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                          message: "is not a name: write lower-case letters, digits and dashes, for example web-0"
+                          messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example web-0\""
+                    selector:
+                      type: string
+                      description: The labels of that pod, as kubectl -l takes them.
+                      maxLength: 1024
+                    vpc:
+                      type: string
+                      description: The Vpc of that pod.
+                      maxLength: 63
+                      x-kubernetes-validations:
+                        - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                          message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                          messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                    port:
+                      type: integer
+                      description: The port of the receiver or of its Service.
+                      minimum: 1
+                      maximum: 65535
+                    verdict:
+                      type: string
+                      description: What happened to the connection.
+                      enum:
+                        - Allowed
+                        - Dropped
+                  x-kubernetes-validations:
+                    - rule: has(self.sinceSeconds) || (has(self.follow) && self.follow)
+                      message: "write follow: true, sinceSeconds, or both"
                 object:
                   type: object
                   description: "The object whose rows in OVN_Northbound are shown: one of this namespace; in namespace subnetes-system any."
@@ -152,8 +206,8 @@ spec:
                     - kind
                     - name
               x-kubernetes-validations:
-                - rule: has(self.packet) != has(self.object)
-                  message: write exactly one of packet and object
+                - rule: "has(self.flows) ? !has(self.packet) && !has(self.object) : has(self.packet) != has(self.object)"
+                  message: write exactly one of packet, object and flows
                 - rule: self == oldSelf
                   message: "can't be changed: create another Inspection"
             status:
@@ -277,6 +331,34 @@ spec:
                       - at
                       - does
                   x-kubernetes-list-type: atomic
+                flows:
+                  type: object
+                  description: The newest connections; a reader watches the object to get every batch.
+                  properties:
+                    since:
+                      type: string
+                      description: The time from which on connections are shown; absent until the nodes are ready.
+                      maxLength: 32
+                    silent:
+                      type: array
+                      description: The first 64 of the nodes that did not report at that time.
+                      maxItems: 64
+                      items:
+                        type: string
+                        description: The name of a node.
+                        maxLength: 253
+                      x-kubernetes-list-type: atomic
+                    total:
+                      type: integer
+                      description: The number of connections so far, including the packets that were left out.
+                      minimum: 0
+                    batch:
+                      type: string
+                      description: The connections since the batch before, as JSON in gzip and base64.
+                      maxLength: 500000
+                    complete:
+                      type: boolean
+                      description: Whether this is the last batch.
                 rows:
                   type: array
                   description: The object's rows, the first 500.

@@ -286,6 +286,11 @@ spec:
                       default: 3600
                       minimum: 60
                       maximum: 604800
+                flowHistoryMinutes:
+                  type: integer
+                  description: The minutes for which the controller keeps connections for subnetes flows --since; absent means that connections are observed only while somebody watches.
+                  minimum: 1
+                  maximum: 60
                 bfd:
                   type: object
                   description: How fast nodes detect a failed gateway node; one setting for the whole cluster.

@@ -1,7 +1,9 @@
 /** What an agent needs to know of its node and of its surroundings. */
+
 import type { KubeClient, KubeConnection } from '../../src/kube/index.ts';
 import type { Log } from '../../src/log.ts';
 import type { LineObserver } from '../../src/reconcile/line.ts';
+import type { Drops } from './flows/drop-counters.ts';
 import type { LocalDatabaseOptions } from './local-database.ts';
 import type { ProbeObserver } from './metrics.ts';
 import type { Datapath } from './pods/pod-link.ts';
@@ -39,6 +41,8 @@ export type AgentOptions = {
   readonly observeAdd?: (times: AddTimes) => void;
   /** Called after each change of the kernel, with the kind of its object. */
   readonly observeKernel?: (kind: string) => void;
+  /** Called with the packets that policies have dropped; they are not counted when absent. */
+  readonly observeDrops?: (drops: Drops) => void;
   /** Called with a bug of the agent: its state is unknown, so the process must end. */
   readonly onBug: (error: unknown) => void;
 };

@@ -6,7 +6,7 @@ import { loadConnection } from '../../src/kube/index.ts';
 import { createLog, createMetrics, HealthServer, onShutdown, readFlags } from '../process/index.ts';
 import { Agent } from './agent.ts';
 import { agentFlags } from './flags.ts';
-import { addMetrics, conntrackMetrics, kernelMetrics, lineMetrics, probeMetrics } from './metrics.ts';
+import { addMetrics, conntrackMetrics, dropMetrics, kernelMetrics, lineMetrics, probeMetrics } from './metrics.ts';
 
 const { values } = readFlags('agent', agentFlags);
 
@@ -62,6 +62,7 @@ const agent: Agent = new Agent({
   observer: lineMetrics(metrics.registry),
   observeAdd: addMetrics(metrics.registry),
   observeKernel: kernelMetrics(metrics.registry, () => agent.kernelFailures),
+  observeDrops: dropMetrics(metrics.registry),
   onBug: (error) => {
     log.error('fatal error', { error });
     shutdown.end('a bug', 1);

@@ -44,6 +44,7 @@ export const watchesOf = (node: string): readonly (readonly [kind: SourceKind, f
   // Their domain names.
   ['ClusterNetworkPolicy'],
   ['NodeNames', `metadata.name=${node}`],
+  ['NodeFlows', `metadata.name=${node}`],
   ['NetworkConfig', `metadata.name=${defaultName}`],
   // All of them: their addresses are clients that answers of pods do not come back through this node to.
   ['Node'],

@@ -1,8 +1,10 @@
 /** The commands that look into a running cluster through its controller or with pods of their own. */
-import { Argument, type Command, type Option } from 'commander';
+
+import { Argument, type Command, Option } from 'commander';
 import type { BundleFlags } from './bundle/bundle.ts';
 import type { CheckFlags } from './check/connectivity.ts';
 import type { CaptureFlags } from './commands/capture.ts';
+import type { FlowsFlags } from './commands/flows.ts';
 import type { NorthboundFlags } from './commands/northbound.ts';
 import type { TraceFlags } from './trace/trace.ts';
 
@@ -13,6 +15,9 @@ export interface CommandTools {
   /** For commands that remove what they made when they are interrupted. */
   runTidily: Run;
   timeout(standard: string): Option;
+  /** Read the values of flags. */
+  seconds(text: string): number;
+  port(text: string): number;
 }
 
 type Run = <Flags>(action: (flags: Flags, signal: AbortSignal) => Promise<unknown>) => (flags: Flags) => Promise<void>;
@@ -24,7 +29,7 @@ const namespace = [
 const image = ['--image <name>', "image with Node.js for the command's own pods (default: the installed one)"] as const;
 
 /** Adds them to the program. */
-export function addClusterCommands({ command, run, runTidily, timeout }: CommandTools): void {
+export function addClusterCommands({ command, run, runTidily, timeout, seconds, port }: CommandTools): void {
   command('trace', 'trace a packet through OVN and show what allows or drops it; exits with 1 if it does not arrive')
     .argument('<from>', 'sender: a pod (web-0, shop/web-0), deploy/web, node/n1, or an address')
     .argument('<to>', 'receiver: the same, svc/db, or a host as curl takes it (db.shop:80, https://example.com)')
@@ -34,6 +39,19 @@ export function addClusterCommands({ command, run, runTidily, timeout }: Command
     .action(async (from: string, to: string, port: string | undefined, flags: TraceFlags) =>
       run<TraceFlags>(async (all) => (await import('./trace/trace.ts')).trace(from, to, port, all))(flags),
     );
+
+  command('flows', 'show connections as they begin, with the names of both ends and the policy that decided')
+    .option(namespace[0], 'only connections of the pods in this namespace (default: all that you may see)')
+    .option('--pod <name>', 'only those of one pod: web-0, shop/web-0')
+    .option('-l, --selector <labels>', 'only those of pods with these labels: app=web')
+    .option('--vpc <name>', 'only those of the pods in this Vpc')
+    .option('--port <number>', 'only those to this port of the receiver or its Service', port)
+    .addOption(new Option('--verdict <verdict>', 'only those with this verdict').choices(['allowed', 'dropped']))
+    .option('--since <time>', 'show the history of this time and exit; the cluster must keep one', seconds)
+    .option('-f, --follow', 'go on with new connections after the history')
+    .option('--for <time>', 'watch for this time (default: until you press Ctrl+C)', seconds)
+    .option('--summary', 'print one table by workload at the end, and no line for each connection')
+    .action(runTidily<FlowsFlags>(async (flags, signal) => (await import('./commands/flows.ts')).flows(flags, signal)));
 
   command('northbound', 'show the rows of one object in OVN_Northbound')
     .argument('<object...>', 'kind and name: pod web-0, svc/db, vsub/web')

@@ -18,6 +18,7 @@ const examples: Readonly<Record<string, readonly string[]>> = {
   decisions: ['decisions -n shop'],
   topology: ['topology', 'topology manifests/ --port 8080'],
   trace: ['trace shop/web-0 svc/db 5432', 'trace deploy/web db.shop:5432', 'trace web-0 https://example.com'],
+  flows: ['flows -n shop --verdict dropped', 'flows -l app=db --for 5m --summary', 'flows --since 10m -o json'],
   northbound: ['northbound pod web-0 -n shop'],
   check: ['check connectivity --outside example.com:443'],
   capture: ['capture shop/web-0 port 5432 -w db.pcap'],

@@ -254,7 +254,7 @@ command('topology', 'show a map of the network in your browser, with egress path
     )(flags),
   );
 
-addClusterCommands({ command, run, runTidily, timeout });
+addClusterCommands({ command, run, runTidily, timeout, seconds, port });
 
 command('version', 'print the versions of this command and of the installation').action(
   run<ClusterFlags & { readonly output: Format }>(async (flags) =>

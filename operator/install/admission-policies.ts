@@ -65,7 +65,12 @@ export function admissionPolicies(): readonly Manifest[] {
       ],
     }),
     ...policy('subnetes-agent-own-node', {
-      resources: [kinds.NodeNetwork.plural, `${kinds.NodeNetwork.plural}/status`, kinds.NodeNames.plural],
+      resources: [
+        kinds.NodeNetwork.plural,
+        `${kinds.NodeNetwork.plural}/status`,
+        kinds.NodeNames.plural,
+        `${kinds.NodeFlows.plural}/status`,
+      ],
       matchConditions: [
         { name: 'is-agent', expression: `request.userInfo.username == '${userName(serviceAccounts.agent)}'` },
       ],
@@ -76,7 +81,7 @@ export function admissionPolicies(): readonly Manifest[] {
         {
           expression: "variables.node != '' && request.name == variables.node",
           message:
-            "an agent writes only the NodeNetwork of its own node, and its NodeNames: use the token of the agent's pod on that node, which is bound to the Node",
+            "an agent writes only the NodeNetwork of its own node, and its NodeNames and NodeFlows: use the token of the agent's pod on that node, which is bound to the Node",
           reason: 'Forbidden',
         },
         {

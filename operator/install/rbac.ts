@@ -46,6 +46,8 @@ export const controllerRules: readonly PolicyRule[] = [
   ours([kinds.IP.plural], ['create', 'delete', 'patch', 'update']),
   // The public keys of nodes, while encryption is on.
   ours([kinds.NodeKey.plural], ['create', 'delete', 'patch']),
+  // They tell agents to report flows.
+  ours([kinds.NodeFlows.plural], ['create', 'delete', 'patch']),
   // Questions that were answered ten minutes ago.
   ours([kinds.Inspection.plural], ['delete']),
   // Vpc and Subnet default, once.
@@ -84,6 +86,9 @@ export const agentRules: readonly PolicyRule[] = [
   ours([`${kinds.NodeNetwork.plural}/status`], ['patch']),
   // What it learned for policies with domain names.
   ours([kinds.NodeNames.plural], ['create', 'patch']),
+  ours([`${kinds.NodeFlows.plural}/status`], ['patch']),
+  // Their names, for the counters of drops.
+  { apiGroups: ['networking.k8s.io'], resources: ['networkpolicies'], verbs: ['list'] },
   { apiGroups: ['policy.networking.k8s.io'], resources: ['clusternetworkpolicies'], verbs: read },
   core(['namespaces', 'nodes', 'pods', 'services'], read),
   discovery,

@@ -35,6 +35,7 @@ rules:
       - nodenetworks
       - nodenames
       - nodekeys
+      - nodeflows
       - networkconfigs
       - inspections
     verbs:

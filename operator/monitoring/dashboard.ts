@@ -33,6 +33,17 @@ export const panels: readonly Panel[] = [
     queries: [{ query: quantile(0.99, 'subnetes_cni_add_seconds', 'part'), legend: '{{part}}' }],
   },
   {
+    title: 'Packets that policies drop',
+    description: 'The ten policies that drop most. "subnetes flows --verdict dropped" shows the connections.',
+    unit: 'pps',
+    queries: [
+      {
+        query: 'topk(10, sum by (pod_namespace, policy) (rate(subnetes_policy_dropped_packets_total[5m])))',
+        legend: '{{pod_namespace}} {{policy}}',
+      },
+    ],
+  },
+  {
     title: 'Time of a commit to the database (99 %)',
     description: 'Controller: the northbound database; agent: Open vSwitch on the node.',
     unit: 's',

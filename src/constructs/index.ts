@@ -18,6 +18,7 @@ export {
   type NetworkAttachmentSpecProps,
 } from './network-attachment.ts';
 export { NetworkConfig, type NetworkConfigProps, type NetworkConfigSpecProps } from './network-config.ts';
+export { NodeFlows, type NodeFlowsProps, type NodeFlowsSpecProps } from './node-flows.ts';
 export { NodeKey, type NodeKeyProps, type NodeKeySpecProps } from './node-key.ts';
 export { NodeNames, type NodeNamesProps, type NodeNamesSpecProps } from './node-names.ts';
 export { NodeNetwork, type NodeNetworkProps, type NodeNetworkSpecProps } from './node-network.ts';

@@ -14,6 +14,10 @@ export interface InspectionSpecProps {
    */
   readonly packet?: InspectionPacketProps;
   /**
+   * The connections that are shown: those of this namespace's pods; in namespace subnetes-system any.
+   */
+  readonly flows?: InspectionFlowsProps;
+  /**
    * The object whose rows in OVN_Northbound are shown: one of this namespace; in namespace subnetes-system any.
    */
   readonly object?: InspectionObjectProps;
@@ -50,6 +54,44 @@ export interface InspectionPacketProps {
 }
 
 /**
+ * The connections that are shown: those of this namespace's pods; in namespace subnetes-system any.
+ */
+export interface InspectionFlowsProps {
+  /**
+   * Whether new connections are shown, as long as the annotation subnetes.io/renewed changes every minute.
+   */
+  readonly follow?: boolean;
+  /**
+   * How far back in the history the answer begins, in seconds.
+   */
+  readonly sinceSeconds?: number;
+  /**
+   * The namespace of a pod at one end.
+   */
+  readonly namespace?: string;
+  /**
+   * The name of that pod.
+   */
+  readonly pod?: string;
+  /**
+   * The labels of that pod, as kubectl -l takes them.
+   */
+  readonly selector?: string;
+  /**
+   * The Vpc of that pod.
+   */
+  readonly vpc?: string;
+  /**
+   * The port of the receiver or of its Service.
+   */
+  readonly port?: number;
+  /**
+   * What happened to the connection.
+   */
+  readonly verdict?: 'Allowed' | 'Dropped';
+}
+
+/**
  * The object whose rows in OVN_Northbound are shown: one of this namespace; in namespace subnetes-system any.
  */
 export interface InspectionObjectProps {
@@ -75,7 +117,7 @@ export interface InspectionProps {
   readonly spec: InspectionSpecProps;
 }
 
-/** One question to the controller: what happens to a packet, or which rows an object has in OVN. The commands subnetes trace and subnetes northbound create it, and the controller deletes it after ten minutes. */
+/** One question to the controller: what happens to a packet, which rows an object has in OVN, or which connections begin. The commands subnetes trace, northbound and flows create it, and the controller deletes it ten minutes later, or a minute after the last reader of flows. */
 export class Inspection extends NetworkResource {
   /**
    * @param scope the chart that it belongs to

@@ -54,6 +54,10 @@ export interface NetworkConfigSpecProps {
    */
   readonly dns?: NetworkConfigDnsProps;
   /**
+   * The minutes for which the controller keeps connections for subnetes flows --since; absent means that connections are observed only while somebody watches.
+   */
+  readonly flowHistoryMinutes?: number;
+  /**
    * How fast nodes detect a failed gateway node; one setting for the whole cluster. Default: {"minRxMilliseconds":300,"minTxMilliseconds":300,"multiplier":3}.
    */
   readonly bfd?: NetworkConfigBfdProps;

@@ -1,4 +1,5 @@
 /** The registry: one line per kind. A schema without a line here does not compile. */
+
 import type { KindName } from '../api/index.ts';
 import { clusterNetworkPolicy } from './cluster-network-policy/index.ts';
 import { egress } from './egress/index.ts';
@@ -12,6 +13,7 @@ import { mirrorSession } from './mirror-session/index.ts';
 import { networkAttachment } from './network-attachment/index.ts';
 import { networkConfig } from './network-config/index.ts';
 import { networkPolicy } from './network-policy/index.ts';
+import { nodeFlows } from './node-flows/index.ts';
 import { nodeKey } from './node-key/index.ts';
 import { nodeNames } from './node-names/index.ts';
 import { nodeNetwork } from './node-network/index.ts';
@@ -42,6 +44,7 @@ export const kinds = {
   NodeNetwork: nodeNetwork,
   NodeNames: nodeNames,
   NodeKey: nodeKey,
+  NodeFlows: nodeFlows,
   NetworkConfig: networkConfig,
   Inspection: inspection,
 } satisfies Record<KindName, Kind>;

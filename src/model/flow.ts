@@ -85,3 +85,9 @@ export type FlowEvent =
   | { readonly type: 'flow'; readonly flow: Flow }
   /** Limits left out so many more first packets. They may be of any namespace. */
   | { readonly type: 'leftOut'; readonly count: number };
+
+/** A reader of flows changes this annotation of its Inspection while it reads. */
+export const renewalAnnotation = 'subnetes.io/renewed';
+
+/** Milliseconds without such a change after which the controller deletes the Inspection. */
+export const readerLifetimeMs = 60_000;

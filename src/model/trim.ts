@@ -40,7 +40,7 @@ function slight(metadata: KubeObject['metadata']): KubeObject['metadata'] {
   const { name, namespace, uid, resourceVersion, generation, creationTimestamp, deletionTimestamp, labels } = metadata;
   // For a static pod the runtime knows another uid than the API server; this mark of the kubelet's joins them.
   const mirror = metadata.annotations?.[mirrorMark];
-  const owners = metadata.ownerReferences?.filter(({ kind }) => keepers.has(kind)) ?? [];
+  const owners = metadata.ownerReferences?.filter(({ kind, controller }) => controller || keepers.has(kind)) ?? [];
   return {
     name,
     namespace,

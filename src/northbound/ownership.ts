@@ -61,10 +61,17 @@ export const northbound: Ownership = {
       parent: { table: 'Logical_Switch', column: 'ports' },
     },
     ACL: {
-      ours: ['direction', 'priority', 'match', 'action', 'tier', 'options', 'name', 'external_ids'],
+      ours: ['direction', 'priority', 'match', 'action', 'tier', 'options', 'name', 'log', 'meter', 'external_ids'],
       references: { sample_new: 'Sample' },
       parent: { table: 'Logical_Switch', column: 'acls' },
       otherParents: [{ table: 'Port_Group', column: 'acls' }],
+    },
+    Meter: {
+      ours: ['name', 'unit', 'bands', 'external_ids'],
+    },
+    Meter_Band: {
+      ours: ['action', 'rate', 'burst_size', 'external_ids'],
+      garbageCollected: true,
     },
     Sample: {
       ours: ['metadata', 'collectors'],

@@ -109,6 +109,17 @@ describe('access', function () {
       await remove('NodeNames', 'n1');
     });
 
+    it('reports flows of its own node only, and only when the controller asks', async () => {
+      const spec = { intervalMilliseconds: 250 };
+      refused(await create('NodeFlows', 'n1', spec, { user: agentOfN1, dryRun: true }), 'cannot create resource');
+      for (const node of ['n1', 'n2']) granted(await create('NodeFlows', node, spec));
+      const report = (node: string) =>
+        patch('NodeFlows', node, { status: { total: 1 } }, { user: agentOfN1, part: '/status' });
+      granted(await report('n1'));
+      refused(await report('n2'), 'of its own node');
+      for (const node of ['n1', 'n2']) await remove('NodeFlows', node);
+    });
+
     it('writes no NodeKey, not even that of its own node', async () => {
       const spec = { address: '192.0.2.11', keys: [] };
       refused(await create('NodeKey', 'n1', spec, { user: agentOfN1, dryRun: true }), 'cannot create resource');

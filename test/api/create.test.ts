@@ -1350,11 +1350,11 @@ const cases: Readonly<Record<KindName, readonly Case[]>> = {
     { title: 'a packet of a pod', spec: { packet: { pod: 'web-0', to: '10.1.0.5', port: 80 } } },
     { title: 'a ping from outside', spec: { packet: { from: '192.0.2.1', to: '10.1.0.5', protocol: 'ICMP' } } },
     { title: 'an object', spec: { object: { kind: 'Service', name: 'web' } } },
-    { title: 'no question', spec: {}, says: ['exactly one of packet and object'] },
+    { title: 'no question', spec: {}, says: ['exactly one of packet, object and flows'] },
     {
       title: 'two questions',
       spec: { packet: { pod: 'web-0', to: '10.1.0.5', port: 80 }, object: { kind: 'Service', name: 'web' } },
-      says: ['exactly one of packet and object'],
+      says: ['exactly one of packet, object and flows'],
     },
     { title: 'no sender', spec: { packet: { to: '10.1.0.5', port: 80 } }, says: ['exactly one of pod and from'] },
     { title: 'TCP without a port', spec: { packet: { pod: 'web-0', to: '10.1.0.5' } }, says: ['write port: 80'] },
@@ -1495,6 +1495,10 @@ const cases: Readonly<Record<KindName, readonly Case[]>> = {
       spec: { tunnel: { encapsulation: 'GRE' } },
       says: ['supported values: "Geneve", "VXLAN"'],
     },
+  ],
+  NodeFlows: [
+    { title: 'an interval', spec: { intervalMilliseconds: 250 } },
+    { title: 'no interval', spec: {}, says: ['spec.intervalMilliseconds: Required value'] },
   ],
   NodeKey: [
     { title: 'one key', spec: { address: '192.0.2.11', keys: [{ generation: 1, publicKey: `${'B'.repeat(42)}A=` }] } },

@@ -29,6 +29,7 @@ async function started(): Promise<ApiServer> {
   await api.kubectl(['wait', '--for=condition=Established', '--timeout=30s', 'customresourcedefinitions', '--all']);
   // People create objects of every kind but these: they are records of agents and controller.
   const records = [
+    objectOf('NodeFlows', 'recorded', { intervalMilliseconds: 250 }),
     objectOf('NodeNames', 'recorded', { names: {} }),
     objectOf('NodeKey', 'recorded', { address: '192.0.2.11', keys: [] }),
   ];

@@ -261,6 +261,8 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
     { packet: { pod: 'web-0', namespace: 'shop', to: '192.0.2.9', protocol: 'TCP', port: 80 } },
     { packet: { from: '192.0.2.1', to: '192.0.2.9', port: 80 } },
     { object: { kind: 'Service', namespace: 'shop', name: 'web' } },
+    { flows: { follow: true, sinceSeconds: 60, namespace: 'shop', pod: 'web-0' } },
+    { flows: { follow: true, selector: 'app=web', vpc: 'shop', port: 80, verdict: 'Dropped' } },
   ],
   ProviderNetwork: [{ uplinks: [{ nodeSelector: selector, interface: 'eth1', shared: true }], mtu: 1500 }],
   FlowExport: [
@@ -284,6 +286,7 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
   NodeNames: [
     { names: { '*.example.org': ['198.51.100.7', '2001:db8::7'] }, expired: { '*.example.org': ['198.51.100.8'] } },
   ],
+  NodeFlows: [{ intervalMilliseconds: 250 }],
   NodeKey: [{ address: '192.0.2.11', keys: [{ generation: 1, publicKey: `${'B'.repeat(42)}A=` }] }],
   NetworkConfig: [
     {
@@ -295,6 +298,7 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
       nodeLocalCidrs: ['169.254.20.10/32'],
       serviceCidrs: ['10.96.0.0/16'],
       quarantineSeconds: 30,
+      flowHistoryMinutes: 15,
       connectionsPerPod: 50_000,
       clusterServices: [{ namespace: 'kube-system', name: 'kube-dns' }],
       dns: { service: { namespace: 'kube-system', name: 'kube-dns' }, retentionSeconds: 3600 },

@@ -57,6 +57,11 @@ export interface Tried {
   readonly passed: boolean;
 }
 
+/** One between two pods of the table. */
+export interface TriedByPod extends Tried {
+  readonly connection: Connection;
+}
+
 /** The pods of a table, and how often the oracle said what. */
 export class TruthTable {
   readonly #places: readonly Place[];
@@ -151,17 +156,28 @@ export class TruthTable {
    * Some of the connections that {@link disagreements} tried last, and whether they got through: as many of each as there are.
    * @param seed chooses others
    */
-  tried(count: number, seed: number): readonly Tried[] {
-    const some = (wanted: boolean): readonly Tried[] => {
+  tried(count: number, seed: number): readonly TriedByPod[] {
+    const some = (wanted: boolean): readonly TriedByPod[] => {
       const cells = [...this.#measured].filter(([, passed]) => passed === wanted).map(([cell]) => cell);
       return Array.from({ length: Math.min(cells.length, count / 2) }, (_, index) => {
-        const { from, probe, what } = cells[(seed + index * 7919) % cells.length]!;
+        const { from, probe, what, connection } = cells[(seed + index * 7919) % cells.length]!;
         const { address: to, protocol, port } = probe;
         const packet = { pod: from.running.name, to, protocol, port };
-        return { namespace: from.namespace, packet, what, passed: wanted };
+        return { namespace: from.namespace, packet, what, passed: wanted, connection };
       });
     };
     return [...some(true), ...some(false)];
+  }
+
+  /** All connections of the table. */
+  get connections(): readonly Connection[] {
+    return this.#cells.map(({ connection }) => connection);
+  }
+
+  /** Tries these again. */
+  async repeat(tried: readonly TriedByPod[]): Promise<void> {
+    const cells = this.#cells.filter((cell) => tried.some(({ connection }) => connection === cell.connection));
+    await this.#measure(cells, 3);
   }
 
   /**

@@ -73,6 +73,33 @@ describe('samples of policies', function () {
     assert.deepEqual(await sampled(), []);
   });
 
+  it('are on the ACLs that log too, which come and go with a reader of flows', async () => {
+    life.put(first);
+    await life.settled();
+    const acls = async () => (await bed.rows('ACL')).map(({ _uuid, match, log }) => [_uuid, match, log].join()).sort();
+    const before = await acls();
+    const reader = object({
+      kind: 'Inspection',
+      metadata: { name: 'q', namespace: 't' },
+      spec: { flows: { follow: true } },
+    });
+    life.put(reader);
+    await life.settled();
+    assert.equal((await sampled()).filter(({ log }) => log).length, sampledAcls);
+    const meters = (await bed.rows('Meter')).map(({ name }) => name);
+    assert.ok((await bed.rows('ACL')).every(({ log, meter }) => !log || meters.includes(meter)));
+
+    const next = new ControllerLine({ endpoint: bed.endpoint, epoch: 2 });
+    next.put(...life.objects);
+    await life.stop();
+    life = await next.start();
+    assert.deepEqual(life.committed, []);
+
+    life.remove(reader);
+    await life.settled();
+    assert.deepEqual([await acls(), await bed.rows('Meter'), await bed.rows('Meter_Band')], [before, [], []]);
+  });
+
   it('are for the next FlowExport when the first is deleted, and come back when another client removes them', async () => {
     life.put(first, second);
     await life.settled();

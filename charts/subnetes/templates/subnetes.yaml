@@ -47,6 +47,7 @@ rules:
       - nodenetworks
       - nodenames
       - nodekeys
+      - nodeflows
       - networkconfigs
       - inspections
     verbs:
@@ -72,6 +73,7 @@ rules:
       - nodenetworks/status
       - nodenames/status
       - nodekeys/status
+      - nodeflows/status
       - networkconfigs/status
       - inspections/status
     verbs:
@@ -90,6 +92,14 @@ rules:
       - subnetes.io
     resources:
       - nodekeys
+    verbs:
+      - create
+      - delete
+      - patch
+  - apiGroups:
+      - subnetes.io
+    resources:
+      - nodeflows
     verbs:
       - create
       - delete
@@ -283,6 +293,7 @@ rules:
       - nodenetworks
       - nodenames
       - nodekeys
+      - nodeflows
       - networkconfigs
       - inspections
     verbs:
@@ -308,6 +319,18 @@ rules:
     verbs:
       - create
       - patch
+  - apiGroups:
+      - subnetes.io
+    resources:
+      - nodeflows/status
+    verbs:
+      - patch
+  - apiGroups:
+      - networking.k8s.io
+    resources:
+      - networkpolicies
+    verbs:
+      - list
   - apiGroups:
       - policy.networking.k8s.io
     resources:
@@ -540,6 +563,7 @@ spec:
           - nodenetworks
           - nodenetworks/status
           - nodenames
+          - nodeflows/status
   matchConditions:
     - name: is-agent
       expression: request.userInfo.username == 'system:serviceaccount:subnetes-system:agent'
@@ -548,7 +572,7 @@ spec:
       expression: "'authentication.kubernetes.io/node-name' in request.userInfo.extra ? request.userInfo.extra['authentication.kubernetes.io/node-name'][0] : ''"
   validations:
     - expression: variables.node != '' && request.name == variables.node
-      message: "an agent writes only the NodeNetwork of its own node, and its NodeNames: use the token of the agent's pod on that node, which is bound to the Node"
+      message: "an agent writes only the NodeNetwork of its own node, and its NodeNames and NodeFlows: use the token of the agent's pod on that node, which is bound to the Node"
       reason: Forbidden
     - expression: request.resource.resource != 'nodenetworks' || request.operation != 'CREATE' || !has(object.spec) || object.spec.size() == 0
       message: "spec is the network admin's: an agent creates the NodeNetwork without one"

@@ -4,6 +4,7 @@ import type { Core, Task } from '../task.ts';
 import { databaseFacts } from './database-facts.ts';
 import { domainNames } from './domain-names.ts';
 import { encryption } from './encryption.ts';
+import { dropCounts, flowReports } from './flows.ts';
 import { gateways } from './gateways.ts';
 import { hostWatch, ovnPrograms } from './host.ts';
 import { pods } from './pods.ts';
@@ -26,5 +27,7 @@ export const tasks: readonly ((core: Core) => Task)[] = [
   uplinks,
   routeRescue,
   tunnelProbes,
+  flowReports,
+  dropCounts,
   pods,
 ];

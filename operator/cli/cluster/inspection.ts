@@ -7,7 +7,12 @@ import { progress } from '../report.ts';
 import type { Api } from './api.ts';
 
 /** Milliseconds after which people want to know what takes so long, and after which there will be no answer. */
-const patience = { first: 1000, last: 60_000 } as const;
+export const patience = { first: 1000, last: 60_000 } as const;
+
+export const noAnswer = 'the controller does not answer: kubectl -n subnetes-system get pods,leases';
+
+/** The question is about no single namespace, and the user is no admin. */
+export class OnlyForAdmins extends UsageError {}
 
 interface Asked extends KubeObject {
   readonly status?: InspectionStatus;
@@ -23,13 +28,7 @@ export async function inspect(
   namespace: string | undefined,
   spec: InspectionSpec,
 ): Promise<InspectionStatus> {
-  const question = await ask(api, systemNamespace, spec).catch((error: unknown) => {
-    if (!(error instanceof KubeError && error.status === 403)) throw error;
-    if (namespace !== undefined) return ask(api, namespace, spec);
-    throw new UsageError(
-      `this is for those who may create inspections in namespace ${systemNamespace}: ask an admin of the cluster`,
-    );
-  });
+  const question = await pose(api, namespace, spec);
   const { name, namespace: place } = question.metadata;
   try {
     const status = await answer(api, { name, namespace: place });
@@ -39,6 +38,17 @@ export async function inspect(
   } finally {
     await api.client.delete(kinds.Inspection, { name, namespace: place }).catch(() => {});
   }
+}
+
+/** Creates the Inspection: in the system's namespace if the user may, else in the one that it is about. */
+export function pose(api: Api, namespace: string | undefined, spec: InspectionSpec): Promise<Asked> {
+  return ask(api, systemNamespace, spec).catch((error: unknown) => {
+    if (!(error instanceof KubeError && error.status === 403)) throw error;
+    if (namespace !== undefined) return ask(api, namespace, spec);
+    throw new OnlyForAdmins(
+      `this is for those who may create inspections in namespace ${systemNamespace}: ask an admin of the cluster`,
+    );
+  });
 }
 
 async function ask(api: Api, namespace: string, spec: InspectionSpec): Promise<Asked> {
@@ -69,8 +79,7 @@ async function answer(
     const { status } = await api.client.get<Asked>(kinds.Inspection, ref);
     if (status?.observedGeneration !== undefined) return status;
     const waited = performance.now() - started;
-    if (waited > patience.last)
-      throw new UsageError('the controller does not answer: kubectl -n subnetes-system get pods,leases');
+    if (waited > patience.last) throw new UsageError(noAnswer);
     if (waited > patience.first && !told) {
       told = true;
       progress('warning', 'waiting for the controller, which reads the OVN databases …');

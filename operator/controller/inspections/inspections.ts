@@ -49,8 +49,9 @@ export class Inspections {
     this.#databases = databases;
     this.#stage = new Stage('inspections', context, { concurrency: atOnce }).add({
       kind: 'Inspection',
-      ask: (world, key) => world.get('Inspection', key) !== undefined,
-      calls: (exists) => exists,
+      // Those that ask for flows have a stage of their own.
+      ask: (world, key) => world.get('Inspection', key) !== undefined && !world.get('Inspection', key)?.spec.flows,
+      calls: (isOurs) => isOurs,
       act: (key) => this.#act(key),
     });
   }
@@ -76,7 +77,7 @@ export class Inspections {
     }
     if (question.status?.observedGeneration === undefined) {
       const answer = await this.#answer(namespace, question);
-      await patchAt(this.#context, 'Inspection', key, (now) => statusOf(now, answer), 'status');
+      await patchAt(this.#context, 'Inspection', key, (now) => ({ status: answeredStatus(now, answer) }), 'status');
     }
     // Deletes it then.
     setTimeout(() => this.#stage.again('Inspection', key), leftMs).unref();
@@ -131,7 +132,10 @@ export class Inspections {
 }
 
 /** The status with the answer, or with the reason why there is none. */
-function statusOf({ metadata }: KubeObject, answer: Answer | Finding): object {
+export function answeredStatus(
+  { metadata }: { readonly metadata: Pick<KubeObject['metadata'], 'generation'> },
+  answer: Answer | Finding,
+): object {
   const { generation = 1 } = metadata;
   const finding = 'reason' in answer ? answer : undefined;
   const ready = {
@@ -141,5 +145,5 @@ function statusOf({ metadata }: KubeObject, answer: Answer | Finding): object {
     lastTransitionTime: `${new Date().toISOString().slice(0, 19)}Z`,
     ...(finding ?? { reason: 'Ready', message: '' }),
   };
-  return { status: { ...(finding ? {} : answer), observedGeneration: generation, conditions: [ready] } };
+  return { ...(finding ? {} : answer), observedGeneration: generation, conditions: [ready] };
 }

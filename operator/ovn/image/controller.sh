@@ -16,4 +16,4 @@ renew() {
 step prepare-controller
 beside step await-controller
 beside renew
-serve restart ovn-controller $logging --private-key=$own --certificate=$own --ca-cert=$certificates/ca.crt --unixctl=$control unix:/run/openvswitch/db.sock
+serve restart ovn-controller $logging -vacl_log:warn --private-key=$own --certificate=$own --ca-cert=$certificates/ca.crt --unixctl=$control unix:/run/openvswitch/db.sock

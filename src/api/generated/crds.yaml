@@ -6912,6 +6912,137 @@ spec:
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
+  name: nodeflows.subnetes.io
+spec:
+  group: subnetes.io
+  names:
+    kind: NodeFlows
+    listKind: NodeFlowsList
+    plural: nodeflows
+    singular: nodeflows
+    shortNames:
+      - vnflows
+    categories:
+      - subnetes
+  scope: Cluster
+  versions:
+    - name: v1alpha1
+      served: true
+      storage: true
+      additionalPrinterColumns:
+        - name: Listening
+          type: boolean
+          jsonPath: .status.listening
+        - name: Total
+          type: integer
+          jsonPath: .status.total
+        - name: Age
+          type: date
+          jsonPath: .metadata.creationTimestamp
+      subresources:
+        status: {}
+      schema:
+        openAPIV3Schema:
+          type: object
+          description: The first packets of connections on one node, reported by its agent. The controller creates it while somebody watches flows.
+          properties:
+            apiVersion:
+              type: string
+              description: subnetes.io/v1alpha1.
+            kind:
+              type: string
+              description: NodeFlows.
+            metadata:
+              type: object
+            spec:
+              type: object
+              description: How the agent reports, written by the controller.
+              properties:
+                intervalMilliseconds:
+                  type: integer
+                  description: The least time between two reports, in milliseconds.
+                  minimum: 100
+                  maximum: 10000000
+              required:
+                - intervalMilliseconds
+            status:
+              type: object
+              description: The last report, written by the agent.
+              properties:
+                conditions:
+                  type: array
+                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  maxItems: 8
+                  items:
+                    type: object
+                    description: One observation about the resource.
+                    properties:
+                      type:
+                        type: string
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        pattern: ^[A-Z][A-Za-z]*$
+                        minLength: 1
+                        maxLength: 63
+                      status:
+                        type: string
+                        description: True, False or Unknown.
+                        enum:
+                          - "True"
+                          - "False"
+                          - Unknown
+                      observedGeneration:
+                        type: integer
+                        description: The metadata.generation that this speaks of.
+                        format: int64
+                        minimum: 0
+                      lastTransitionTime:
+                        type: string
+                        description: When status last changed.
+                        format: date-time
+                      reason:
+                        type: string
+                        description: A documented CamelCase word for the cause.
+                        pattern: ^[A-Z][A-Za-z]*$
+                        minLength: 1
+                        maxLength: 63
+                      message:
+                        type: string
+                        description: "A sentence for people: what is wrong, because of which object, and what to do."
+                        maxLength: 1024
+                    required:
+                      - type
+                      - status
+                      - lastTransitionTime
+                      - reason
+                      - message
+                  x-kubernetes-list-type: map
+                  x-kubernetes-list-map-keys:
+                    - type
+                observedGeneration:
+                  type: integer
+                  description: The metadata.generation that the status speaks of.
+                  format: int64
+                  minimum: 0
+                listening:
+                  type: boolean
+                  description: Whether the agent receives packets from Open vSwitch.
+                total:
+                  type: integer
+                  description: The number of first packets so far, including those that were left out.
+                  minimum: 0
+                batch:
+                  type: string
+                  description: The headers of the first packets since the report before, as JSON in gzip and base64.
+                  maxLength: 500000
+              default:
+                conditions: []
+          required:
+            - spec
+---
+# Generated from crds/schemas by `make generate`: do not edit.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
   name: networkconfigs.subnetes.io
 spec:
   group: subnetes.io
@@ -7196,6 +7327,11 @@ spec:
                       default: 3600
                       minimum: 60
                       maximum: 604800
+                flowHistoryMinutes:
+                  type: integer
+                  description: The minutes for which the controller keeps connections for subnetes flows --since; absent means that connections are observed only while somebody watches.
+                  minimum: 1
+                  maximum: 60
                 bfd:
                   type: object
                   description: How fast nodes detect a failed gateway node; one setting for the whole cluster.
@@ -7576,7 +7712,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: "One question to the controller: what happens to a packet, or which rows an object has in OVN. The commands subnetes trace and subnetes northbound create it, and the controller deletes it after ten minutes."
+          description: "One question to the controller: what happens to a packet, which rows an object has in OVN, or which connections begin. The commands subnetes trace, northbound and flows create it, and the controller deletes it ten minutes later, or a minute after the last reader of flows."
           properties:
             apiVersion:
               type: string
@@ -7655,6 +7791,60 @@ spec:
                       message: write exactly one of pod and from
                     - rule: has(self.port) != (self.protocol == 'ICMP')
                       message: "TCP, UDP and SCTP need a port, and ICMP has none: write port: 80, or protocol: ICMP"
+                flows:
+                  type: object
+                  description: "The connections that are shown: those of this namespace's pods; in namespace subnetes-system any."
+                  properties:
+                    follow:
+                      type: boolean
+                      description: Whether new connections are shown, as long as the annotation subnetes.io/renewed changes every minute.
+                    sinceSeconds:
+                      type: integer
+                      description: How far back in the history the answer begins, in seconds.
+                      minimum: 1
+                      maximum: 3600
+                    namespace:
+                      type: string
+                      description: The namespace of a pod at one end.
+                      maxLength: 63
+                      x-kubernetes-validations:
+                        - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                          message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                          messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                    pod:
+                      type: string
+                      description: The name of that pod.
+                      maxLength: 253
+                      x-kubernetes-validations:
+                        - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                          message: "is not a name: write lower-case letters, digits and dashes, for example web-0"
+                          messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example web-0\""
+                    selector:
+                      type: string
+                      description: The labels of that pod, as kubectl -l takes them.
+                      maxLength: 1024
+                    vpc:
+                      type: string
+                      description: The Vpc of that pod.
+                      maxLength: 63
+                      x-kubernetes-validations:
+                        - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                          message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                          messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                    port:
+                      type: integer
+                      description: The port of the receiver or of its Service.
+                      minimum: 1
+                      maximum: 65535
+                    verdict:
+                      type: string
+                      description: What happened to the connection.
+                      enum:
+                        - Allowed
+                        - Dropped
+                  x-kubernetes-validations:
+                    - rule: has(self.sinceSeconds) || (has(self.follow) && self.follow)
+                      message: "write follow: true, sinceSeconds, or both"
                 object:
                   type: object
                   description: "The object whose rows in OVN_Northbound are shown: one of this namespace; in namespace subnetes-system any."
@@ -7683,8 +7873,8 @@ spec:
                     - kind
                     - name
               x-kubernetes-validations:
-                - rule: has(self.packet) != has(self.object)
-                  message: write exactly one of packet and object
+                - rule: "has(self.flows) ? !has(self.packet) && !has(self.object) : has(self.packet) != has(self.object)"
+                  message: write exactly one of packet, object and flows
                 - rule: self == oldSelf
                   message: "can't be changed: create another Inspection"
             status:
@@ -7808,6 +7998,34 @@ spec:
                       - at
                       - does
                   x-kubernetes-list-type: atomic
+                flows:
+                  type: object
+                  description: The newest connections; a reader watches the object to get every batch.
+                  properties:
+                    since:
+                      type: string
+                      description: The time from which on connections are shown; absent until the nodes are ready.
+                      maxLength: 32
+                    silent:
+                      type: array
+                      description: The first 64 of the nodes that did not report at that time.
+                      maxItems: 64
+                      items:
+                        type: string
+                        description: The name of a node.
+                        maxLength: 253
+                      x-kubernetes-list-type: atomic
+                    total:
+                      type: integer
+                      description: The number of connections so far, including the packets that were left out.
+                      minimum: 0
+                    batch:
+                      type: string
+                      description: The connections since the batch before, as JSON in gzip and base64.
+                      maxLength: 500000
+                    complete:
+                      type: boolean
+                      description: Whether this is the last batch.
                 rows:
                   type: array
                   description: The object's rows, the first 500.

@@ -20,6 +20,7 @@ export const kindNames = [
   'NodeNetwork',
   'NodeNames',
   'NodeKey',
+  'NodeFlows',
   'NetworkConfig',
   'Inspection',
 ] as const;
@@ -173,6 +174,15 @@ export const kinds: { readonly [K in KindName]: KindDescriptor<K> } = {
     shortNames: ['vkey'],
     owner: 'controller',
   },
+  NodeFlows: {
+    group: 'subnetes.io',
+    version: 'v1alpha1',
+    plural: 'nodeflows',
+    kind: 'NodeFlows',
+    namespaced: false,
+    shortNames: ['vnflows'],
+    owner: 'controller',
+  },
   NetworkConfig: {
     group: 'subnetes.io',
     version: 'v1alpha1',
@@ -194,7 +204,7 @@ export const kinds: { readonly [K in KindName]: KindDescriptor<K> } = {
 };
 
 /** Kinds that only tell the controller what an agent knows. They have no conditions, so they can't be Ready. */
-export const withoutConditions: readonly string[] = ['NodeNames', 'NodeKey'];
+export const withoutConditions: readonly string[] = ['NodeNames', 'NodeKey', 'NodeFlows'];
 
 /** The defaults of each kind's spec, as the schema states them. */
 export const specDefaults: { readonly [K in KindName]: DefaultsTree } = {
@@ -251,6 +261,7 @@ export const specDefaults: { readonly [K in KindName]: DefaultsTree } = {
   NodeNetwork: { value: {} },
   NodeNames: {},
   NodeKey: {},
+  NodeFlows: {},
   NetworkConfig: {
     value: {
       encapsulation: 'Geneve',
@@ -310,7 +321,9 @@ export const specFields: { readonly [K in KindName]: string } = {
   NodeNetwork: 'address encapsulation gateway hardwareOffload interface name providerNetworks shared tunnel',
   NodeNames: 'expired names',
   NodeKey: 'address generation keys publicKey',
+  NodeFlows: 'intervalMilliseconds',
   NetworkConfig:
-    'bfd clusterServices collectors connectionsPerPod database dns encapsulation encryption joinCidrs key matchExpressions matchLabels minRxMilliseconds minTxMilliseconds mirroring mtu multiplier name namespace namespaceSelector nodeInterfaces nodeLocalCidrs northbound operator podCidrs quarantineSeconds retentionSeconds service serviceCidrs southbound tlsSecret values',
-  Inspection: 'from kind name namespace object packet pod port protocol to',
+    'bfd clusterServices collectors connectionsPerPod database dns encapsulation encryption flowHistoryMinutes joinCidrs key matchExpressions matchLabels minRxMilliseconds minTxMilliseconds mirroring mtu multiplier name namespace namespaceSelector nodeInterfaces nodeLocalCidrs northbound operator podCidrs quarantineSeconds retentionSeconds service serviceCidrs southbound tlsSecret values',
+  Inspection:
+    'flows follow from kind name namespace object packet pod port protocol selector sinceSeconds to verdict vpc',
 };

@@ -1128,11 +1128,26 @@ const tree119: RuleTree = {
   nullHint: true,
   fields: { pod: tree63, namespace: tree17, from: tree24, to: tree24 },
 };
-const tree120: RuleTree = { nullHint: true, fields: { namespace: tree17, name: tree63 } };
-const tree121: RuleTree = {
-  rules: [{ rule: 'has(self.packet) != has(self.object)', message: 'write exactly one of packet and object' }],
+const tree120: RuleTree = {
+  rules: [
+    {
+      rule: 'has(self.sinceSeconds) || (has(self.follow) && self.follow)',
+      message: 'write follow: true, sinceSeconds, or both',
+    },
+  ],
+  nullHint: true,
+  fields: { namespace: tree17, pod: tree63, vpc: tree17 },
+};
+const tree121: RuleTree = { nullHint: true, fields: { namespace: tree17, name: tree63 } };
+const tree122: RuleTree = {
+  rules: [
+    {
+      rule: 'has(self.flows) ? !has(self.packet) && !has(self.object) : has(self.packet) != has(self.object)',
+      message: 'write exactly one of packet, object and flows',
+    },
+  ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another Inspection" }],
-  fields: { packet: tree119, object: tree120 },
+  fields: { packet: tree119, flows: tree120, object: tree121 },
 };
 
 /** The CEL rules of each kind, at the place in the object where they are evaluated. */
@@ -1239,6 +1254,7 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
   NodeNetwork: { fields: { spec: tree111 } },
   NodeNames: { fields: { spec: tree112 } },
   NodeKey: {},
+  NodeFlows: {},
   NetworkConfig: {
     rules: [
       {
@@ -1248,5 +1264,5 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
     ],
     fields: { spec: tree118 },
   },
-  Inspection: { fields: { spec: tree121 } },
+  Inspection: { fields: { spec: tree122 } },
 };

@@ -2274,6 +2274,42 @@ export interface NodeKeyStatus {
 }
 
 /**
+ * How the agent reports, written by the controller.
+ */
+export interface NodeFlowsSpec {
+  /**
+   * The least time between two reports, in milliseconds.
+   */
+  readonly intervalMilliseconds: number;
+}
+
+/**
+ * The last report, written by the agent.
+ */
+export interface NodeFlowsStatus {
+  /**
+   * Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+   */
+  readonly conditions?: readonly Condition[];
+  /**
+   * The metadata.generation that the status speaks of.
+   */
+  readonly observedGeneration?: number;
+  /**
+   * Whether the agent receives packets from Open vSwitch.
+   */
+  readonly listening?: boolean;
+  /**
+   * The number of first packets so far, including those that were left out.
+   */
+  readonly total?: number;
+  /**
+   * The headers of the first packets since the report before, as JSON in gzip and base64.
+   */
+  readonly batch?: string;
+}
+
+/**
  * The settings of the whole cluster, written by the network admin.
  */
 export interface NetworkConfigSpec {
@@ -2321,6 +2357,10 @@ export interface NetworkConfigSpec {
    * The cluster's DNS server, from whose answers policies with domain names learn addresses. Default: {"service":{"namespace":"kube-system","name":"kube-dns"},"retentionSeconds":3600}.
    */
   readonly dns: NetworkConfigDns;
+  /**
+   * The minutes for which the controller keeps connections for subnetes flows --since; absent means that connections are observed only while somebody watches.
+   */
+  readonly flowHistoryMinutes?: number;
   /**
    * How fast nodes detect a failed gateway node; one setting for the whole cluster. Default: {"minRxMilliseconds":300,"minTxMilliseconds":300,"multiplier":3}.
    */
@@ -2490,6 +2530,10 @@ export interface InspectionSpec {
    */
   readonly packet?: InspectionPacket;
   /**
+   * The connections that are shown: those of this namespace's pods; in namespace subnetes-system any.
+   */
+  readonly flows?: InspectionFlows;
+  /**
    * The object whose rows in OVN_Northbound are shown: one of this namespace; in namespace subnetes-system any.
    */
   readonly object?: InspectionObject;
@@ -2523,6 +2567,44 @@ export interface InspectionPacket {
    * The destination port; absent for ICMP.
    */
   readonly port?: number;
+}
+
+/**
+ * The connections that are shown: those of this namespace's pods; in namespace subnetes-system any.
+ */
+export interface InspectionFlows {
+  /**
+   * Whether new connections are shown, as long as the annotation subnetes.io/renewed changes every minute.
+   */
+  readonly follow?: boolean;
+  /**
+   * How far back in the history the answer begins, in seconds.
+   */
+  readonly sinceSeconds?: number;
+  /**
+   * The namespace of a pod at one end.
+   */
+  readonly namespace?: string;
+  /**
+   * The name of that pod.
+   */
+  readonly pod?: string;
+  /**
+   * The labels of that pod, as kubectl -l takes them.
+   */
+  readonly selector?: string;
+  /**
+   * The Vpc of that pod.
+   */
+  readonly vpc?: string;
+  /**
+   * The port of the receiver or of its Service.
+   */
+  readonly port?: number;
+  /**
+   * What happened to the connection.
+   */
+  readonly verdict?: 'Allowed' | 'Dropped';
 }
 
 /**
@@ -2572,6 +2654,10 @@ export interface InspectionStatus {
    */
   readonly hops?: readonly InspectionHop[];
   /**
+   * The newest connections; a reader watches the object to get every batch.
+   */
+  readonly flows?: InspectionFlowsStatus;
+  /**
    * The object's rows, the first 500.
    */
   readonly rows?: readonly InspectionRow[];
@@ -2615,6 +2701,32 @@ export interface InspectionHop {
    * What happens to it there.
    */
   readonly does: string;
+}
+
+/**
+ * The newest connections; a reader watches the object to get every batch.
+ */
+export interface InspectionFlowsStatus {
+  /**
+   * The time from which on connections are shown; absent until the nodes are ready.
+   */
+  readonly since?: string;
+  /**
+   * The first 64 of the nodes that did not report at that time.
+   */
+  readonly silent?: readonly string[];
+  /**
+   * The number of connections so far, including the packets that were left out.
+   */
+  readonly total?: number;
+  /**
+   * The connections since the batch before, as JSON in gzip and base64.
+   */
+  readonly batch?: string;
+  /**
+   * Whether this is the last batch.
+   */
+  readonly complete?: boolean;
 }
 
 /**
@@ -2685,10 +2797,13 @@ export type NodeNames = Resource<'NodeNames', NodeNamesSpec, NodeNamesStatus>;
 /** The public keys with which other nodes encrypt to one node, written by the controller. */
 export type NodeKey = Resource<'NodeKey', NodeKeySpec, NodeKeyStatus>;
 
+/** The first packets of connections on one node, reported by its agent. The controller creates it while somebody watches flows. */
+export type NodeFlows = Resource<'NodeFlows', NodeFlowsSpec, NodeFlowsStatus>;
+
 /** The installation's settings; there is one, named default. */
 export type NetworkConfig = Resource<'NetworkConfig', NetworkConfigSpec, NetworkConfigStatus>;
 
-/** One question to the controller: what happens to a packet, or which rows an object has in OVN. The commands subnetes trace and subnetes northbound create it, and the controller deletes it after ten minutes. */
+/** One question to the controller: what happens to a packet, which rows an object has in OVN, or which connections begin. The commands subnetes trace, northbound and flows create it, and the controller deletes it ten minutes later, or a minute after the last reader of flows. */
 export type Inspection = Resource<'Inspection', InspectionSpec, InspectionStatus>;
 
 /** The type of each kind. */
@@ -2709,6 +2824,7 @@ export interface Kinds {
   readonly NodeNetwork: NodeNetwork;
   readonly NodeNames: NodeNames;
   readonly NodeKey: NodeKey;
+  readonly NodeFlows: NodeFlows;
   readonly NetworkConfig: NetworkConfig;
   readonly Inspection: Inspection;
 }

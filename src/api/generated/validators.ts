@@ -23742,8 +23742,255 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
   return errors === 0;
 }
 
-export const validateNetworkConfig = validate26;
+export const validateNodeFlows = validate26;
 const schema27 = {
+  $id: 'NodeFlows',
+  type: 'object',
+  required: ['spec'],
+  properties: {
+    apiVersion: { const: 'subnetes.io/v1alpha1' },
+    kind: { const: 'NodeFlows' },
+    metadata: { type: 'object' },
+    spec: {
+      type: 'object',
+      properties: { intervalMilliseconds: { type: 'integer', minimum: 100, maximum: 10000000 } },
+      required: ['intervalMilliseconds'],
+      additionalProperties: false,
+    },
+    status: { type: 'object' },
+  },
+  additionalProperties: false,
+};
+
+function validate26(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+  /*# sourceURL="NodeFlows" */
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == 'object' && !Array.isArray(data)) {
+    if (data.spec === undefined) {
+      const err0 = {
+        instancePath,
+        schemaPath: '#/required',
+        keyword: 'required',
+        params: { missingProperty: 'spec' },
+        message: "must have required property '" + 'spec' + "'",
+      };
+      if (vErrors === null) {
+        vErrors = [err0];
+      } else {
+        vErrors.push(err0);
+      }
+      errors++;
+    }
+    for (const key0 in data) {
+      if (!(key0 === 'apiVersion' || key0 === 'kind' || key0 === 'metadata' || key0 === 'spec' || key0 === 'status')) {
+        const err1 = {
+          instancePath,
+          schemaPath: '#/additionalProperties',
+          keyword: 'additionalProperties',
+          params: { additionalProperty: key0 },
+          message: 'must NOT have additional properties',
+        };
+        if (vErrors === null) {
+          vErrors = [err1];
+        } else {
+          vErrors.push(err1);
+        }
+        errors++;
+      }
+    }
+    if (data.apiVersion !== undefined) {
+      if ('subnetes.io/v1alpha1' !== data.apiVersion) {
+        const err2 = {
+          instancePath: instancePath + '/apiVersion',
+          schemaPath: '#/properties/apiVersion/const',
+          keyword: 'const',
+          params: { allowedValue: 'subnetes.io/v1alpha1' },
+          message: 'must be equal to constant',
+        };
+        if (vErrors === null) {
+          vErrors = [err2];
+        } else {
+          vErrors.push(err2);
+        }
+        errors++;
+      }
+    }
+    if (data.kind !== undefined) {
+      if ('NodeFlows' !== data.kind) {
+        const err3 = {
+          instancePath: instancePath + '/kind',
+          schemaPath: '#/properties/kind/const',
+          keyword: 'const',
+          params: { allowedValue: 'NodeFlows' },
+          message: 'must be equal to constant',
+        };
+        if (vErrors === null) {
+          vErrors = [err3];
+        } else {
+          vErrors.push(err3);
+        }
+        errors++;
+      }
+    }
+    if (data.metadata !== undefined) {
+      const data2 = data.metadata;
+      if (!(data2 && typeof data2 == 'object' && !Array.isArray(data2))) {
+        const err4 = {
+          instancePath: instancePath + '/metadata',
+          schemaPath: '#/properties/metadata/type',
+          keyword: 'type',
+          params: { type: 'object' },
+          message: 'must be object',
+        };
+        if (vErrors === null) {
+          vErrors = [err4];
+        } else {
+          vErrors.push(err4);
+        }
+        errors++;
+      }
+    }
+    if (data.spec !== undefined) {
+      const data3 = data.spec;
+      if (data3 && typeof data3 == 'object' && !Array.isArray(data3)) {
+        if (data3.intervalMilliseconds === undefined) {
+          const err5 = {
+            instancePath: instancePath + '/spec',
+            schemaPath: '#/properties/spec/required',
+            keyword: 'required',
+            params: { missingProperty: 'intervalMilliseconds' },
+            message: "must have required property '" + 'intervalMilliseconds' + "'",
+          };
+          if (vErrors === null) {
+            vErrors = [err5];
+          } else {
+            vErrors.push(err5);
+          }
+          errors++;
+        }
+        for (const key1 in data3) {
+          if (!(key1 === 'intervalMilliseconds')) {
+            const err6 = {
+              instancePath: instancePath + '/spec',
+              schemaPath: '#/properties/spec/additionalProperties',
+              keyword: 'additionalProperties',
+              params: { additionalProperty: key1 },
+              message: 'must NOT have additional properties',
+            };
+            if (vErrors === null) {
+              vErrors = [err6];
+            } else {
+              vErrors.push(err6);
+            }
+            errors++;
+          }
+        }
+        if (data3.intervalMilliseconds !== undefined) {
+          const data4 = data3.intervalMilliseconds;
+          if (!(typeof data4 == 'number' && !(data4 % 1) && !isNaN(data4) && isFinite(data4))) {
+            const err7 = {
+              instancePath: instancePath + '/spec/intervalMilliseconds',
+              schemaPath: '#/properties/spec/properties/intervalMilliseconds/type',
+              keyword: 'type',
+              params: { type: 'integer' },
+              message: 'must be integer',
+            };
+            if (vErrors === null) {
+              vErrors = [err7];
+            } else {
+              vErrors.push(err7);
+            }
+            errors++;
+          }
+          if (typeof data4 == 'number' && isFinite(data4)) {
+            if (data4 > 10000000 || isNaN(data4)) {
+              const err8 = {
+                instancePath: instancePath + '/spec/intervalMilliseconds',
+                schemaPath: '#/properties/spec/properties/intervalMilliseconds/maximum',
+                keyword: 'maximum',
+                params: { comparison: '<=', limit: 10000000 },
+                message: 'must be <= 10000000',
+              };
+              if (vErrors === null) {
+                vErrors = [err8];
+              } else {
+                vErrors.push(err8);
+              }
+              errors++;
+            }
+            if (data4 < 100 || isNaN(data4)) {
+              const err9 = {
+                instancePath: instancePath + '/spec/intervalMilliseconds',
+                schemaPath: '#/properties/spec/properties/intervalMilliseconds/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 100 },
+                message: 'must be >= 100',
+              };
+              if (vErrors === null) {
+                vErrors = [err9];
+              } else {
+                vErrors.push(err9);
+              }
+              errors++;
+            }
+          }
+        }
+      } else {
+        const err10 = {
+          instancePath: instancePath + '/spec',
+          schemaPath: '#/properties/spec/type',
+          keyword: 'type',
+          params: { type: 'object' },
+          message: 'must be object',
+        };
+        if (vErrors === null) {
+          vErrors = [err10];
+        } else {
+          vErrors.push(err10);
+        }
+        errors++;
+      }
+    }
+    if (data.status !== undefined) {
+      const data5 = data.status;
+      if (!(data5 && typeof data5 == 'object' && !Array.isArray(data5))) {
+        const err11 = {
+          instancePath: instancePath + '/status',
+          schemaPath: '#/properties/status/type',
+          keyword: 'type',
+          params: { type: 'object' },
+          message: 'must be object',
+        };
+        if (vErrors === null) {
+          vErrors = [err11];
+        } else {
+          vErrors.push(err11);
+        }
+        errors++;
+      }
+    }
+  } else {
+    const err12 = {
+      instancePath,
+      schemaPath: '#/type',
+      keyword: 'type',
+      params: { type: 'object' },
+      message: 'must be object',
+    };
+    if (vErrors === null) {
+      vErrors = [err12];
+    } else {
+      vErrors.push(err12);
+    }
+    errors++;
+  }
+  validate26.errors = vErrors;
+  return errors === 0;
+}
+
+export const validateNetworkConfig = validate27;
+const schema28 = {
   $id: 'NetworkConfig',
   type: 'object',
   required: ['spec'],
@@ -23787,6 +24034,7 @@ const schema27 = {
           required: ['service', 'retentionSeconds'],
           additionalProperties: false,
         },
+        flowHistoryMinutes: { type: 'integer', minimum: 1, maximum: 60 },
         bfd: {
           type: 'object',
           properties: {
@@ -23851,7 +24099,7 @@ const schema27 = {
   additionalProperties: false,
 };
 
-function validate26(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate27(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="NetworkConfig" */
   let vErrors = null;
   let errors = 0;
@@ -24049,7 +24297,7 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
           errors++;
         }
         for (const key1 in data3) {
-          if (!func2.call(schema27.properties.spec.properties, key1)) {
+          if (!func2.call(schema28.properties.spec.properties, key1)) {
             const err12 = {
               instancePath: instancePath + '/spec',
               schemaPath: '#/properties/spec/additionalProperties',
@@ -24087,7 +24335,7 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
               instancePath: instancePath + '/spec/encapsulation',
               schemaPath: '#/properties/spec/properties/encapsulation/enum',
               keyword: 'enum',
-              params: { allowedValues: schema27.properties.spec.properties.encapsulation.enum },
+              params: { allowedValues: schema28.properties.spec.properties.encapsulation.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -24120,7 +24368,7 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
               instancePath: instancePath + '/spec/encryption',
               schemaPath: '#/properties/spec/properties/encryption/enum',
               keyword: 'enum',
-              params: { allowedValues: schema27.properties.spec.properties.encryption.enum },
+              params: { allowedValues: schema28.properties.spec.properties.encryption.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -25022,31 +25270,31 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
-        if (data3.bfd !== undefined) {
-          const data26 = data3.bfd;
-          if (data26 && typeof data26 == 'object' && !Array.isArray(data26)) {
-            if (data26.minRxMilliseconds === undefined) {
-              const err70 = {
-                instancePath: instancePath + '/spec/bfd',
-                schemaPath: '#/properties/spec/properties/bfd/required',
-                keyword: 'required',
-                params: { missingProperty: 'minRxMilliseconds' },
-                message: "must have required property '" + 'minRxMilliseconds' + "'",
-              };
-              if (vErrors === null) {
-                vErrors = [err70];
-              } else {
-                vErrors.push(err70);
-              }
-              errors++;
+        if (data3.flowHistoryMinutes !== undefined) {
+          const data26 = data3.flowHistoryMinutes;
+          if (!(typeof data26 == 'number' && !(data26 % 1) && !isNaN(data26) && isFinite(data26))) {
+            const err70 = {
+              instancePath: instancePath + '/spec/flowHistoryMinutes',
+              schemaPath: '#/properties/spec/properties/flowHistoryMinutes/type',
+              keyword: 'type',
+              params: { type: 'integer' },
+              message: 'must be integer',
+            };
+            if (vErrors === null) {
+              vErrors = [err70];
+            } else {
+              vErrors.push(err70);
             }
-            if (data26.minTxMilliseconds === undefined) {
+            errors++;
+          }
+          if (typeof data26 == 'number' && isFinite(data26)) {
+            if (data26 > 60 || isNaN(data26)) {
               const err71 = {
-                instancePath: instancePath + '/spec/bfd',
-                schemaPath: '#/properties/spec/properties/bfd/required',
-                keyword: 'required',
-                params: { missingProperty: 'minTxMilliseconds' },
-                message: "must have required property '" + 'minTxMilliseconds' + "'",
+                instancePath: instancePath + '/spec/flowHistoryMinutes',
+                schemaPath: '#/properties/spec/properties/flowHistoryMinutes/maximum',
+                keyword: 'maximum',
+                params: { comparison: '<=', limit: 60 },
+                message: 'must be <= 60',
               };
               if (vErrors === null) {
                 vErrors = [err71];
@@ -25055,13 +25303,13 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data26.multiplier === undefined) {
+            if (data26 < 1 || isNaN(data26)) {
               const err72 = {
-                instancePath: instancePath + '/spec/bfd',
-                schemaPath: '#/properties/spec/properties/bfd/required',
-                keyword: 'required',
-                params: { missingProperty: 'multiplier' },
-                message: "must have required property '" + 'multiplier' + "'",
+                instancePath: instancePath + '/spec/flowHistoryMinutes',
+                schemaPath: '#/properties/spec/properties/flowHistoryMinutes/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 1 },
+                message: 'must be >= 1',
               };
               if (vErrors === null) {
                 vErrors = [err72];
@@ -25070,9 +25318,59 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            for (const key5 in data26) {
+          }
+        }
+        if (data3.bfd !== undefined) {
+          const data27 = data3.bfd;
+          if (data27 && typeof data27 == 'object' && !Array.isArray(data27)) {
+            if (data27.minRxMilliseconds === undefined) {
+              const err73 = {
+                instancePath: instancePath + '/spec/bfd',
+                schemaPath: '#/properties/spec/properties/bfd/required',
+                keyword: 'required',
+                params: { missingProperty: 'minRxMilliseconds' },
+                message: "must have required property '" + 'minRxMilliseconds' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err73];
+              } else {
+                vErrors.push(err73);
+              }
+              errors++;
+            }
+            if (data27.minTxMilliseconds === undefined) {
+              const err74 = {
+                instancePath: instancePath + '/spec/bfd',
+                schemaPath: '#/properties/spec/properties/bfd/required',
+                keyword: 'required',
+                params: { missingProperty: 'minTxMilliseconds' },
+                message: "must have required property '" + 'minTxMilliseconds' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err74];
+              } else {
+                vErrors.push(err74);
+              }
+              errors++;
+            }
+            if (data27.multiplier === undefined) {
+              const err75 = {
+                instancePath: instancePath + '/spec/bfd',
+                schemaPath: '#/properties/spec/properties/bfd/required',
+                keyword: 'required',
+                params: { missingProperty: 'multiplier' },
+                message: "must have required property '" + 'multiplier' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err75];
+              } else {
+                vErrors.push(err75);
+              }
+              errors++;
+            }
+            for (const key5 in data27) {
               if (!(key5 === 'minRxMilliseconds' || key5 === 'minTxMilliseconds' || key5 === 'multiplier')) {
-                const err73 = {
+                const err76 = {
                   instancePath: instancePath + '/spec/bfd',
                   schemaPath: '#/properties/spec/properties/bfd/additionalProperties',
                   keyword: 'additionalProperties',
@@ -25080,69 +25378,19 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err73];
+                  vErrors = [err76];
                 } else {
-                  vErrors.push(err73);
+                  vErrors.push(err76);
                 }
                 errors++;
               }
             }
-            if (data26.minRxMilliseconds !== undefined) {
-              const data27 = data26.minRxMilliseconds;
-              if (!(typeof data27 == 'number' && !(data27 % 1) && !isNaN(data27) && isFinite(data27))) {
-                const err74 = {
-                  instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
-                  schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/type',
-                  keyword: 'type',
-                  params: { type: 'integer' },
-                  message: 'must be integer',
-                };
-                if (vErrors === null) {
-                  vErrors = [err74];
-                } else {
-                  vErrors.push(err74);
-                }
-                errors++;
-              }
-              if (typeof data27 == 'number' && isFinite(data27)) {
-                if (data27 > 60000 || isNaN(data27)) {
-                  const err75 = {
-                    instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/maximum',
-                    keyword: 'maximum',
-                    params: { comparison: '<=', limit: 60000 },
-                    message: 'must be <= 60000',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err75];
-                  } else {
-                    vErrors.push(err75);
-                  }
-                  errors++;
-                }
-                if (data27 < 100 || isNaN(data27)) {
-                  const err76 = {
-                    instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/minimum',
-                    keyword: 'minimum',
-                    params: { comparison: '>=', limit: 100 },
-                    message: 'must be >= 100',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err76];
-                  } else {
-                    vErrors.push(err76);
-                  }
-                  errors++;
-                }
-              }
-            }
-            if (data26.minTxMilliseconds !== undefined) {
-              const data28 = data26.minTxMilliseconds;
+            if (data27.minRxMilliseconds !== undefined) {
+              const data28 = data27.minRxMilliseconds;
               if (!(typeof data28 == 'number' && !(data28 % 1) && !isNaN(data28) && isFinite(data28))) {
                 const err77 = {
-                  instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                  schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/type',
+                  instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
+                  schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/type',
                   keyword: 'type',
                   params: { type: 'integer' },
                   message: 'must be integer',
@@ -25157,8 +25405,8 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
               if (typeof data28 == 'number' && isFinite(data28)) {
                 if (data28 > 60000 || isNaN(data28)) {
                   const err78 = {
-                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/maximum',
+                    instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/maximum',
                     keyword: 'maximum',
                     params: { comparison: '<=', limit: 60000 },
                     message: 'must be <= 60000',
@@ -25172,8 +25420,8 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                 }
                 if (data28 < 100 || isNaN(data28)) {
                   const err79 = {
-                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/minimum',
+                    instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/minimum',
                     keyword: 'minimum',
                     params: { comparison: '>=', limit: 100 },
                     message: 'must be >= 100',
@@ -25187,12 +25435,12 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                 }
               }
             }
-            if (data26.multiplier !== undefined) {
-              const data29 = data26.multiplier;
+            if (data27.minTxMilliseconds !== undefined) {
+              const data29 = data27.minTxMilliseconds;
               if (!(typeof data29 == 'number' && !(data29 % 1) && !isNaN(data29) && isFinite(data29))) {
                 const err80 = {
-                  instancePath: instancePath + '/spec/bfd/multiplier',
-                  schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/type',
+                  instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                  schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/type',
                   keyword: 'type',
                   params: { type: 'integer' },
                   message: 'must be integer',
@@ -25205,13 +25453,13 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
               if (typeof data29 == 'number' && isFinite(data29)) {
-                if (data29 > 20 || isNaN(data29)) {
+                if (data29 > 60000 || isNaN(data29)) {
                   const err81 = {
-                    instancePath: instancePath + '/spec/bfd/multiplier',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/maximum',
+                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/maximum',
                     keyword: 'maximum',
-                    params: { comparison: '<=', limit: 20 },
-                    message: 'must be <= 20',
+                    params: { comparison: '<=', limit: 60000 },
+                    message: 'must be <= 60000',
                   };
                   if (vErrors === null) {
                     vErrors = [err81];
@@ -25220,13 +25468,13 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data29 < 2 || isNaN(data29)) {
+                if (data29 < 100 || isNaN(data29)) {
                   const err82 = {
-                    instancePath: instancePath + '/spec/bfd/multiplier',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/minimum',
+                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/minimum',
                     keyword: 'minimum',
-                    params: { comparison: '>=', limit: 2 },
-                    message: 'must be >= 2',
+                    params: { comparison: '>=', limit: 100 },
+                    message: 'must be >= 100',
                   };
                   if (vErrors === null) {
                     vErrors = [err82];
@@ -25237,8 +25485,58 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                 }
               }
             }
+            if (data27.multiplier !== undefined) {
+              const data30 = data27.multiplier;
+              if (!(typeof data30 == 'number' && !(data30 % 1) && !isNaN(data30) && isFinite(data30))) {
+                const err83 = {
+                  instancePath: instancePath + '/spec/bfd/multiplier',
+                  schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err83];
+                } else {
+                  vErrors.push(err83);
+                }
+                errors++;
+              }
+              if (typeof data30 == 'number' && isFinite(data30)) {
+                if (data30 > 20 || isNaN(data30)) {
+                  const err84 = {
+                    instancePath: instancePath + '/spec/bfd/multiplier',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 20 },
+                    message: 'must be <= 20',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err84];
+                  } else {
+                    vErrors.push(err84);
+                  }
+                  errors++;
+                }
+                if (data30 < 2 || isNaN(data30)) {
+                  const err85 = {
+                    instancePath: instancePath + '/spec/bfd/multiplier',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 2 },
+                    message: 'must be >= 2',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err85];
+                  } else {
+                    vErrors.push(err85);
+                  }
+                  errors++;
+                }
+              }
+            }
           } else {
-            const err83 = {
+            const err86 = {
               instancePath: instancePath + '/spec/bfd',
               schemaPath: '#/properties/spec/properties/bfd/type',
               keyword: 'type',
@@ -25246,18 +25544,18 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err83];
+              vErrors = [err86];
             } else {
-              vErrors.push(err83);
+              vErrors.push(err86);
             }
             errors++;
           }
         }
         if (data3.mirroring !== undefined) {
-          const data30 = data3.mirroring;
-          if (data30 && typeof data30 == 'object' && !Array.isArray(data30)) {
-            if (data30.nodeInterfaces === undefined) {
-              const err84 = {
+          const data31 = data3.mirroring;
+          if (data31 && typeof data31 == 'object' && !Array.isArray(data31)) {
+            if (data31.nodeInterfaces === undefined) {
+              const err87 = {
                 instancePath: instancePath + '/spec/mirroring',
                 schemaPath: '#/properties/spec/properties/mirroring/required',
                 keyword: 'required',
@@ -25265,15 +25563,15 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'nodeInterfaces' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err84];
+                vErrors = [err87];
               } else {
-                vErrors.push(err84);
+                vErrors.push(err87);
               }
               errors++;
             }
-            for (const key6 in data30) {
+            for (const key6 in data31) {
               if (!(key6 === 'nodeInterfaces' || key6 === 'collectors' || key6 === 'namespaceSelector')) {
-                const err85 = {
+                const err88 = {
                   instancePath: instancePath + '/spec/mirroring',
                   schemaPath: '#/properties/spec/properties/mirroring/additionalProperties',
                   keyword: 'additionalProperties',
@@ -25281,17 +25579,17 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err85];
+                  vErrors = [err88];
                 } else {
-                  vErrors.push(err85);
+                  vErrors.push(err88);
                 }
                 errors++;
               }
             }
-            if (data30.nodeInterfaces !== undefined) {
-              const data31 = data30.nodeInterfaces;
-              if (typeof data31 !== 'string') {
-                const err86 = {
+            if (data31.nodeInterfaces !== undefined) {
+              const data32 = data31.nodeInterfaces;
+              if (typeof data32 !== 'string') {
+                const err89 = {
                   instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/type',
                   keyword: 'type',
@@ -25299,35 +25597,35 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err86];
+                  vErrors = [err89];
                 } else {
-                  vErrors.push(err86);
+                  vErrors.push(err89);
                 }
                 errors++;
               }
-              if (!(data31 === 'Allowed' || data31 === 'Denied')) {
-                const err87 = {
+              if (!(data32 === 'Allowed' || data32 === 'Denied')) {
+                const err90 = {
                   instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/enum',
                   keyword: 'enum',
                   params: {
-                    allowedValues: schema27.properties.spec.properties.mirroring.properties.nodeInterfaces.enum,
+                    allowedValues: schema28.properties.spec.properties.mirroring.properties.nodeInterfaces.enum,
                   },
                   message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
-                  vErrors = [err87];
+                  vErrors = [err90];
                 } else {
-                  vErrors.push(err87);
+                  vErrors.push(err90);
                 }
                 errors++;
               }
             }
-            if (data30.collectors !== undefined) {
-              const data32 = data30.collectors;
-              if (Array.isArray(data32)) {
-                if (data32.length > 32) {
-                  const err88 = {
+            if (data31.collectors !== undefined) {
+              const data33 = data31.collectors;
+              if (Array.isArray(data33)) {
+                if (data33.length > 32) {
+                  const err91 = {
                     instancePath: instancePath + '/spec/mirroring/collectors',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/maxItems',
                     keyword: 'maxItems',
@@ -25335,18 +25633,18 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 32 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err88];
+                    vErrors = [err91];
                   } else {
-                    vErrors.push(err88);
+                    vErrors.push(err91);
                   }
                   errors++;
                 }
-                const len5 = data32.length;
+                const len5 = data33.length;
                 for (let i5 = 0; i5 < len5; i5++) {
-                  const data33 = data32[i5];
-                  if (typeof data33 === 'string') {
-                    if (data33.length > 64) {
-                      const err89 = {
+                  const data34 = data33[i5];
+                  if (typeof data34 === 'string') {
+                    if (data34.length > 64) {
+                      const err92 = {
                         instancePath: instancePath + '/spec/mirroring/collectors/' + i5,
                         schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/items/maxLength',
                         keyword: 'maxLength',
@@ -25354,85 +25652,19 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 64 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err89];
+                        vErrors = [err92];
                       } else {
-                        vErrors.push(err89);
+                        vErrors.push(err92);
                       }
                       errors++;
                     }
                   } else {
-                    const err90 = {
+                    const err93 = {
                       instancePath: instancePath + '/spec/mirroring/collectors/' + i5,
                       schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/items/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err90];
-                    } else {
-                      vErrors.push(err90);
-                    }
-                    errors++;
-                  }
-                }
-                let i6 = data32.length;
-                let j0;
-                if (i6 > 1) {
-                  const indices0 = {};
-                  for (; i6--; ) {
-                    const item0 = data32[i6];
-                    if (typeof item0 !== 'string') {
-                      continue;
-                    }
-                    if (typeof indices0[item0] == 'number') {
-                      j0 = indices0[item0];
-                      const err91 = {
-                        instancePath: instancePath + '/spec/mirroring/collectors',
-                        schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/uniqueItems',
-                        keyword: 'uniqueItems',
-                        params: { i: i6, j: j0 },
-                        message: 'must NOT have duplicate items (items ## ' + j0 + ' and ' + i6 + ' are identical)',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err91];
-                      } else {
-                        vErrors.push(err91);
-                      }
-                      errors++;
-                      break;
-                    }
-                    indices0[item0] = i6;
-                  }
-                }
-              } else {
-                const err92 = {
-                  instancePath: instancePath + '/spec/mirroring/collectors',
-                  schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/type',
-                  keyword: 'type',
-                  params: { type: 'array' },
-                  message: 'must be array',
-                };
-                if (vErrors === null) {
-                  vErrors = [err92];
-                } else {
-                  vErrors.push(err92);
-                }
-                errors++;
-              }
-            }
-            if (data30.namespaceSelector !== undefined) {
-              const data34 = data30.namespaceSelector;
-              if (data34 && typeof data34 == 'object' && !Array.isArray(data34)) {
-                for (const key7 in data34) {
-                  if (!(key7 === 'matchLabels' || key7 === 'matchExpressions')) {
-                    const err93 = {
-                      instancePath: instancePath + '/spec/mirroring/namespaceSelector',
-                      schemaPath:
-                        '#/properties/spec/properties/mirroring/properties/namespaceSelector/additionalProperties',
-                      keyword: 'additionalProperties',
-                      params: { additionalProperty: key7 },
-                      message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
                       vErrors = [err93];
@@ -25442,11 +25674,77 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data34.matchLabels !== undefined) {
-                  const data35 = data34.matchLabels;
-                  if (data35 && typeof data35 == 'object' && !Array.isArray(data35)) {
-                    if (Object.keys(data35).length > 32) {
+                let i6 = data33.length;
+                let j0;
+                if (i6 > 1) {
+                  const indices0 = {};
+                  for (; i6--; ) {
+                    const item0 = data33[i6];
+                    if (typeof item0 !== 'string') {
+                      continue;
+                    }
+                    if (typeof indices0[item0] == 'number') {
+                      j0 = indices0[item0];
                       const err94 = {
+                        instancePath: instancePath + '/spec/mirroring/collectors',
+                        schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/uniqueItems',
+                        keyword: 'uniqueItems',
+                        params: { i: i6, j: j0 },
+                        message: 'must NOT have duplicate items (items ## ' + j0 + ' and ' + i6 + ' are identical)',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err94];
+                      } else {
+                        vErrors.push(err94);
+                      }
+                      errors++;
+                      break;
+                    }
+                    indices0[item0] = i6;
+                  }
+                }
+              } else {
+                const err95 = {
+                  instancePath: instancePath + '/spec/mirroring/collectors',
+                  schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/type',
+                  keyword: 'type',
+                  params: { type: 'array' },
+                  message: 'must be array',
+                };
+                if (vErrors === null) {
+                  vErrors = [err95];
+                } else {
+                  vErrors.push(err95);
+                }
+                errors++;
+              }
+            }
+            if (data31.namespaceSelector !== undefined) {
+              const data35 = data31.namespaceSelector;
+              if (data35 && typeof data35 == 'object' && !Array.isArray(data35)) {
+                for (const key7 in data35) {
+                  if (!(key7 === 'matchLabels' || key7 === 'matchExpressions')) {
+                    const err96 = {
+                      instancePath: instancePath + '/spec/mirroring/namespaceSelector',
+                      schemaPath:
+                        '#/properties/spec/properties/mirroring/properties/namespaceSelector/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key7 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err96];
+                    } else {
+                      vErrors.push(err96);
+                    }
+                    errors++;
+                  }
+                }
+                if (data35.matchLabels !== undefined) {
+                  const data36 = data35.matchLabels;
+                  if (data36 && typeof data36 == 'object' && !Array.isArray(data36)) {
+                    if (Object.keys(data36).length > 32) {
+                      const err97 = {
                         instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchLabels',
                         schemaPath:
                           '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/maxProperties',
@@ -25455,17 +25753,17 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 32 properties',
                       };
                       if (vErrors === null) {
-                        vErrors = [err94];
+                        vErrors = [err97];
                       } else {
-                        vErrors.push(err94);
+                        vErrors.push(err97);
                       }
                       errors++;
                     }
-                    for (const key8 in data35) {
-                      const data36 = data35[key8];
-                      if (typeof data36 === 'string') {
-                        if (data36.length > 63) {
-                          const err95 = {
+                    for (const key8 in data36) {
+                      const data37 = data36[key8];
+                      if (typeof data37 === 'string') {
+                        if (data37.length > 63) {
+                          const err98 = {
                             instancePath:
                               instancePath +
                               '/spec/mirroring/namespaceSelector/matchLabels/' +
@@ -25477,14 +25775,14 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 63 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err95];
+                            vErrors = [err98];
                           } else {
-                            vErrors.push(err95);
+                            vErrors.push(err98);
                           }
                           errors++;
                         }
                       } else {
-                        const err96 = {
+                        const err99 = {
                           instancePath:
                             instancePath +
                             '/spec/mirroring/namespaceSelector/matchLabels/' +
@@ -25496,15 +25794,15 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be string',
                         };
                         if (vErrors === null) {
-                          vErrors = [err96];
+                          vErrors = [err99];
                         } else {
-                          vErrors.push(err96);
+                          vErrors.push(err99);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err97 = {
+                    const err100 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchLabels',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/type',
@@ -25513,18 +25811,18 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err97];
+                      vErrors = [err100];
                     } else {
-                      vErrors.push(err97);
+                      vErrors.push(err100);
                     }
                     errors++;
                   }
                 }
-                if (data34.matchExpressions !== undefined) {
-                  const data37 = data34.matchExpressions;
-                  if (Array.isArray(data37)) {
-                    if (data37.length > 16) {
-                      const err98 = {
+                if (data35.matchExpressions !== undefined) {
+                  const data38 = data35.matchExpressions;
+                  if (Array.isArray(data38)) {
+                    if (data38.length > 16) {
+                      const err101 = {
                         instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions',
                         schemaPath:
                           '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/maxItems',
@@ -25533,18 +25831,18 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 16 items',
                       };
                       if (vErrors === null) {
-                        vErrors = [err98];
+                        vErrors = [err101];
                       } else {
-                        vErrors.push(err98);
+                        vErrors.push(err101);
                       }
                       errors++;
                     }
-                    const len6 = data37.length;
+                    const len6 = data38.length;
                     for (let i7 = 0; i7 < len6; i7++) {
-                      const data38 = data37[i7];
-                      if (data38 && typeof data38 == 'object' && !Array.isArray(data38)) {
-                        if (data38.key === undefined) {
-                          const err99 = {
+                      const data39 = data38[i7];
+                      if (data39 && typeof data39 == 'object' && !Array.isArray(data39)) {
+                        if (data39.key === undefined) {
+                          const err102 = {
                             instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i7,
                             schemaPath:
                               '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/required',
@@ -25553,14 +25851,14 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                             message: "must have required property '" + 'key' + "'",
                           };
                           if (vErrors === null) {
-                            vErrors = [err99];
+                            vErrors = [err102];
                           } else {
-                            vErrors.push(err99);
+                            vErrors.push(err102);
                           }
                           errors++;
                         }
-                        if (data38.operator === undefined) {
-                          const err100 = {
+                        if (data39.operator === undefined) {
+                          const err103 = {
                             instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i7,
                             schemaPath:
                               '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/required',
@@ -25569,15 +25867,15 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                             message: "must have required property '" + 'operator' + "'",
                           };
                           if (vErrors === null) {
-                            vErrors = [err100];
+                            vErrors = [err103];
                           } else {
-                            vErrors.push(err100);
+                            vErrors.push(err103);
                           }
                           errors++;
                         }
-                        for (const key9 in data38) {
+                        for (const key9 in data39) {
                           if (!(key9 === 'key' || key9 === 'operator' || key9 === 'values')) {
-                            const err101 = {
+                            const err104 = {
                               instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i7,
                               schemaPath:
                                 '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/additionalProperties',
@@ -25586,18 +25884,18 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must NOT have additional properties',
                             };
                             if (vErrors === null) {
-                              vErrors = [err101];
+                              vErrors = [err104];
                             } else {
-                              vErrors.push(err101);
+                              vErrors.push(err104);
                             }
                             errors++;
                           }
                         }
-                        if (data38.key !== undefined) {
-                          const data39 = data38.key;
-                          if (typeof data39 === 'string') {
-                            if (data39.length > 317) {
-                              const err102 = {
+                        if (data39.key !== undefined) {
+                          const data40 = data39.key;
+                          if (typeof data40 === 'string') {
+                            if (data40.length > 317) {
+                              const err105 = {
                                 instancePath:
                                   instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i7 + '/key',
                                 schemaPath:
@@ -25607,14 +25905,14 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 317 characters',
                               };
                               if (vErrors === null) {
-                                vErrors = [err102];
+                                vErrors = [err105];
                               } else {
-                                vErrors.push(err102);
+                                vErrors.push(err105);
                               }
                               errors++;
                             }
                           } else {
-                            const err103 = {
+                            const err106 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i7 + '/key',
                               schemaPath:
@@ -25624,17 +25922,17 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err103];
+                              vErrors = [err106];
                             } else {
-                              vErrors.push(err103);
+                              vErrors.push(err106);
                             }
                             errors++;
                           }
                         }
-                        if (data38.operator !== undefined) {
-                          const data40 = data38.operator;
-                          if (typeof data40 !== 'string') {
-                            const err104 = {
+                        if (data39.operator !== undefined) {
+                          const data41 = data39.operator;
+                          if (typeof data41 !== 'string') {
+                            const err107 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i7 + '/operator',
                               schemaPath:
@@ -25644,16 +25942,16 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err104];
+                              vErrors = [err107];
                             } else {
-                              vErrors.push(err104);
+                              vErrors.push(err107);
                             }
                             errors++;
                           }
                           if (
-                            !(data40 === 'In' || data40 === 'NotIn' || data40 === 'Exists' || data40 === 'DoesNotExist')
+                            !(data41 === 'In' || data41 === 'NotIn' || data41 === 'Exists' || data41 === 'DoesNotExist')
                           ) {
-                            const err105 = {
+                            const err108 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i7 + '/operator',
                               schemaPath:
@@ -25661,24 +25959,24 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                               keyword: 'enum',
                               params: {
                                 allowedValues:
-                                  schema27.properties.spec.properties.mirroring.properties.namespaceSelector.properties
+                                  schema28.properties.spec.properties.mirroring.properties.namespaceSelector.properties
                                     .matchExpressions.items.properties.operator.enum,
                               },
                               message: 'must be equal to one of the allowed values',
                             };
                             if (vErrors === null) {
-                              vErrors = [err105];
+                              vErrors = [err108];
                             } else {
-                              vErrors.push(err105);
+                              vErrors.push(err108);
                             }
                             errors++;
                           }
                         }
-                        if (data38.values !== undefined) {
-                          const data41 = data38.values;
-                          if (Array.isArray(data41)) {
-                            if (data41.length > 32) {
-                              const err106 = {
+                        if (data39.values !== undefined) {
+                          const data42 = data39.values;
+                          if (Array.isArray(data42)) {
+                            if (data42.length > 32) {
+                              const err109 = {
                                 instancePath:
                                   instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i7 + '/values',
                                 schemaPath:
@@ -25688,18 +25986,18 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 32 items',
                               };
                               if (vErrors === null) {
-                                vErrors = [err106];
+                                vErrors = [err109];
                               } else {
-                                vErrors.push(err106);
+                                vErrors.push(err109);
                               }
                               errors++;
                             }
-                            const len7 = data41.length;
+                            const len7 = data42.length;
                             for (let i8 = 0; i8 < len7; i8++) {
-                              const data42 = data41[i8];
-                              if (typeof data42 === 'string') {
-                                if (data42.length > 63) {
-                                  const err107 = {
+                              const data43 = data42[i8];
+                              if (typeof data43 === 'string') {
+                                if (data43.length > 63) {
+                                  const err110 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/mirroring/namespaceSelector/matchExpressions/' +
@@ -25713,14 +26011,14 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 63 characters',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err107];
+                                    vErrors = [err110];
                                   } else {
-                                    vErrors.push(err107);
+                                    vErrors.push(err110);
                                   }
                                   errors++;
                                 }
                               } else {
-                                const err108 = {
+                                const err111 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/mirroring/namespaceSelector/matchExpressions/' +
@@ -25734,15 +26032,15 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err108];
+                                  vErrors = [err111];
                                 } else {
-                                  vErrors.push(err108);
+                                  vErrors.push(err111);
                                 }
                                 errors++;
                               }
                             }
                           } else {
-                            const err109 = {
+                            const err112 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i7 + '/values',
                               schemaPath:
@@ -25752,15 +26050,15 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be array',
                             };
                             if (vErrors === null) {
-                              vErrors = [err109];
+                              vErrors = [err112];
                             } else {
-                              vErrors.push(err109);
+                              vErrors.push(err112);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err110 = {
+                        const err113 = {
                           instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i7,
                           schemaPath:
                             '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/type',
@@ -25769,15 +26067,15 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be object',
                         };
                         if (vErrors === null) {
-                          vErrors = [err110];
+                          vErrors = [err113];
                         } else {
-                          vErrors.push(err110);
+                          vErrors.push(err113);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err111 = {
+                    const err114 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/type',
@@ -25786,15 +26084,15 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be array',
                     };
                     if (vErrors === null) {
-                      vErrors = [err111];
+                      vErrors = [err114];
                     } else {
-                      vErrors.push(err111);
+                      vErrors.push(err114);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err112 = {
+                const err115 = {
                   instancePath: instancePath + '/spec/mirroring/namespaceSelector',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/namespaceSelector/type',
                   keyword: 'type',
@@ -25802,15 +26100,15 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err112];
+                  vErrors = [err115];
                 } else {
-                  vErrors.push(err112);
+                  vErrors.push(err115);
                 }
                 errors++;
               }
             }
           } else {
-            const err113 = {
+            const err116 = {
               instancePath: instancePath + '/spec/mirroring',
               schemaPath: '#/properties/spec/properties/mirroring/type',
               keyword: 'type',
@@ -25818,19 +26116,19 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err113];
+              vErrors = [err116];
             } else {
-              vErrors.push(err113);
+              vErrors.push(err116);
             }
             errors++;
           }
         }
         if (data3.database !== undefined) {
-          const data43 = data3.database;
-          if (data43 && typeof data43 == 'object' && !Array.isArray(data43)) {
-            for (const key10 in data43) {
+          const data44 = data3.database;
+          if (data44 && typeof data44 == 'object' && !Array.isArray(data44)) {
+            for (const key10 in data44) {
               if (!(key10 === 'northbound' || key10 === 'southbound' || key10 === 'tlsSecret')) {
-                const err114 = {
+                const err117 = {
                   instancePath: instancePath + '/spec/database',
                   schemaPath: '#/properties/spec/properties/database/additionalProperties',
                   keyword: 'additionalProperties',
@@ -25838,18 +26136,18 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err114];
+                  vErrors = [err117];
                 } else {
-                  vErrors.push(err114);
+                  vErrors.push(err117);
                 }
                 errors++;
               }
             }
-            if (data43.northbound !== undefined) {
-              const data44 = data43.northbound;
-              if (Array.isArray(data44)) {
-                if (data44.length > 5) {
-                  const err115 = {
+            if (data44.northbound !== undefined) {
+              const data45 = data44.northbound;
+              if (Array.isArray(data45)) {
+                if (data45.length > 5) {
+                  const err118 = {
                     instancePath: instancePath + '/spec/database/northbound',
                     schemaPath: '#/properties/spec/properties/database/properties/northbound/maxItems',
                     keyword: 'maxItems',
@@ -25857,14 +26155,14 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 5 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err115];
+                    vErrors = [err118];
                   } else {
-                    vErrors.push(err115);
+                    vErrors.push(err118);
                   }
                   errors++;
                 }
-                if (data44.length < 1) {
-                  const err116 = {
+                if (data45.length < 1) {
+                  const err119 = {
                     instancePath: instancePath + '/spec/database/northbound',
                     schemaPath: '#/properties/spec/properties/database/properties/northbound/minItems',
                     keyword: 'minItems',
@@ -25872,18 +26170,18 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err116];
+                    vErrors = [err119];
                   } else {
-                    vErrors.push(err116);
+                    vErrors.push(err119);
                   }
                   errors++;
                 }
-                const len8 = data44.length;
+                const len8 = data45.length;
                 for (let i9 = 0; i9 < len8; i9++) {
-                  const data45 = data44[i9];
-                  if (typeof data45 === 'string') {
-                    if (data45.length > 253) {
-                      const err117 = {
+                  const data46 = data45[i9];
+                  if (typeof data46 === 'string') {
+                    if (data46.length > 253) {
+                      const err120 = {
                         instancePath: instancePath + '/spec/database/northbound/' + i9,
                         schemaPath: '#/properties/spec/properties/database/properties/northbound/items/maxLength',
                         keyword: 'maxLength',
@@ -25891,14 +26189,14 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 253 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err117];
+                        vErrors = [err120];
                       } else {
-                        vErrors.push(err117);
+                        vErrors.push(err120);
                       }
                       errors++;
                     }
                   } else {
-                    const err118 = {
+                    const err121 = {
                       instancePath: instancePath + '/spec/database/northbound/' + i9,
                       schemaPath: '#/properties/spec/properties/database/properties/northbound/items/type',
                       keyword: 'type',
@@ -25906,15 +26204,15 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err118];
+                      vErrors = [err121];
                     } else {
-                      vErrors.push(err118);
+                      vErrors.push(err121);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err119 = {
+                const err122 = {
                   instancePath: instancePath + '/spec/database/northbound',
                   schemaPath: '#/properties/spec/properties/database/properties/northbound/type',
                   keyword: 'type',
@@ -25922,18 +26220,18 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err119];
+                  vErrors = [err122];
                 } else {
-                  vErrors.push(err119);
+                  vErrors.push(err122);
                 }
                 errors++;
               }
             }
-            if (data43.southbound !== undefined) {
-              const data46 = data43.southbound;
-              if (Array.isArray(data46)) {
-                if (data46.length > 5) {
-                  const err120 = {
+            if (data44.southbound !== undefined) {
+              const data47 = data44.southbound;
+              if (Array.isArray(data47)) {
+                if (data47.length > 5) {
+                  const err123 = {
                     instancePath: instancePath + '/spec/database/southbound',
                     schemaPath: '#/properties/spec/properties/database/properties/southbound/maxItems',
                     keyword: 'maxItems',
@@ -25941,14 +26239,14 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 5 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err120];
+                    vErrors = [err123];
                   } else {
-                    vErrors.push(err120);
+                    vErrors.push(err123);
                   }
                   errors++;
                 }
-                if (data46.length < 1) {
-                  const err121 = {
+                if (data47.length < 1) {
+                  const err124 = {
                     instancePath: instancePath + '/spec/database/southbound',
                     schemaPath: '#/properties/spec/properties/database/properties/southbound/minItems',
                     keyword: 'minItems',
@@ -25956,18 +26254,18 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err121];
+                    vErrors = [err124];
                   } else {
-                    vErrors.push(err121);
+                    vErrors.push(err124);
                   }
                   errors++;
                 }
-                const len9 = data46.length;
+                const len9 = data47.length;
                 for (let i10 = 0; i10 < len9; i10++) {
-                  const data47 = data46[i10];
-                  if (typeof data47 === 'string') {
-                    if (data47.length > 253) {
-                      const err122 = {
+                  const data48 = data47[i10];
+                  if (typeof data48 === 'string') {
+                    if (data48.length > 253) {
+                      const err125 = {
                         instancePath: instancePath + '/spec/database/southbound/' + i10,
                         schemaPath: '#/properties/spec/properties/database/properties/southbound/items/maxLength',
                         keyword: 'maxLength',
@@ -25975,14 +26273,14 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 253 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err122];
+                        vErrors = [err125];
                       } else {
-                        vErrors.push(err122);
+                        vErrors.push(err125);
                       }
                       errors++;
                     }
                   } else {
-                    const err123 = {
+                    const err126 = {
                       instancePath: instancePath + '/spec/database/southbound/' + i10,
                       schemaPath: '#/properties/spec/properties/database/properties/southbound/items/type',
                       keyword: 'type',
@@ -25990,15 +26288,15 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err123];
+                      vErrors = [err126];
                     } else {
-                      vErrors.push(err123);
+                      vErrors.push(err126);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err124 = {
+                const err127 = {
                   instancePath: instancePath + '/spec/database/southbound',
                   schemaPath: '#/properties/spec/properties/database/properties/southbound/type',
                   keyword: 'type',
@@ -26006,18 +26304,18 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err124];
+                  vErrors = [err127];
                 } else {
-                  vErrors.push(err124);
+                  vErrors.push(err127);
                 }
                 errors++;
               }
             }
-            if (data43.tlsSecret !== undefined) {
-              const data48 = data43.tlsSecret;
-              if (typeof data48 === 'string') {
-                if (data48.length > 253) {
-                  const err125 = {
+            if (data44.tlsSecret !== undefined) {
+              const data49 = data44.tlsSecret;
+              if (typeof data49 === 'string') {
+                if (data49.length > 253) {
+                  const err128 = {
                     instancePath: instancePath + '/spec/database/tlsSecret',
                     schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/maxLength',
                     keyword: 'maxLength',
@@ -26025,14 +26323,14 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 253 characters',
                   };
                   if (vErrors === null) {
-                    vErrors = [err125];
+                    vErrors = [err128];
                   } else {
-                    vErrors.push(err125);
+                    vErrors.push(err128);
                   }
                   errors++;
                 }
               } else {
-                const err126 = {
+                const err129 = {
                   instancePath: instancePath + '/spec/database/tlsSecret',
                   schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/type',
                   keyword: 'type',
@@ -26040,15 +26338,15 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err126];
+                  vErrors = [err129];
                 } else {
-                  vErrors.push(err126);
+                  vErrors.push(err129);
                 }
                 errors++;
               }
             }
           } else {
-            const err127 = {
+            const err130 = {
               instancePath: instancePath + '/spec/database',
               schemaPath: '#/properties/spec/properties/database/type',
               keyword: 'type',
@@ -26056,15 +26354,15 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err127];
+              vErrors = [err130];
             } else {
-              vErrors.push(err127);
+              vErrors.push(err130);
             }
             errors++;
           }
         }
       } else {
-        const err128 = {
+        const err131 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -26072,17 +26370,17 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err128];
+          vErrors = [err131];
         } else {
-          vErrors.push(err128);
+          vErrors.push(err131);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data49 = data.status;
-      if (!(data49 && typeof data49 == 'object' && !Array.isArray(data49))) {
-        const err129 = {
+      const data50 = data.status;
+      if (!(data50 && typeof data50 == 'object' && !Array.isArray(data50))) {
+        const err132 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -26090,15 +26388,15 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err129];
+          vErrors = [err132];
         } else {
-          vErrors.push(err129);
+          vErrors.push(err132);
         }
         errors++;
       }
     }
   } else {
-    const err130 = {
+    const err133 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -26106,18 +26404,18 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err130];
+      vErrors = [err133];
     } else {
-      vErrors.push(err130);
+      vErrors.push(err133);
     }
     errors++;
   }
-  validate26.errors = vErrors;
+  validate27.errors = vErrors;
   return errors === 0;
 }
 
-export const validateInspection = validate27;
-const schema28 = {
+export const validateInspection = validate28;
+const schema29 = {
   $id: 'Inspection',
   type: 'object',
   required: ['spec'],
@@ -26141,6 +26439,21 @@ const schema28 = {
           required: ['to', 'protocol'],
           additionalProperties: false,
         },
+        flows: {
+          type: 'object',
+          properties: {
+            follow: { type: 'boolean' },
+            sinceSeconds: { type: 'integer', minimum: 1, maximum: 3600 },
+            namespace: { type: 'string', maxLength: 63 },
+            pod: { type: 'string', maxLength: 253 },
+            selector: { type: 'string', maxLength: 1024 },
+            vpc: { type: 'string', maxLength: 63 },
+            port: { type: 'integer', minimum: 1, maximum: 65535 },
+            verdict: { type: 'string', enum: ['Allowed', 'Dropped'] },
+          },
+          required: [],
+          additionalProperties: false,
+        },
         object: {
           type: 'object',
           properties: {
@@ -26160,7 +26473,7 @@ const schema28 = {
   additionalProperties: false,
 };
 
-function validate27(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate28(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="Inspection" */
   let vErrors = null;
   let errors = 0;
@@ -26253,7 +26566,7 @@ function validate27(data, { instancePath = '', parentData, parentDataProperty, r
       const data3 = data.spec;
       if (data3 && typeof data3 == 'object' && !Array.isArray(data3)) {
         for (const key1 in data3) {
-          if (!(key1 === 'packet' || key1 === 'object')) {
+          if (!(key1 === 'packet' || key1 === 'flows' || key1 === 'object')) {
             const err5 = {
               instancePath: instancePath + '/spec',
               schemaPath: '#/properties/spec/additionalProperties',
@@ -26486,7 +26799,7 @@ function validate27(data, { instancePath = '', parentData, parentDataProperty, r
                   instancePath: instancePath + '/spec/packet/protocol',
                   schemaPath: '#/properties/spec/properties/packet/properties/protocol/enum',
                   keyword: 'enum',
-                  params: { allowedValues: schema28.properties.spec.properties.packet.properties.protocol.enum },
+                  params: { allowedValues: schema29.properties.spec.properties.packet.properties.protocol.enum },
                   message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
@@ -26563,47 +26876,63 @@ function validate27(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
-        if (data3.object !== undefined) {
-          const data11 = data3.object;
+        if (data3.flows !== undefined) {
+          const data11 = data3.flows;
           if (data11 && typeof data11 == 'object' && !Array.isArray(data11)) {
-            if (data11.kind === undefined) {
-              const err23 = {
-                instancePath: instancePath + '/spec/object',
-                schemaPath: '#/properties/spec/properties/object/required',
-                keyword: 'required',
-                params: { missingProperty: 'kind' },
-                message: "must have required property '" + 'kind' + "'",
-              };
-              if (vErrors === null) {
-                vErrors = [err23];
-              } else {
-                vErrors.push(err23);
-              }
-              errors++;
-            }
-            if (data11.name === undefined) {
-              const err24 = {
-                instancePath: instancePath + '/spec/object',
-                schemaPath: '#/properties/spec/properties/object/required',
-                keyword: 'required',
-                params: { missingProperty: 'name' },
-                message: "must have required property '" + 'name' + "'",
-              };
-              if (vErrors === null) {
-                vErrors = [err24];
-              } else {
-                vErrors.push(err24);
-              }
-              errors++;
-            }
             for (const key3 in data11) {
-              if (!(key3 === 'kind' || key3 === 'namespace' || key3 === 'name')) {
-                const err25 = {
-                  instancePath: instancePath + '/spec/object',
-                  schemaPath: '#/properties/spec/properties/object/additionalProperties',
+              if (
+                !(
+                  key3 === 'follow' ||
+                  key3 === 'sinceSeconds' ||
+                  key3 === 'namespace' ||
+                  key3 === 'pod' ||
+                  key3 === 'selector' ||
+                  key3 === 'vpc' ||
+                  key3 === 'port' ||
+                  key3 === 'verdict'
+                )
+              ) {
+                const err23 = {
+                  instancePath: instancePath + '/spec/flows',
+                  schemaPath: '#/properties/spec/properties/flows/additionalProperties',
                   keyword: 'additionalProperties',
                   params: { additionalProperty: key3 },
                   message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err23];
+                } else {
+                  vErrors.push(err23);
+                }
+                errors++;
+              }
+            }
+            if (data11.follow !== undefined) {
+              if (typeof data11.follow !== 'boolean') {
+                const err24 = {
+                  instancePath: instancePath + '/spec/flows/follow',
+                  schemaPath: '#/properties/spec/properties/flows/properties/follow/type',
+                  keyword: 'type',
+                  params: { type: 'boolean' },
+                  message: 'must be boolean',
+                };
+                if (vErrors === null) {
+                  vErrors = [err24];
+                } else {
+                  vErrors.push(err24);
+                }
+                errors++;
+              }
+            }
+            if (data11.sinceSeconds !== undefined) {
+              const data13 = data11.sinceSeconds;
+              if (!(typeof data13 == 'number' && !(data13 % 1) && !isNaN(data13) && isFinite(data13))) {
+                const err25 = {
+                  instancePath: instancePath + '/spec/flows/sinceSeconds',
+                  schemaPath: '#/properties/spec/properties/flows/properties/sinceSeconds/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
                 };
                 if (vErrors === null) {
                   vErrors = [err25];
@@ -26612,17 +26941,14 @@ function validate27(data, { instancePath = '', parentData, parentDataProperty, r
                 }
                 errors++;
               }
-            }
-            if (data11.kind !== undefined) {
-              const data12 = data11.kind;
-              if (typeof data12 === 'string') {
-                if (data12.length > 63) {
+              if (typeof data13 == 'number' && isFinite(data13)) {
+                if (data13 > 3600 || isNaN(data13)) {
                   const err26 = {
-                    instancePath: instancePath + '/spec/object/kind',
-                    schemaPath: '#/properties/spec/properties/object/properties/kind/maxLength',
-                    keyword: 'maxLength',
-                    params: { limit: 63 },
-                    message: 'must NOT have more than 63 characters',
+                    instancePath: instancePath + '/spec/flows/sinceSeconds',
+                    schemaPath: '#/properties/spec/properties/flows/properties/sinceSeconds/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 3600 },
+                    message: 'must be <= 3600',
                   };
                   if (vErrors === null) {
                     vErrors = [err26];
@@ -26631,29 +26957,30 @@ function validate27(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-              } else {
-                const err27 = {
-                  instancePath: instancePath + '/spec/object/kind',
-                  schemaPath: '#/properties/spec/properties/object/properties/kind/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
-                };
-                if (vErrors === null) {
-                  vErrors = [err27];
-                } else {
-                  vErrors.push(err27);
+                if (data13 < 1 || isNaN(data13)) {
+                  const err27 = {
+                    instancePath: instancePath + '/spec/flows/sinceSeconds',
+                    schemaPath: '#/properties/spec/properties/flows/properties/sinceSeconds/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 1 },
+                    message: 'must be >= 1',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err27];
+                  } else {
+                    vErrors.push(err27);
+                  }
+                  errors++;
                 }
-                errors++;
               }
             }
             if (data11.namespace !== undefined) {
-              const data13 = data11.namespace;
-              if (typeof data13 === 'string') {
-                if (data13.length > 63) {
+              const data14 = data11.namespace;
+              if (typeof data14 === 'string') {
+                if (data14.length > 63) {
                   const err28 = {
-                    instancePath: instancePath + '/spec/object/namespace',
-                    schemaPath: '#/properties/spec/properties/object/properties/namespace/maxLength',
+                    instancePath: instancePath + '/spec/flows/namespace',
+                    schemaPath: '#/properties/spec/properties/flows/properties/namespace/maxLength',
                     keyword: 'maxLength',
                     params: { limit: 63 },
                     message: 'must NOT have more than 63 characters',
@@ -26667,8 +26994,8 @@ function validate27(data, { instancePath = '', parentData, parentDataProperty, r
                 }
               } else {
                 const err29 = {
-                  instancePath: instancePath + '/spec/object/namespace',
-                  schemaPath: '#/properties/spec/properties/object/properties/namespace/type',
+                  instancePath: instancePath + '/spec/flows/namespace',
+                  schemaPath: '#/properties/spec/properties/flows/properties/namespace/type',
                   keyword: 'type',
                   params: { type: 'string' },
                   message: 'must be string',
@@ -26681,13 +27008,13 @@ function validate27(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data11.name !== undefined) {
-              const data14 = data11.name;
-              if (typeof data14 === 'string') {
-                if (data14.length > 253) {
+            if (data11.pod !== undefined) {
+              const data15 = data11.pod;
+              if (typeof data15 === 'string') {
+                if (data15.length > 253) {
                   const err30 = {
-                    instancePath: instancePath + '/spec/object/name',
-                    schemaPath: '#/properties/spec/properties/object/properties/name/maxLength',
+                    instancePath: instancePath + '/spec/flows/pod',
+                    schemaPath: '#/properties/spec/properties/flows/properties/pod/maxLength',
                     keyword: 'maxLength',
                     params: { limit: 253 },
                     message: 'must NOT have more than 253 characters',
@@ -26701,8 +27028,8 @@ function validate27(data, { instancePath = '', parentData, parentDataProperty, r
                 }
               } else {
                 const err31 = {
-                  instancePath: instancePath + '/spec/object/name',
-                  schemaPath: '#/properties/spec/properties/object/properties/name/type',
+                  instancePath: instancePath + '/spec/flows/pod',
+                  schemaPath: '#/properties/spec/properties/flows/properties/pod/type',
                   keyword: 'type',
                   params: { type: 'string' },
                   message: 'must be string',
@@ -26715,8 +27042,327 @@ function validate27(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
+            if (data11.selector !== undefined) {
+              const data16 = data11.selector;
+              if (typeof data16 === 'string') {
+                if (data16.length > 1024) {
+                  const err32 = {
+                    instancePath: instancePath + '/spec/flows/selector',
+                    schemaPath: '#/properties/spec/properties/flows/properties/selector/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 1024 },
+                    message: 'must NOT have more than 1024 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err32];
+                  } else {
+                    vErrors.push(err32);
+                  }
+                  errors++;
+                }
+              } else {
+                const err33 = {
+                  instancePath: instancePath + '/spec/flows/selector',
+                  schemaPath: '#/properties/spec/properties/flows/properties/selector/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err33];
+                } else {
+                  vErrors.push(err33);
+                }
+                errors++;
+              }
+            }
+            if (data11.vpc !== undefined) {
+              const data17 = data11.vpc;
+              if (typeof data17 === 'string') {
+                if (data17.length > 63) {
+                  const err34 = {
+                    instancePath: instancePath + '/spec/flows/vpc',
+                    schemaPath: '#/properties/spec/properties/flows/properties/vpc/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 63 },
+                    message: 'must NOT have more than 63 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err34];
+                  } else {
+                    vErrors.push(err34);
+                  }
+                  errors++;
+                }
+              } else {
+                const err35 = {
+                  instancePath: instancePath + '/spec/flows/vpc',
+                  schemaPath: '#/properties/spec/properties/flows/properties/vpc/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err35];
+                } else {
+                  vErrors.push(err35);
+                }
+                errors++;
+              }
+            }
+            if (data11.port !== undefined) {
+              const data18 = data11.port;
+              if (!(typeof data18 == 'number' && !(data18 % 1) && !isNaN(data18) && isFinite(data18))) {
+                const err36 = {
+                  instancePath: instancePath + '/spec/flows/port',
+                  schemaPath: '#/properties/spec/properties/flows/properties/port/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err36];
+                } else {
+                  vErrors.push(err36);
+                }
+                errors++;
+              }
+              if (typeof data18 == 'number' && isFinite(data18)) {
+                if (data18 > 65535 || isNaN(data18)) {
+                  const err37 = {
+                    instancePath: instancePath + '/spec/flows/port',
+                    schemaPath: '#/properties/spec/properties/flows/properties/port/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 65535 },
+                    message: 'must be <= 65535',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err37];
+                  } else {
+                    vErrors.push(err37);
+                  }
+                  errors++;
+                }
+                if (data18 < 1 || isNaN(data18)) {
+                  const err38 = {
+                    instancePath: instancePath + '/spec/flows/port',
+                    schemaPath: '#/properties/spec/properties/flows/properties/port/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 1 },
+                    message: 'must be >= 1',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err38];
+                  } else {
+                    vErrors.push(err38);
+                  }
+                  errors++;
+                }
+              }
+            }
+            if (data11.verdict !== undefined) {
+              const data19 = data11.verdict;
+              if (typeof data19 !== 'string') {
+                const err39 = {
+                  instancePath: instancePath + '/spec/flows/verdict',
+                  schemaPath: '#/properties/spec/properties/flows/properties/verdict/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err39];
+                } else {
+                  vErrors.push(err39);
+                }
+                errors++;
+              }
+              if (!(data19 === 'Allowed' || data19 === 'Dropped')) {
+                const err40 = {
+                  instancePath: instancePath + '/spec/flows/verdict',
+                  schemaPath: '#/properties/spec/properties/flows/properties/verdict/enum',
+                  keyword: 'enum',
+                  params: { allowedValues: schema29.properties.spec.properties.flows.properties.verdict.enum },
+                  message: 'must be equal to one of the allowed values',
+                };
+                if (vErrors === null) {
+                  vErrors = [err40];
+                } else {
+                  vErrors.push(err40);
+                }
+                errors++;
+              }
+            }
           } else {
-            const err32 = {
+            const err41 = {
+              instancePath: instancePath + '/spec/flows',
+              schemaPath: '#/properties/spec/properties/flows/type',
+              keyword: 'type',
+              params: { type: 'object' },
+              message: 'must be object',
+            };
+            if (vErrors === null) {
+              vErrors = [err41];
+            } else {
+              vErrors.push(err41);
+            }
+            errors++;
+          }
+        }
+        if (data3.object !== undefined) {
+          const data20 = data3.object;
+          if (data20 && typeof data20 == 'object' && !Array.isArray(data20)) {
+            if (data20.kind === undefined) {
+              const err42 = {
+                instancePath: instancePath + '/spec/object',
+                schemaPath: '#/properties/spec/properties/object/required',
+                keyword: 'required',
+                params: { missingProperty: 'kind' },
+                message: "must have required property '" + 'kind' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err42];
+              } else {
+                vErrors.push(err42);
+              }
+              errors++;
+            }
+            if (data20.name === undefined) {
+              const err43 = {
+                instancePath: instancePath + '/spec/object',
+                schemaPath: '#/properties/spec/properties/object/required',
+                keyword: 'required',
+                params: { missingProperty: 'name' },
+                message: "must have required property '" + 'name' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err43];
+              } else {
+                vErrors.push(err43);
+              }
+              errors++;
+            }
+            for (const key4 in data20) {
+              if (!(key4 === 'kind' || key4 === 'namespace' || key4 === 'name')) {
+                const err44 = {
+                  instancePath: instancePath + '/spec/object',
+                  schemaPath: '#/properties/spec/properties/object/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key4 },
+                  message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err44];
+                } else {
+                  vErrors.push(err44);
+                }
+                errors++;
+              }
+            }
+            if (data20.kind !== undefined) {
+              const data21 = data20.kind;
+              if (typeof data21 === 'string') {
+                if (data21.length > 63) {
+                  const err45 = {
+                    instancePath: instancePath + '/spec/object/kind',
+                    schemaPath: '#/properties/spec/properties/object/properties/kind/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 63 },
+                    message: 'must NOT have more than 63 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err45];
+                  } else {
+                    vErrors.push(err45);
+                  }
+                  errors++;
+                }
+              } else {
+                const err46 = {
+                  instancePath: instancePath + '/spec/object/kind',
+                  schemaPath: '#/properties/spec/properties/object/properties/kind/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err46];
+                } else {
+                  vErrors.push(err46);
+                }
+                errors++;
+              }
+            }
+            if (data20.namespace !== undefined) {
+              const data22 = data20.namespace;
+              if (typeof data22 === 'string') {
+                if (data22.length > 63) {
+                  const err47 = {
+                    instancePath: instancePath + '/spec/object/namespace',
+                    schemaPath: '#/properties/spec/properties/object/properties/namespace/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 63 },
+                    message: 'must NOT have more than 63 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err47];
+                  } else {
+                    vErrors.push(err47);
+                  }
+                  errors++;
+                }
+              } else {
+                const err48 = {
+                  instancePath: instancePath + '/spec/object/namespace',
+                  schemaPath: '#/properties/spec/properties/object/properties/namespace/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err48];
+                } else {
+                  vErrors.push(err48);
+                }
+                errors++;
+              }
+            }
+            if (data20.name !== undefined) {
+              const data23 = data20.name;
+              if (typeof data23 === 'string') {
+                if (data23.length > 253) {
+                  const err49 = {
+                    instancePath: instancePath + '/spec/object/name',
+                    schemaPath: '#/properties/spec/properties/object/properties/name/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 253 },
+                    message: 'must NOT have more than 253 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err49];
+                  } else {
+                    vErrors.push(err49);
+                  }
+                  errors++;
+                }
+              } else {
+                const err50 = {
+                  instancePath: instancePath + '/spec/object/name',
+                  schemaPath: '#/properties/spec/properties/object/properties/name/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err50];
+                } else {
+                  vErrors.push(err50);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err51 = {
               instancePath: instancePath + '/spec/object',
               schemaPath: '#/properties/spec/properties/object/type',
               keyword: 'type',
@@ -26724,15 +27370,15 @@ function validate27(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err32];
+              vErrors = [err51];
             } else {
-              vErrors.push(err32);
+              vErrors.push(err51);
             }
             errors++;
           }
         }
       } else {
-        const err33 = {
+        const err52 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -26740,17 +27386,17 @@ function validate27(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err33];
+          vErrors = [err52];
         } else {
-          vErrors.push(err33);
+          vErrors.push(err52);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data15 = data.status;
-      if (!(data15 && typeof data15 == 'object' && !Array.isArray(data15))) {
-        const err34 = {
+      const data24 = data.status;
+      if (!(data24 && typeof data24 == 'object' && !Array.isArray(data24))) {
+        const err53 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -26758,15 +27404,15 @@ function validate27(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err34];
+          vErrors = [err53];
         } else {
-          vErrors.push(err34);
+          vErrors.push(err53);
         }
         errors++;
       }
     }
   } else {
-    const err35 = {
+    const err54 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -26774,13 +27420,13 @@ function validate27(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err35];
+      vErrors = [err54];
     } else {
-      vErrors.push(err35);
+      vErrors.push(err54);
     }
     errors++;
   }
-  validate27.errors = vErrors;
+  validate28.errors = vErrors;
   return errors === 0;
 }
 
@@ -26801,6 +27447,7 @@ export const validators = {
   NodeNetwork: validateNodeNetwork,
   NodeNames: validateNodeNames,
   NodeKey: validateNodeKey,
+  NodeFlows: validateNodeFlows,
   NetworkConfig: validateNetworkConfig,
   Inspection: validateInspection,
 };

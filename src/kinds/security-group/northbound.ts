@@ -8,6 +8,7 @@ import type { Inputs } from '../../model/facts.ts';
 import { groupNamed, podSetKey } from '../../model/pod-sets.ts';
 import { parseCidr } from '../../net/cidr.ts';
 import { allowRows } from '../../northbound/allow-rows.ts';
+import { observed } from '../../northbound/observed.ts';
 import type { Direction, MatchPeer, PolicyView } from '../../northbound/policy-view.ts';
 import type { Northbound } from '../../northbound/rows.ts';
 import { samplesOf } from '../../northbound/samples.ts';
@@ -29,7 +30,8 @@ export function northbound(context: Northbound, world: World<Inputs>, key: strin
     });
   const all = world.derive(vpcsOfSet, podSetKey(subject)).map((vpc) => {
     const view = { context, world, vpc, subject };
-    return { vpc, rows: [...rows(view, 'ingress', group.spec.ingress), ...rows(view, 'egress', group.spec.egress)] };
+    const both = [...rows(view, 'ingress', group.spec.ingress), ...rows(view, 'egress', group.spec.egress)];
+    return { vpc, rows: observed(context, world, `SecurityGroup/${key}`, vpc, both) };
   });
   return {
     resolved: true,

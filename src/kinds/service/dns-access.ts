@@ -2,9 +2,11 @@
  * The nodes reach the DNS server, whatever NetworkPolicies say about its pods: they ask it for pods, whose queries carry
  * a node's address. A policy for the server's pods can't select nodes.
  */
+
 import type { Inputs } from '../../model/facts.ts';
 import { formatCidr } from '../../net/cidr.ts';
 import { switchesOf } from '../../northbound/nodes.ts';
+import { observed } from '../../northbound/observed.ts';
 import { aclPlaces } from '../../northbound/priorities.ts';
 import { aclInGroup, ipOf, type Northbound } from '../../northbound/rows.ts';
 import type { Row } from '../../reconcile/output.ts';
@@ -17,7 +19,9 @@ import { type ServiceInVpc, serviceInVpcs } from '../../topology/services/servic
 /** The rows of the DNS server's Service, one for each Vpc and family; none for every other Service. */
 export function dnsAccessRows(context: Northbound, world: World<Inputs>, key: string): readonly Row[] {
   if (key !== dnsService(world) || !world.derive(isAskedByNodes, key)) return [];
-  return world.derive(serviceInVpcs, key).flatMap((each) => accessRows(context, world, key, each));
+  return world
+    .derive(serviceInVpcs, key)
+    .flatMap((each) => observed(context, world, `Service/${key}`, each.vpc, accessRows(context, world, key, each)));
 }
 
 /** Whether pods of any Vpc use a Service through their nodes. */

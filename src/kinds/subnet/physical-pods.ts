@@ -8,6 +8,7 @@ import { physicalPodsPortName } from '../../model/port-names.ts';
 import { familyOf, formatAddress } from '../../net/address.ts';
 import { podSwitchName, routerPortName, switchPortName } from '../../northbound/names.ts';
 import { onNode, switchesOf } from '../../northbound/nodes.ts';
+import { observed, undecidedRows } from '../../northbound/observed.ts';
 import { physicalPodSwitchOf, physicalPodsOf } from '../../northbound/pod-switch.ts';
 import { aclPlaces, type Place } from '../../northbound/priorities.ts';
 import {
@@ -76,8 +77,11 @@ export function physicalPodRows(
     row(context, 'Logical_Router_Port', owner, '', routerPort, routerOf(context, vpc)),
     row(context, 'Logical_Switch_Port', owner, 'router', switchPort, pods),
     ...guardRows(context, name, port),
-    ...unservedRows(context, owner, pods, unservedCidrs(world, vpc)),
-    ...sourceRangeRows(context, network, world.derive(guardedServices, vpc), pods),
+    ...observed(context, world, owner, vpc, [
+      ...unservedRows(context, owner, pods, unservedCidrs(world, vpc)),
+      ...sourceRangeRows(context, network, world.derive(guardedServices, vpc), pods),
+    ]),
+    ...undecidedRows(context, world, network, pods),
     ...groupRows(context, world, network, vpc),
     ...nodeRows(context, world, network, vpc),
     ...nodeAnswerRows(context, world, network, vpc),

@@ -43,13 +43,19 @@ export function endAt(world: World<Inputs>, vpc: string, address: string): End {
 }
 
 /** The pod that has an address in a Vpc that a VpcPeering connects with this one. */
-function podAcross(world: World<Inputs>, vpc: string, address: string): End | undefined {
+export function podAcross(world: World<Inputs>, vpc: string, address: string): End | undefined {
   const side = world.derive(peersOf, vpc).find((each) => reachesPeer(world, vpc, each.vpc, address));
   return side && podAt(world, side.vpc, address);
 }
 
-function serviceAt(world: World<Inputs>, vpc: string, address: string): End | undefined {
-  for (const key of world.all('Service')) {
+/** The Service that has an address for the pods of a Vpc. */
+export function serviceAt(
+  world: World<Inputs>,
+  vpc: string,
+  address: string,
+  among: readonly string[] = world.all('Service'),
+): End | undefined {
+  for (const key of among) {
     const service = world.get('Service', key);
     if (!service) continue;
     const { clusterIPs, externalIPs } = addressesOfService(world, service);

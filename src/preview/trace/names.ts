@@ -10,6 +10,12 @@ import type { End } from './ends.ts';
 /** Kinds of policies, whose hidden names get a phrase of their own. */
 const isPolicy = (kind: string): boolean => kind.endsWith('Policy');
 
+/** What stands for an object that the reader may not know. */
+export function unnamed(kind: string, isNamespaced: boolean): string {
+  if (isPolicy(kind)) return isNamespaced ? 'a policy of another namespace' : 'a policy of the cluster';
+  return isNamespaced ? `a ${kind} of another namespace` : `its ${kind}`;
+}
+
 /** Names for the answer to one namespace. In {@link systemNamespace} only the cluster's admins can ask, and everything has its name. */
 export class Names {
   readonly #world: World<Inputs>;
@@ -30,9 +36,7 @@ export class Names {
 
   /** `NetworkPolicy shop/db-only`, or `a policy of another namespace`. */
   of(kind: string, key: string): string {
-    if (this.knows(kind, key)) return `${kind} ${key}`;
-    if (isPolicy(kind)) return key.includes('/') ? 'a policy of another namespace' : 'a policy of the cluster';
-    return key.includes('/') ? `a ${kind} of another namespace` : `its ${kind}`;
+    return this.knows(kind, key) ? `${kind} ${key}` : unnamed(kind, key.includes('/'));
   }
 
   /** One end of a packet. */

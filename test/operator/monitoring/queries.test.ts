@@ -11,7 +11,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Gauge } from 'prom-client';
 import { stringify } from 'yaml';
-import { addMetrics, lineMetrics as agentLine, probeMetrics } from '../../../operator/agent/metrics.ts';
+import { addMetrics, lineMetrics as agentLine, dropMetrics, probeMetrics } from '../../../operator/agent/metrics.ts';
 import { lineMetrics as controllerLine } from '../../../operator/controller/line-metrics.ts';
 import { alerts } from '../../../operator/monitoring/alerts.ts';
 import { panels } from '../../../operator/monitoring/dashboard.ts';
@@ -75,6 +75,7 @@ describe('alerts and dashboard', function () {
     const line = agentLine(metrics.registry);
     const add = addMetrics(metrics.registry);
     probeMetrics(metrics.registry);
+    const drop = dropMetrics(metrics.registry);
     new Gauge({
       name: 'subnetes_agent_sandboxes',
       help: 'as in operator/agent/main.ts',
@@ -84,6 +85,7 @@ describe('alerts and dashboard', function () {
       line.committed?.(1, [], 3);
       line.healed?.('x' as never, {} as never);
       add({ address: 0.02 } as never);
+      drop({ namespace: 'shop', policy: 'NetworkPolicy/db', direction: 'ingress', packets: 1 });
     });
   }
 

@@ -1,16 +1,7 @@
-/** OpenFlow flows in a bridge of Open vSwitch, which takes them at a socket in its run folder (ovs-vswitchd(8), "punix:*.mgmt"). */
-import { connect } from 'node:net';
-import { join } from 'node:path';
+/** OpenFlow flows in a bridge of Open vSwitch. */
 import type { Flows } from '../../../../src/kernel/objects.ts';
-import {
-  flowMod,
-  flowRequest,
-  guardedPorts,
-  message,
-  messageTypes,
-  packetOut,
-} from '../../../../src/kernel/openflow.ts';
-import { CommandError } from '../../host/command.ts';
+import { flowMod, flowRequest, guardedPorts, packetOut } from '../../../../src/kernel/openflow.ts';
+import { exchange } from '../../host/bridge-socket.ts';
 import { type Driver, refusal, type Step } from '../driver.ts';
 
 /** The time is short, because other changes of the kernel wait meanwhile. */
@@ -23,13 +14,13 @@ export const flowsDriver: Driver<Flows> = {
   async plan(_place, wanted) {
     const plans = wanted.map(async (object): Promise<readonly Step[]> => {
       const { bridge, ports } = object;
-      const present = await exchange(bridge, flowRequest()).then(guardedPorts, refusal);
+      const present = await exchange(bridge, flowRequest(), TIMEOUT_MS).then(guardedPorts, refusal);
       // A bridge that does not answer fails its own owner only.
       if (present instanceof Error) return [{ object, text: 'read the flows', run: () => Promise.reject(present) }];
       const step = (command: 'add' | 'delete') => (port: number) => ({
         object,
         text: `${command} the flow for port ${port} of ${bridge}`,
-        run: () => exchange(bridge, flowMod(command, port)),
+        run: () => exchange(bridge, flowMod(command, port), TIMEOUT_MS),
       });
       return [
         ...ports.filter((port) => !present.includes(port)).map(step('add')),
@@ -43,35 +34,4 @@ export const flowsDriver: Driver<Flows> = {
 /** Lets a bridge forward Ethernet frames as a learning switch does. It learns nothing from them. */
 export async function sendFrames(bridge: string, frames: readonly Buffer[]): Promise<void> {
   await exchange(bridge, Buffer.concat(frames.map(packetOut)), 5 * TIMEOUT_MS);
-}
-
-/** Sends messages, and resolves with all replies when the bridge has carried them out. @throws {CommandError} */
-function exchange(bridge: string, request: Buffer, timeoutMs = TIMEOUT_MS): Promise<readonly Buffer[]> {
-  const path = join(process.env.OVS_RUNDIR ?? '/run/openvswitch', `${bridge}.mgmt`);
-  return new Promise((resolve, reject) => {
-    const socket = connect({ path });
-    const replies: Buffer[] = [];
-    const end = (failure?: string): void => {
-      socket.destroy();
-      if (failure === undefined) resolve(replies);
-      else reject(new CommandError([path], failure, ''));
-    };
-    socket.setTimeout(timeoutMs, () => end('Open vSwitch does not answer'));
-    socket.on('error', (error) => end(error.message));
-    socket.on('end', () => end('Open vSwitch has closed the connection'));
-    let received = Buffer.alloc(0);
-    socket.on('data', (chunk) => {
-      received = Buffer.concat([received, chunk]);
-      while (received.length >= 8 && received.length >= received.readUInt16BE(2)) {
-        const reply = received.subarray(0, Math.max(8, received.readUInt16BE(2)));
-        const type = reply.readUInt8(1);
-        if (type === messageTypes.error) return end(`OpenFlow error ${reply.readUInt16BE(8)}`);
-        if (type === messageTypes.barrierReply) return end();
-        if (type === messageTypes.echoRequest) socket.write(message(messageTypes.echoReply, reply.subarray(8)));
-        replies.push(reply);
-        received = received.subarray(reply.length);
-      }
-    });
-    socket.write(Buffer.concat([message(messageTypes.hello), request, message(messageTypes.barrierRequest)]));
-  });
 }

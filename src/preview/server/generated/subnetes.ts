@@ -774,6 +774,7 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
       },
     },
   },
+  NodeFlows: { type: 'object', properties: { intervalMilliseconds: { type: 'integer' } } },
   NetworkConfig: {
     type: 'object',
     properties: {
@@ -798,6 +799,7 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
           retentionSeconds: { type: 'integer' },
         },
       },
+      flowHistoryMinutes: { type: 'integer' },
       bfd: {
         type: 'object',
         properties: {
@@ -852,6 +854,19 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
           to: { type: 'string' },
           protocol: { type: 'string', enum: ['TCP', 'UDP', 'SCTP', 'ICMP'] },
           port: { type: 'integer' },
+        },
+      },
+      flows: {
+        type: 'object',
+        properties: {
+          follow: { type: 'boolean' },
+          sinceSeconds: { type: 'integer' },
+          namespace: { type: 'string' },
+          pod: { type: 'string' },
+          selector: { type: 'string' },
+          vpc: { type: 'string' },
+          port: { type: 'integer' },
+          verdict: { type: 'string', enum: ['Allowed', 'Dropped'] },
         },
       },
       object: {

@@ -1,0 +1,130 @@
+# Generated from crds/schemas by `make generate`: do not edit.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: nodeflows.subnetes.io
+spec:
+  group: subnetes.io
+  names:
+    kind: NodeFlows
+    listKind: NodeFlowsList
+    plural: nodeflows
+    singular: nodeflows
+    shortNames:
+      - vnflows
+    categories:
+      - subnetes
+  scope: Cluster
+  versions:
+    - name: v1alpha1
+      served: true
+      storage: true
+      additionalPrinterColumns:
+        - name: Listening
+          type: boolean
+          jsonPath: .status.listening
+        - name: Total
+          type: integer
+          jsonPath: .status.total
+        - name: Age
+          type: date
+          jsonPath: .metadata.creationTimestamp
+      subresources:
+        status: {}
+      schema:
+        openAPIV3Schema:
+          type: object
+          description: The first packets of connections on one node, reported by its agent. The controller creates it while somebody watches flows.
+          properties:
+            apiVersion:
+              type: string
+              description: subnetes.io/v1alpha1.
+            kind:
+              type: string
+              description: NodeFlows.
+            metadata:
+              type: object
+            spec:
+              type: object
+              description: How the agent reports, written by the controller.
+              properties:
+                intervalMilliseconds:
+                  type: integer
+                  description: The least time between two reports, in milliseconds.
+                  minimum: 100
+                  maximum: 10000000
+              required:
+                - intervalMilliseconds
+            status:
+              type: object
+              description: The last report, written by the agent.
+              properties:
+                conditions:
+                  type: array
+                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  maxItems: 8
+                  items:
+                    type: object
+                    description: One observation about the resource.
+                    properties:
+                      type:
+                        type: string
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        pattern: ^[A-Z][A-Za-z]*$
+                        minLength: 1
+                        maxLength: 63
+                      status:
+                        type: string
+                        description: True, False or Unknown.
+                        enum:
+                          - "True"
+                          - "False"
+                          - Unknown
+                      observedGeneration:
+                        type: integer
+                        description: The metadata.generation that this speaks of.
+                        format: int64
+                        minimum: 0
+                      lastTransitionTime:
+                        type: string
+                        description: When status last changed.
+                        format: date-time
+                      reason:
+                        type: string
+                        description: A documented CamelCase word for the cause.
+                        pattern: ^[A-Z][A-Za-z]*$
+                        minLength: 1
+                        maxLength: 63
+                      message:
+                        type: string
+                        description: "A sentence for people: what is wrong, because of which object, and what to do."
+                        maxLength: 1024
+                    required:
+                      - type
+                      - status
+                      - lastTransitionTime
+                      - reason
+                      - message
+                  x-kubernetes-list-type: map
+                  x-kubernetes-list-map-keys:
+                    - type
+                observedGeneration:
+                  type: integer
+                  description: The metadata.generation that the status speaks of.
+                  format: int64
+                  minimum: 0
+                listening:
+                  type: boolean
+                  description: Whether the agent receives packets from Open vSwitch.
+                total:
+                  type: integer
+                  description: The number of first packets so far, including those that were left out.
+                  minimum: 0
+                batch:
+                  type: string
+                  description: The headers of the first packets since the report before, as JSON in gzip and base64.
+                  maxLength: 500000
+              default:
+                conditions: []
+          required:
+            - spec

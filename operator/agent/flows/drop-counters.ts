@@ -1,0 +1,98 @@
+/** Counts the packets that policies drop on this node. Open vSwitch counts them for each flow anyway, so no packet costs more. */
+import {
+  type DropFlow,
+  dropFlows,
+  dropsRequest,
+  entranceRequest,
+  entrances,
+} from '../../../src/kernel/flow-statistics.ts';
+import type { Inputs } from '../../../src/model/facts.ts';
+import { aclPlaces, clusterPolicyPlace } from '../../../src/northbound/priorities.ts';
+import type { World } from '../../../src/store/store.ts';
+import { firstSlots } from '../../../src/topology/policies/cluster-policy-places.ts';
+
+/** Packets that were dropped since the last reading. */
+export interface Drops {
+  /** Of the pod that is isolated; empty if an object of the cluster dropped them. */
+  readonly namespace: string;
+  /** `NetworkPolicy/db-only`; several are separated by commas. */
+  readonly policy: string;
+  readonly direction: 'ingress' | 'egress';
+  readonly packets: number;
+}
+
+/** A pod's interface in Open vSwitch. */
+export interface CountedPort {
+  /** `Interface.ofport`. */
+  readonly number: number;
+  readonly ip: Inputs['IP'];
+}
+
+/** What the counters read. */
+export interface DropSources {
+  readonly world: World<Inputs>;
+  ports(): readonly CountedPort[];
+  ask(request: Buffer): Promise<readonly Buffer[]>;
+  /** The policies that isolate an interface, as `Kind/name`. */
+  isolating(ip: Inputs['IP'], direction: 'ingress' | 'egress'): Promise<readonly string[]>;
+}
+
+/** The counters of one node. */
+export class DropCounters {
+  readonly #sources: DropSources;
+  /** By flow; `undefined` before the first reading. */
+  #counted: ReadonlyMap<string, number> | undefined;
+
+  constructor(sources: DropSources) {
+    this.#sources = sources;
+  }
+
+  /** The drops since the last reading that succeeded. The first one has none: an earlier agent has counted them. */
+  async read(): Promise<readonly Drops[]> {
+    const { ask, ports } = this.#sources;
+    const ips = new Map(ports().map(({ number, ip }) => [number, ip]));
+    const entered = ips.size === 0 ? [] : entrances(await ask(Buffer.concat([...ips.keys()].map(entranceRequest))));
+    const datapaths = [...new Set(entered.map(({ datapath }) => datapath))];
+    const flows = datapaths.length === 0 ? [] : dropFlows(await ask(Buffer.concat(datapaths.map(dropsRequest))));
+    const drops: Drops[] = [];
+    for (const flow of this.#counted ? flows : []) {
+      const before = this.#counted?.get(flow.id) ?? 0;
+      // A flow that was added again counts from 0.
+      const packets = flow.packets >= before ? flow.packets - before : flow.packets;
+      if (packets === 0) continue;
+      const entrance = entered.find(
+        ({ datapath, logicalPort }) => datapath === flow.datapath && logicalPort === (flow.logicalPort ?? logicalPort),
+      );
+      const ip = entrance && ips.get(entrance.port);
+      const by = ip && (await this.#dropper(flow, ip));
+      if (by) drops.push({ ...by, direction: flow.direction, packets });
+    }
+    this.#counted = new Map(flows.map(({ id, packets }) => [id, packets]));
+    return drops;
+  }
+
+  /**
+   * The place of an ACL says whose it is; `undefined` if it is no policy's.
+   * @param ip of the port that the flow guards, else of any port on its switch
+   */
+  async #dropper(
+    { priority, tier, direction }: DropFlow,
+    ip: Inputs['IP'],
+  ): Promise<Pick<Drops, 'namespace' | 'policy'> | undefined> {
+    const { world, isolating } = this.#sources;
+    const isAt = (place: { readonly tier: number; readonly priority: number }): boolean =>
+      priority === place.priority && (tier ?? place.tier) === place.tier;
+    if (isAt(aclPlaces.isolation)) return { namespace: '', policy: `Subnet/${ip.spec.subnet}` };
+    if (isAt(aclPlaces.isolated))
+      return { namespace: ip.meta.namespace, policy: (await isolating(ip, direction)).join(',') || 'unknown' };
+    const names = world.all('ClusterNetworkPolicy').filter((name) => {
+      const policy = world.get('ClusterNetworkPolicy', name);
+      const first = world.derive(firstSlots, name)[direction];
+      return policy?.[direction].some((_, index) =>
+        isAt(clusterPolicyPlace(policy.tier, policy.priority, first + index)),
+      );
+    });
+    if (names.length === 0) return undefined;
+    return { namespace: '', policy: names.map((name) => `ClusterNetworkPolicy/${name}`).join(',') };
+  }
+}

@@ -1,0 +1,70 @@
+/** Picks the first packet of each connection from those that ACLs log, and keeps a bounded number of them until the next report. */
+import type { LoggedPacket } from '../../../src/kernel/packet-ins.ts';
+import { mostInBatch, readMark, type Sighting } from '../../../src/model/sightings.ts';
+
+/** A connection is remembered for one or two generations. A generation ends after this time, or with this many connections. */
+const generation = { ms: 30_000, size: 20_000 } as const;
+
+/** Allowed connections leave room for dropped ones. */
+const mostAllowed = 0.75 * mostInBatch;
+
+/** The first packets of one node. */
+export class FirstPackets {
+  #recent = new Set<string>();
+  #earlier = new Set<string>();
+  #since = 0;
+  #batch: Sighting[] = [];
+  #count = 0;
+
+  /** Takes a packet. Returns whether it is a first one. */
+  add(packet: LoggedPacket, now: number): boolean {
+    const { acl, protocol, source, sourcePort, destination, port, called } = packet;
+    const mark = readMark(acl);
+    const isAllowed = mark?.outcome === 'Allowed';
+    // Conntrack takes a packet from the middle of a connection as new if it has no entry for it.
+    if (!mark || (isAllowed && !packet.opens)) return false;
+    this.#age(now);
+    const [from, to] = [`${source} ${sourcePort}`, `${destination} ${port}`];
+    const place = `${mark.vpc} ${mark.outcome} ${protocol} ${packet.sequence}`;
+    const key = `${place} ${mark.direction} ${from} ${to}`;
+    // On a switch without connection tracking, replies are logged too.
+    const request = `${place} ${mark.direction === 'egress' ? 'ingress' : 'egress'} ${to} ${from}`;
+    const known = (isAllowed ? [key, request] : [key]).find(
+      (each) => this.#recent.has(each) || this.#earlier.has(each),
+    );
+    // What is still being dropped is reported again in a later generation.
+    if (known === undefined || isAllowed) this.#recent.add(known ?? key);
+    if (known !== undefined) return false;
+    this.#count++;
+    if (this.#batch.length >= (isAllowed ? mostAllowed : mostInBatch)) return true;
+    const sighting = { time: now, mark: acl, protocol, source, sourcePort, destination, port };
+    this.#batch.push(called ? { ...sighting, called: called.address, calledPort: called.port } : sighting);
+    return true;
+  }
+
+  /** Counts packets that never reached the agent. */
+  missed(count: number): void {
+    this.#count += count;
+  }
+
+  /** What came since the last call. `count` includes what was left out. */
+  take(): { readonly sightings: readonly Sighting[]; readonly count: number } {
+    const taken = { sightings: this.#batch, count: this.#count };
+    this.#batch = [];
+    this.#count = 0;
+    return taken;
+  }
+
+  /** How many connections are remembered. */
+  get remembered(): number {
+    return this.#recent.size + this.#earlier.size;
+  }
+
+  #age(now: number): void {
+    const age = Math.abs(now - this.#since);
+    if (age < generation.ms && this.#recent.size < generation.size) return;
+    this.#earlier = age < 2 * generation.ms ? this.#recent : new Set();
+    this.#recent = new Set();
+    this.#since = now;
+  }
+}

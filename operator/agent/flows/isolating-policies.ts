@@ -1,0 +1,56 @@
+/** Names the policies that isolate a pod of this node. Agents do not watch policies: one lists those of a namespace when packets are dropped there. */
+import type { KubeClient } from '../../../src/kube/index.ts';
+import type { Inputs } from '../../../src/model/facts.ts';
+import { indexes } from '../../../src/model/indexes.ts';
+import { sources } from '../../../src/model/sources.ts';
+import { Store, type World } from '../../../src/store/store.ts';
+import { presentPodKey } from '../../../src/topology/addressing/ip.ts';
+import { implications } from '../../../src/topology/policies/implications.ts';
+import { ipIsolatedBy } from '../../../src/topology/policies/pod-set-members.ts';
+
+/** Milliseconds for which the lists of a namespace are used. */
+const FRESH_MS = 60_000;
+
+/** The policies of the namespaces that had drops lately. */
+export class IsolatingPolicies {
+  readonly #client: KubeClient;
+  readonly #world: World<Inputs>;
+  readonly #namespaces = new Map<string, { readonly store: Store<Inputs>; readonly listedAt: number }>();
+
+  constructor(client: KubeClient, world: World<Inputs>) {
+    this.#client = client;
+    this.#world = world;
+  }
+
+  /** As `Kind/name`. @throws KubeError */
+  async of(ip: Inputs['IP'], direction: 'ingress' | 'egress', signal: AbortSignal): Promise<readonly string[]> {
+    const { namespace } = ip.meta;
+    const key = presentPodKey(this.#world, ip);
+    const pod = this.#world.get('Pod', key);
+    const among = (store: Store<Inputs>): readonly string[] => {
+      if (pod) store.put('Pod', key, pod);
+      return ipIsolatedBy(store.world, ip, direction).map(([kind, each]) => `${kind}/${each.split('/')[1]}`);
+    };
+    const known = this.#namespaces.get(namespace);
+    const names = known ? among(known.store) : [];
+    // Without any, the policy is newer than the lists.
+    return names.length > 0 ? names : among(await this.#list(namespace, signal));
+  }
+
+  /** Forgets old lists. */
+  expire(): void {
+    for (const [namespace, { listedAt }] of this.#namespaces)
+      if (performance.now() - listedAt > FRESH_MS) this.#namespaces.delete(namespace);
+  }
+
+  async #list(namespace: string, signal: AbortSignal): Promise<Store<Inputs>> {
+    const store = new Store<Inputs>(indexes, implications);
+    for (const kind of ['NetworkPolicy', 'SecurityGroup'] as const) {
+      const { items } = await this.#client.list(sources[kind].type, { namespace, resourceVersion: '0', signal });
+      for (const object of items)
+        store.put(kind, `${namespace}/${object.metadata.name}`, sources[kind].facts(object as never));
+    }
+    this.#namespaces.set(namespace, { store, listedAt: performance.now() });
+    return store;
+  }
+}

@@ -1,0 +1,128 @@
+/** While the node has a NodeFlows: reads the packets that ACLs log, and writes the first of each connection into its status. */
+import type { Socket } from 'node:net';
+import { kinds, type NodeFlows } from '../../../src/api/index.ts';
+import { meters, metersRequest } from '../../../src/kernel/flow-statistics.ts';
+import { readLoggedPacket, subscription } from '../../../src/kernel/packet-ins.ts';
+import { type KubeClient, KubeError } from '../../../src/kube/index.ts';
+import type { Log } from '../../../src/log.ts';
+import { integrationBridge } from '../../../src/model/port-names.ts';
+import { pack, sightingMeters } from '../../../src/model/sightings.ts';
+import { connectBridge, exchange } from '../host/bridge-socket.ts';
+import { CommandError } from '../host/command.ts';
+import { FirstPackets } from './first-packets.ts';
+
+/** Milliseconds between two checks of the meters and of the connection. */
+const CHECK_MS = 1000;
+/** Milliseconds for which a first packet waits for others, on a node that has not reported lately. */
+const GATHER_MS = 50;
+
+/** Reports into one NodeFlows. */
+export class FlowReporter {
+  readonly uid: string;
+  /** The least time between two reports. */
+  intervalMs: number;
+  readonly #client: KubeClient;
+  readonly #node: string;
+  readonly #log: Log;
+  readonly #packets = new FirstPackets();
+  readonly #checks = setInterval(() => void this.#check(), CHECK_MS);
+  readonly #stopped = new AbortController();
+  #socket: Socket | undefined;
+  #listening = false;
+  #total: number;
+  #exceeded = new Map<number, number>();
+  #isChecking = false;
+  /** Set from the first news until the report is written. */
+  #report: NodeJS.Timeout | undefined;
+  #hasNews = false;
+  #reportedAt = Number.NEGATIVE_INFINITY;
+
+  constructor(client: KubeClient, { metadata, spec, status }: NodeFlows, log: Log) {
+    this.#client = client;
+    this.#log = log;
+    this.#node = metadata.name;
+    this.uid = metadata.uid;
+    this.intervalMs = spec.intervalMilliseconds;
+    this.#total = status?.total ?? 0;
+    this.#connect();
+  }
+
+  stop(): void {
+    this.#stopped.abort();
+    clearInterval(this.#checks);
+    clearTimeout(this.#report);
+    this.#socket?.destroy();
+  }
+
+  #connect(): void {
+    const setListening = (listening: boolean): void => {
+      if (listening !== this.#listening) this.#news();
+      this.#listening = listening;
+    };
+    this.#socket = connectBridge(integrationBridge, subscription(), {
+      message: (text) => {
+        const packet = readLoggedPacket(text);
+        if (packet && this.#packets.add(packet, Date.now())) this.#news();
+      },
+      done: () => setListening(true),
+      failed: (error) => {
+        if (this.#listening) this.#log.warn('cannot read flows from Open vSwitch; trying again', { error });
+        setListening(false);
+      },
+    });
+  }
+
+  /** Connects again, or counts what the meters left out. */
+  async #check(): Promise<void> {
+    if (this.#socket?.destroyed) return this.#connect();
+    if (this.#isChecking) return;
+    this.#isChecking = true;
+    try {
+      const ours = meters(await exchange(integrationBridge, metersRequest(), 10 * CHECK_MS)).filter((meter) =>
+        Object.values(sightingMeters).some(({ rate, burst }) => meter.rate === rate && meter.burst === burst),
+      );
+      for (const { id, exceeded } of ours) {
+        const before = this.#exceeded.get(id) ?? 0;
+        if (exceeded === before) continue;
+        // A meter that was made again counts from 0.
+        this.#packets.missed(exceeded > before ? exceeded - before : exceeded);
+        this.#news();
+      }
+      this.#exceeded = new Map(ours.map(({ id, exceeded }) => [id, exceeded]));
+    } catch (error) {
+      // The next check reads the same counters.
+      if (!(error instanceof CommandError)) throw error;
+    } finally {
+      this.#isChecking = false;
+    }
+  }
+
+  #news(): void {
+    this.#hasNews = true;
+    if (this.#report || this.#stopped.signal.aborted) return;
+    const pause = Math.max(GATHER_MS, this.#reportedAt + this.intervalMs - performance.now());
+    this.#report = setTimeout(() => void this.#write(), pause);
+  }
+
+  async #write(): Promise<void> {
+    const { sightings, count } = this.#packets.take();
+    const { signal } = this.#stopped;
+    this.#hasNews = false;
+    this.#total += count;
+    this.#reportedAt = performance.now();
+    const status = { listening: this.#listening, total: this.#total, batch: pack(sightings) };
+    try {
+      const patch = { metadata: { uid: this.uid }, status };
+      await this.#client.patch(kinds.NodeFlows, { name: this.#node }, patch, { subresource: 'status', signal });
+    } catch (error) {
+      if (signal.aborted) return;
+      if (!(error instanceof KubeError)) throw error;
+      if (!error.notFound) this.#log.warn('cannot report flows; trying again', { error });
+      // The next total counts the lost ones as left out.
+      this.#hasNews = true;
+      this.#reportedAt = performance.now() + 5 * CHECK_MS;
+    }
+    this.#report = undefined;
+    if (this.#hasNews) this.#news();
+  }
+}

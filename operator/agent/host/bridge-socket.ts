@@ -1,0 +1,58 @@
+/** Speaks OpenFlow with a bridge of Open vSwitch, which listens at a socket in its run folder (ovs-vswitchd(8), "punix:*.mgmt"). */
+import { connect, type Socket } from 'node:net';
+import { join } from 'node:path';
+import { message, messageTypes } from '../../../src/kernel/openflow.ts';
+import { CommandError } from './command.ts';
+
+/** What happens on a connection. */
+export interface BridgeListener {
+  message(text: Buffer): void;
+  /** The bridge has carried out the request. */
+  done(): void;
+  /** The connection is closed then. */
+  failed(error: CommandError): void;
+}
+
+/** Connects and sends messages. The caller destroys the socket. It fails by itself after a timeout that the caller sets. */
+export function connectBridge(bridge: string, request: Buffer, listener: BridgeListener): Socket {
+  const path = join(process.env.OVS_RUNDIR ?? '/run/openvswitch', `${bridge}.mgmt`);
+  const socket = connect({ path });
+  const fail = (failure: string): void => {
+    socket.destroy();
+    listener.failed(new CommandError([path], failure, ''));
+  };
+  socket.on('timeout', () => fail('Open vSwitch does not answer'));
+  socket.on('error', (error) => fail(error.message));
+  socket.on('end', () => fail('Open vSwitch has closed the connection'));
+  let received = Buffer.alloc(0);
+  socket.on('data', (chunk) => {
+    received = Buffer.concat([received, chunk]);
+    while (!socket.destroyed && received.length >= 8 && received.length >= received.readUInt16BE(2)) {
+      const reply = received.subarray(0, Math.max(8, received.readUInt16BE(2)));
+      received = received.subarray(reply.length);
+      const type = reply.readUInt8(1);
+      if (type === messageTypes.error) fail(`OpenFlow error ${reply.readUInt16BE(8)}`);
+      else if (type === messageTypes.barrierReply) listener.done();
+      else if (type === messageTypes.echoRequest) socket.write(message(messageTypes.echoReply, reply.subarray(8)));
+      else listener.message(reply);
+    }
+  });
+  socket.write(Buffer.concat([message(messageTypes.hello), request, message(messageTypes.barrierRequest)]));
+  return socket;
+}
+
+/** Sends messages, and resolves with all replies when the bridge has carried them out. @throws {CommandError} */
+export function exchange(bridge: string, request: Buffer, timeoutMs: number): Promise<readonly Buffer[]> {
+  return new Promise((resolve, reject) => {
+    const replies: Buffer[] = [];
+    const socket = connectBridge(bridge, request, {
+      message: (reply) => replies.push(reply),
+      done() {
+        socket.destroy();
+        resolve(replies);
+      },
+      failed: reject,
+    });
+    socket.setTimeout(timeoutMs);
+  });
+}

@@ -1,0 +1,146 @@
+/** `subnetes flows`: connections as they begin, with names on both ends and the policy that decided. */
+import { anySignal } from '../../../src/any-signal.ts';
+import type { FlowEvent, FlowFilter } from '../../../src/model/flow.ts';
+import { readSelector, selectorAdvice } from '../../../src/preview/flows/filter.ts';
+import { Summary, summaryText } from '../../../src/preview/flows/summary.ts';
+import { flowLine } from '../../../src/preview/flows/text.ts';
+import { Api } from '../cluster/api.ts';
+import { type FlowRequest, watchFlows } from '../cluster/flow-stream.ts';
+import { OnlyForAdmins } from '../cluster/inspection.ts';
+import { type ClusterFlags, connectionOf, namespaceOf } from '../cluster/kubeconfig.ts';
+import { UsageError } from '../errors.ts';
+import { doing, type Format, print, progress, result } from '../report.ts';
+
+/** Flags of the command. */
+export interface FlowsFlags extends ClusterFlags {
+  readonly namespace?: string;
+  readonly pod?: string;
+  readonly selector?: string;
+  readonly vpc?: string;
+  readonly port?: number;
+  readonly verdict?: 'allowed' | 'dropped';
+  /** Seconds. */
+  readonly since?: number;
+  readonly for?: number;
+  readonly follow?: boolean;
+  readonly summary?: boolean;
+  readonly output: Format;
+}
+
+/** Milliseconds between two warnings about what was left out. */
+const WARNING_MS = 5000;
+
+/** Prints flows until the history is complete, the time is over, or the user interrupts. */
+export async function flows(flags: FlowsFlags, interrupted: AbortSignal): Promise<void> {
+  const follow = flags.since === undefined || flags.follow === true || flags.for !== undefined;
+  const request = { filter: filterOf(flags), sinceSeconds: flags.since, follow };
+  const api = new Api(await connectionOf(flags));
+  const over = new AbortController();
+  // As after `| head`. Observing must end then too.
+  process.stdout.on('error', () => over.abort());
+  process.once('SIGTERM', () => over.abort());
+  const output = new Output(flags, follow);
+  let timer: NodeJS.Timeout | undefined;
+  try {
+    doing('waiting for the nodes');
+    for await (const event of permitted(api, request, flags, anySignal(interrupted, over.signal))) {
+      if (event.type === 'watching' && flags.for !== undefined)
+        timer = setTimeout(() => over.abort(), flags.for * 1000);
+      output.take(event);
+    }
+  } finally {
+    clearTimeout(timer);
+    api.close();
+    output.end();
+  }
+}
+
+/** All namespaces for an admin, else that of the context. */
+async function* permitted(api: Api, request: FlowRequest, flags: FlowsFlags, signal: AbortSignal) {
+  try {
+    yield* watchFlows(api, request, signal);
+  } catch (error) {
+    if (!(error instanceof OnlyForAdmins) || flags.vpc !== undefined) throw error;
+    const namespace = namespaceOf(flags);
+    progress('warning', `you may not see all namespaces: showing ${namespace}; choose another with -n`);
+    yield* watchFlows(api, { ...request, filter: { ...request.filter, namespace } }, signal);
+  }
+}
+
+/** @throws UsageError for flags that can select nothing */
+export function filterOf(flags: FlowsFlags): FlowFilter {
+  const { selector, vpc, port, verdict } = flags;
+  if (selector !== undefined && !readSelector(selector)) throw new UsageError(`-l ${selector}: ${selectorAdvice}`);
+  if (flags.since === 0 || (flags.since ?? 0) > 3600) throw new UsageError('--since: write a time from 1s to 1h');
+  if ((flags.for ?? 0) > 7 * 86_400) throw new UsageError('--for: write at most 168h, or leave it out');
+  if (port === 0) throw new UsageError('--port: write a number from 1 to 65535');
+  const [pod, ofPod, ...more] = flags.pod?.split('/').reverse() ?? [];
+  if (pod === '' || ofPod === '' || more.length > 0)
+    throw new UsageError(`--pod ${flags.pod}: write NAME or NAMESPACE/NAME`);
+  if (ofPod !== undefined && (flags.namespace ?? ofPod) !== ofPod)
+    throw new UsageError(`--pod ${flags.pod} is not in namespace ${flags.namespace}: leave -n out`);
+  const namespace = ofPod ?? (pod === undefined ? flags.namespace : namespaceOf(flags));
+  const wanted = verdict && ({ allowed: 'Allowed', dropped: 'Dropped' } as const)[verdict];
+  const all = Object.entries({ namespace, pod, selector, vpc, port, verdict: wanted });
+  return Object.fromEntries(all.filter(([, value]) => value !== undefined));
+}
+
+/** Prints the events of one stream. */
+class Output {
+  readonly #flags: FlowsFlags;
+  readonly #follows: boolean;
+  readonly #summary: Summary | undefined;
+  #since: string | undefined;
+  #flows = 0;
+  #leftOut = 0;
+  #warnedAt = Number.NEGATIVE_INFINITY;
+
+  constructor(flags: FlowsFlags, follows: boolean) {
+    this.#flags = flags;
+    this.#follows = follows;
+    this.#summary = flags.summary ? new Summary() : undefined;
+  }
+
+  take(event: FlowEvent): void {
+    const isLines = this.#flags.output === 'json' && !this.#summary;
+    if (isLines) print('stdout', JSON.stringify(event.type === 'flow' ? event.flow : event));
+    if (event.type === 'watching') this.#begin(event.since, event.silent);
+    else if (event.type === 'leftOut') this.#miss(event.count);
+    else {
+      this.#flows++;
+      if (this.#summary?.add(event.flow) === false) this.#miss(1);
+      if (!this.#summary && !isLines) print('stdout', `${clock(event.flow.time)} ${flowLine(event.flow)}`);
+    }
+  }
+
+  end(): void {
+    if (this.#since === undefined) return;
+    const [since, until, leftOut] = [this.#since, new Date().toISOString(), this.#leftOut];
+    const rows = this.#summary?.rows;
+    const { output } = this.#flags;
+    if (rows && (rows.length > 0 || output === 'json'))
+      result(output, { since, until, leftOut, rows }, summaryText(rows));
+    if (!rows && output === 'json') print('stdout', JSON.stringify({ type: 'watched', until }));
+    const seen = `${this.#flows} connection${this.#flows === 1 ? '' : 's'} from ${clock(since)} to ${clock(until)}`;
+    if (leftOut === 0) progress('ok', seen);
+    else progress('warning', `${seen}; the limits left out ${leftOut} packets, which may be of any namespace`);
+  }
+
+  #begin(since: string, silent: readonly string[]): void {
+    this.#since = since;
+    const end = this.#flags.for === undefined ? 'until you press Ctrl+C' : `for ${this.#flags.for} s`;
+    if (this.#follows) progress('ok', `watching new connections ${end}`);
+    if (silent.length > 0)
+      progress('warning', `no flows from ${silent.join(', ')} yet: see the agent and ovn-controller there`);
+  }
+
+  #miss(count: number): void {
+    this.#leftOut += count;
+    if (!this.#follows || performance.now() - this.#warnedAt < WARNING_MS) return;
+    this.#warnedAt = performance.now();
+    progress('warning', `too many connections: ${this.#leftOut} packets were left out so far`);
+  }
+}
+
+/** The local time of day. */
+const clock = (time: string): string => new Date(time).toTimeString().slice(0, 8);

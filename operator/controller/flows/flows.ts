@@ -1,0 +1,212 @@
+/**
+ * Serves `subnetes flows` (docs/decisions/flows.md).
+ *
+ *   NodeFlows ─▶ naming ─▶ joining ─┬─▶ each reader's view ─▶ its Inspection
+ *                                   └─▶ history
+ */
+import { setTimeout as delay } from 'node:timers/promises';
+import { type Inspection, type NodeFlows, systemNamespace } from '../../../src/api/index.ts';
+import type { Flow } from '../../../src/model/flow.ts';
+import { isSighting, unpack } from '../../../src/model/sightings.ts';
+import type { Finding } from '../../../src/model/verdict.ts';
+import { readSelector, selectorAdvice } from '../../../src/preview/flows/filter.ts';
+import { Joining } from '../../../src/preview/flows/joining.ts';
+import { Naming } from '../../../src/preview/flows/naming.ts';
+import { configOf } from '../../../src/topology/addressing/join-network.ts';
+import { historyMinutes, reporting } from '../../../src/topology/flows/observation.ts';
+import type { Databases } from '../inspections/inspections.ts';
+import { nodesBehind } from '../inspections/node-lag.ts';
+import type { Stage, StageContext } from '../stage.ts';
+import { History } from './history.ts';
+import { nodeFlowsStage } from './node-flows.ts';
+import { Reader } from './reader.ts';
+
+/** Milliseconds between two writes to one reader. */
+const TICK_MS = 200;
+
+/** Milliseconds after which a reader is told that nodes are silent. */
+const SILENT_MS = 20_000;
+
+/** Readers at a time: in one tenant's namespace, of all tenants, and in the system's namespace. */
+const mostReaders = { namespace: 4, tenants: 16, system: 8 } as const;
+
+/** Bytes of the sightings in one report at most. */
+const MOST_BYTES = 500_000;
+
+/** The stage. */
+export class Flows {
+  readonly #context: StageContext;
+  readonly #databases: Pick<Databases, 'northbound' | 'southbound'>;
+  readonly #nodes: Stage;
+  readonly #readers = new Map<string, Reader>();
+  /** The last report of each node. */
+  readonly #reports = new Map<string, { readonly uid: string; readonly total: number }>();
+  /** Passes of the line that have ended. */
+  #passes = 0;
+  #naming: Naming;
+  #joining = new Joining();
+  #history: History | undefined;
+  #ticks: NodeJS.Timeout | undefined;
+
+  constructor(context: StageContext, databases: Pick<Databases, 'northbound' | 'southbound'>) {
+    this.#context = context;
+    this.#databases = databases;
+    this.#nodes = nodeFlowsStage(context);
+    this.#naming = new Naming(context.store.world);
+    // Listeners get every version of an object. A stage would see only the last.
+    context.feed.listen({
+      put: (kind, key) => {
+        if (kind === 'NodeFlows') this.#reported(key);
+        else if (kind === 'Inspection') this.#asked(key);
+        else if (kind === 'NetworkConfig') this.#reconcile();
+      },
+      remove: (kind, key) => {
+        if (kind === 'NodeFlows') this.#reports.delete(key);
+        else if (kind === 'Inspection') this.#readers.delete(key);
+      },
+    });
+  }
+
+  /** Begins to serve: this process leads. */
+  activate(): void {
+    this.#nodes.activate();
+    for (const key of this.#context.store.world.all('Inspection')) this.#asked(key);
+    this.#reconcile();
+  }
+
+  /** Serves nobody any more. */
+  stop(): void {
+    this.#nodes.stop();
+    this.#readers.clear();
+    clearInterval(this.#ticks);
+  }
+
+  /** The line has written what follows from the store. */
+  passed(): void {
+    this.#passes++;
+  }
+
+  /** Keeps a history and a timer only while they are needed. */
+  #reconcile(): void {
+    if (!this.#nodes.active) return;
+    const { world } = this.#context.store;
+    this.#history = historyMinutes(world) > 0 ? (this.#history ?? new History(Date.now())) : undefined;
+    if (this.#history || this.#readers.size > 0) this.#ticks ??= setInterval(() => this.#tick(), TICK_MS).unref();
+    else if (this.#ticks) {
+      clearInterval(this.#ticks);
+      [this.#ticks, this.#naming, this.#joining] = [undefined, new Naming(world), new Joining()];
+    }
+  }
+
+  #tick(): void {
+    const { world } = this.#context.store;
+    const intervalMs = world.derive(reporting, '')?.intervalMilliseconds ?? 0;
+    this.#publish(this.#joining.overdue(performance.now(), intervalMs), 0);
+    this.#history?.forget(Date.now() - historyMinutes(world) * 60_000);
+    for (const reader of this.#readers.values()) void reader.flush();
+    this.#reconcile();
+  }
+
+  #publish(flows: readonly Flow[], leftOut: number): void {
+    this.#history?.add(flows, leftOut, Date.now());
+    for (const reader of this.#readers.values()) if (reader.follows) reader.add(flows, leftOut);
+  }
+
+  #reported(node: string): void {
+    const { metadata, status } = this.#context.store.raw('NodeFlows', node) as NodeFlows;
+    const last = this.#reports.get(node);
+    const total = status?.total ?? 0;
+    this.#reports.set(node, { uid: metadata.uid, total });
+    const count = total - (last?.uid === metadata.uid ? last.total : 0);
+    if (count <= 0 || !this.#ticks) return;
+    const sightings = unpack(status?.batch, MOST_BYTES).filter(isSighting);
+    const now = performance.now();
+    const flows = this.#naming.halves(node, sightings, now).flatMap((half) => this.#joining.add(half, now));
+    this.#publish(flows, Math.max(0, count - sightings.length));
+  }
+
+  #asked(key: string): void {
+    const question = this.#context.store.raw('Inspection', key) as unknown as Inspection;
+    if (!this.#nodes.active) return;
+    const known = this.#readers.get(key);
+    if (known?.question.metadata.uid === question.metadata.uid) {
+      known.changed(question);
+      return;
+    }
+    this.#readers.delete(key);
+    if (!question.spec.flows) return;
+    const reader = new Reader(this.#context, question, this.#refusal(question));
+    this.#readers.set(key, reader);
+    this.#reconcile();
+    if (reader.refusal || reader.hasBegun) return;
+    const { sinceSeconds } = question.spec.flows;
+    const past = sinceSeconds === undefined ? undefined : this.#history?.from(Date.now() - sinceSeconds * 1000);
+    if (past) {
+      reader.add(past.flows, past.leftOut);
+      reader.begin(
+        past.since,
+        this.#allNodes().filter((node) => !this.#listens(node)),
+      );
+    } else void this.#begin(key, reader);
+  }
+
+  #refusal({ metadata: { namespace: asking }, spec: { flows } }: Inspection): Finding | undefined {
+    const { world } = this.#context.store;
+    const unsupported = (message: string): Finding => ({ reason: 'Unsupported', message });
+    const isAdmin = asking === systemNamespace;
+    if (!isAdmin && ((flows?.namespace ?? asking) !== asking || flows?.vpc !== undefined))
+      return {
+        reason: 'RefNotPermitted',
+        message: `Only those who may create Inspections in namespace ${systemNamespace} can choose a Vpc or another namespace. Leave that filter out.`,
+      };
+    if (flows?.vpc !== undefined && !world.get('Vpc', flows.vpc))
+      return { reason: 'RefNotFound', message: `Vpc ${flows.vpc} not found: kubectl get vpc` };
+    if (flows?.namespace !== undefined && !world.get('Namespace', flows.namespace))
+      return { reason: 'RefNotFound', message: `Namespace ${flows.namespace} not found: kubectl get namespaces` };
+    if (flows?.selector !== undefined && !readSelector(flows.selector))
+      return unsupported(`The selector can't be read: ${selectorAdvice}.`);
+    if (!configOf(world)) return unsupported('NetworkConfig default is missing: create it, or run subnetes install.');
+    if (flows?.sinceSeconds !== undefined && historyMinutes(world) === 0)
+      return unsupported(
+        `This cluster keeps no history of flows. An admin turns it on with: kubectl patch networkconfigs.subnetes.io default --type merge -p '{"spec":{"flowHistoryMinutes":15}}'`,
+      );
+    const others = [...this.#readers.values()].flatMap((each) =>
+      each.refusal ? [] : [each.question.metadata.namespace],
+    );
+    const here = others.filter((namespace) => namespace === asking).length;
+    if (here >= (isAdmin ? mostReaders.system : mostReaders.namespace))
+      return unsupported(`${here} readers watch flows already. End one: kubectl -n ${asking} get inspections`);
+    if (!isAdmin && others.filter((namespace) => namespace !== systemNamespace).length >= mostReaders.tenants)
+      return unsupported(`${mostReaders.tenants} readers watch flows in this cluster already. Try again later.`);
+    return undefined;
+  }
+
+  #allNodes(): readonly string[] {
+    const { world } = this.#context.store;
+    return world.all('NodeNetwork').filter((node) => world.get('Node', node));
+  }
+
+  #listens(node: string): boolean {
+    return (this.#context.store.raw('NodeFlows', node) as NodeFlows | undefined)?.status?.listening === true;
+  }
+
+  /** Tells a reader when the ACLs log on all nodes and all agents listen. */
+  async #begin(key: string, reader: Reader): Promise<void> {
+    const { store, line, log } = this.#context;
+    const { northbound, southbound } = this.#databases;
+    const [passes, deadline] = [this.#passes, performance.now() + SILENT_MS];
+    let behind = this.#allNodes();
+    const silent = () => [...new Set([...behind, ...this.#allNodes().filter((node) => !this.#listens(node))])].sort();
+    line.wake();
+    do {
+      await delay(50, undefined, { ref: false });
+      if (this.#readers.get(key) !== reader) return;
+      if (this.#passes === passes) continue;
+      behind = await nodesBehind(store.world, behind, northbound, southbound).catch((error: unknown) => {
+        log.debug('cannot read how far the nodes are', { error });
+        return behind;
+      });
+    } while (silent().length > 0 && performance.now() < deadline);
+    reader.begin(Date.now(), silent());
+  }
+}

@@ -1,0 +1,43 @@
+/** The flows of the last minutes, in the leader's memory. */
+import type { Flow } from '../../../src/model/flow.ts';
+
+/** Flows at most. */
+export const mostInHistory = 20_000;
+
+/** A history that begins when it is made. Times are milliseconds since 1970. */
+export class History {
+  #entries: { readonly at: number; readonly flow: Flow }[] = [];
+  #gaps: { readonly at: number; count: number }[] = [];
+  #begin: number;
+
+  constructor(now: number) {
+    this.#begin = now;
+  }
+
+  /** Adds flows, and the number of first packets that were left out beside them. */
+  add(flows: readonly Flow[], leftOut: number, at: number): void {
+    for (const flow of flows) this.#entries.push({ at, flow });
+    const last = this.#gaps.at(-1);
+    if (last && at - last.at < 1000) last.count += leftOut;
+    else if (leftOut > 0) this.#gaps.push({ at, count: leftOut });
+    if (this.#entries.length > mostInHistory) this.forget(this.#entries.at(-mostInHistory - 1)!.at + 1);
+  }
+
+  /** Forgets what is older. */
+  forget(before: number): void {
+    this.#begin = Math.max(this.#begin, before);
+    for (const list of [this.#entries, this.#gaps]) {
+      const kept = list.findIndex(({ at }) => at >= before);
+      list.splice(0, kept < 0 ? list.length : kept);
+    }
+  }
+
+  /** What there is from a time on. `since` is later if the history does not go back so far. */
+  from(time: number): { readonly since: number; readonly flows: readonly Flow[]; readonly leftOut: number } {
+    return {
+      since: Math.max(time, this.#begin),
+      flows: this.#entries.flatMap(({ at, flow }) => (at >= time ? [flow] : [])),
+      leftOut: this.#gaps.reduce((sum, { at, count }) => sum + (at >= time ? count : 0), 0),
+    };
+  }
+}

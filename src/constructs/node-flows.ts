@@ -1,0 +1,35 @@
+// Generated from crds/schemas by `make generate`: do not edit.
+import type { ApiObjectMetadata } from 'cdk8s';
+import type { Construct } from 'constructs';
+import { apiVersion } from '../api/group.ts';
+
+import { NetworkResource } from './network-resource.ts';
+
+/**
+ * How the agent reports, written by the controller.
+ */
+export interface NodeFlowsSpecProps {
+  /**
+   * The least time between two reports, in milliseconds.
+   */
+  readonly intervalMilliseconds: number;
+}
+
+/** What a {@link NodeFlows} is made of. */
+export interface NodeFlowsProps {
+  /** Name, namespace, labels and annotations. The name is the construct's id unless it is given here. */
+  readonly metadata?: ApiObjectMetadata;
+  /** How the agent reports, written by the controller. */
+  readonly spec: NodeFlowsSpecProps;
+}
+
+/** The first packets of connections on one node, reported by its agent. The controller creates it while somebody watches flows. */
+export class NodeFlows extends NetworkResource {
+  /**
+   * @param scope the chart that it belongs to
+   * @param id unique in the scope; also the resource's name unless `metadata.name` is given
+   */
+  constructor(scope: Construct, id: string, props: NodeFlowsProps) {
+    super(scope, id, { apiVersion, kind: 'NodeFlows' }, props);
+  }
+}

@@ -1,0 +1,134 @@
+/** The packets that OVN's action `log` hands to controllers (ovs-fields(7); Open vSwitch's NXT_PACKET_IN2), and their headers. */
+import { formatAddress } from '../net/address.ts';
+import { message } from './openflow.ts';
+
+const EXPERIMENTER = 4;
+const SET_CONFIG = 9;
+const NICIRA = 0x2320;
+const SET_PACKET_IN_FORMAT = 16;
+const PACKET_IN2 = 30;
+/** Properties of that message. */
+const properties = { packet: 0, metadata: 6, userdata: 7 } as const;
+/** OVN's ACTION_OPCODE_LOG. The ACL's name follows 8 bytes of header, the verdict and the severity. */
+const LOG = 7;
+const NAME_AT = 10;
+/** Fields of class NXM_1 with the destination of a connection as conntrack first saw it. */
+const original = { ipv4: 121, ipv6: 123, port: 125 } as const;
+
+/** Asks for packet-ins, with their userdata. A client of the bridge's socket gets none until it sets `miss_send_len`. */
+export function subscription(): Buffer {
+  const format = Buffer.alloc(12);
+  format.writeUInt32BE(NICIRA, 0);
+  format.writeUInt32BE(SET_PACKET_IN_FORMAT, 4);
+  format.writeUInt32BE(2, 8); // NXPIF_NXT_PACKET_IN2
+  return Buffer.concat([message(EXPERIMENTER, format), message(SET_CONFIG, Buffer.from([0, 0, 0, 128]))]);
+}
+
+/** The headers of an IP packet. */
+export interface Headers {
+  readonly protocol: number;
+  readonly source: string;
+  readonly destination: string;
+  /** For an echo request its identifier; else 0 without ports. */
+  readonly sourcePort: number;
+  readonly port: number;
+  /** False for TCP other than a SYN, and for ICMP other than an echo request. */
+  readonly opens: boolean;
+  /** The sequence number of a SYN, else 0. It tells a new connection from a repeated attempt. */
+  readonly sequence: number;
+}
+
+/** A packet that an ACL logged. */
+export interface LoggedPacket extends Headers {
+  /** `ACL.name`. */
+  readonly acl: string;
+  /** The destination before a load balancer changed it. */
+  readonly called?: { readonly address: string; readonly port: number };
+}
+
+/** `undefined` for every other message, and for a packet without IP headers or ports to read. */
+export function readLoggedPacket(text: Buffer): LoggedPacket | undefined {
+  if (text.length < 16 || text[1] !== EXPERIMENTER) return undefined;
+  if (text.readUInt32BE(8) !== NICIRA || text.readUInt32BE(12) !== PACKET_IN2) return undefined;
+  const found = new Map<number, Buffer>();
+  for (let at = 16; at + 4 <= text.length; ) {
+    const length = Math.max(4, text.readUInt16BE(at + 2));
+    found.set(text.readUInt16BE(at), text.subarray(at + 4, at + length));
+    at += Math.ceil(length / 8) * 8;
+  }
+  const [frame, userdata] = [found.get(properties.packet), found.get(properties.userdata)];
+  if (!frame || !userdata || userdata.length < NAME_AT || userdata.readUInt32BE(0) !== LOG) return undefined;
+  const headers = readHeaders(frame);
+  if (!headers) return undefined;
+  const acl = userdata.toString('latin1', NAME_AT);
+  const called = calledOf(found.get(properties.metadata) ?? Buffer.alloc(0));
+  const isTranslated =
+    called && headers.port > 0 && (called.address !== headers.destination || called.port !== headers.port);
+  return isTranslated ? { ...headers, acl, called } : { ...headers, acl };
+}
+
+/** Calls `take` for each field of a match (OpenFlow 1.3.5, 7.2.3.2), with class and number as `class << 7 | number`. */
+export function eachField(
+  fields: Buffer,
+  take: (field: number, value: Buffer, mask: Buffer | undefined) => void,
+): void {
+  for (let at = 0; at + 4 <= fields.length; ) {
+    const header = fields.readUInt32BE(at);
+    const end = at + 4 + (header & 0xff);
+    if (end > fields.length) return;
+    const middle = header & 0x100 ? (at + 4 + end) / 2 : end;
+    take(header >>> 9, fields.subarray(at + 4, middle), middle < end ? fields.subarray(middle, end) : undefined);
+    at = end;
+  }
+}
+
+/** A field of class NXM_1, as {@link eachField} names it. */
+export const extended = (number: number): number => (1 << 7) | number;
+
+function calledOf(metadata: Buffer): LoggedPacket['called'] {
+  let address: string | undefined;
+  let port = 0;
+  eachField(metadata, (field, value) => {
+    if (field === extended(original.ipv4) || field === extended(original.ipv6)) address = addressOf(value);
+    if (field === extended(original.port)) port = value.readUInt16BE(0);
+  });
+  return address === undefined ? undefined : { address, port };
+}
+
+const addressOf = (bytes: Buffer): string =>
+  bytes.length === 4 ? bytes.join('.') : formatAddress({ family: 'ipv6', value: BigInt(`0x${bytes.toString('hex')}`) });
+
+/** Reads an Ethernet frame, which a pod wrote and which may end anywhere. */
+export function readHeaders(frame: Buffer): Headers | undefined {
+  const start = frame.length >= 18 && frame.readUInt16BE(12) === 0x8100 ? 18 : 14;
+  if (frame.length < start + 20) return undefined;
+  const [type, ip] = [frame.readUInt16BE(start - 2), frame.subarray(start)];
+  if (type === 0x0800) {
+    // Only the first fragment has ports.
+    if ((ip.readUInt16BE(6) & 0x1fff) !== 0) return undefined;
+    return withTransport(ip[9]!, ip.subarray(12, 16), ip.subarray(16, 20), ip.subarray((ip[0]! & 15) * 4));
+  }
+  if (type !== 0x86dd || ip.length < 40) return undefined;
+  let [protocol, rest] = [ip[6]!, ip.subarray(40)];
+  // Extension headers (RFC 8200): hop-by-hop, routing, fragment, destination.
+  while ([0, 43, 44, 60].includes(protocol)) {
+    if (rest.length < 8 || (protocol === 44 && rest.readUInt16BE(2) >> 3 !== 0)) return undefined;
+    [protocol, rest] = [rest[0]!, rest.subarray(protocol === 44 ? 8 : (rest[1]! + 1) * 8)];
+  }
+  return withTransport(protocol, ip.subarray(8, 24), ip.subarray(24, 40), rest);
+}
+
+function withTransport(protocol: number, from: Buffer, to: Buffer, rest: Buffer): Headers | undefined {
+  const [source, destination] = [addressOf(from), addressOf(to)];
+  const plain = { protocol, source, destination, sourcePort: 0, port: 0, opens: true, sequence: 0 };
+  if (protocol === 1 || protocol === 58) {
+    const opens = rest.length >= 8 && rest[0] === (protocol === 1 ? 8 : 128);
+    return { ...plain, opens, sourcePort: opens ? rest.readUInt16BE(4) : 0 };
+  }
+  if (protocol !== 6 && protocol !== 17 && protocol !== 132) return plain;
+  if (rest.length < (protocol === 6 ? 14 : 4)) return undefined;
+  const ports = { ...plain, sourcePort: rest.readUInt16BE(0), port: rest.readUInt16BE(2) };
+  if (protocol !== 6) return ports;
+  const opens = (rest[13]! & 0x12) === 0x02;
+  return { ...ports, opens, sequence: opens ? rest.readUInt32BE(4) : 0 };
+}

@@ -1,0 +1,62 @@
+/** Where connections are observed: in the Vpcs that somebody watches, or in all while the NetworkConfig keeps a history. */
+import { type InspectionFlows, type NodeFlowsSpec, systemNamespace } from '../../api/index.ts';
+import type { Inputs } from '../../model/facts.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { configOf } from '../addressing/join-network.ts';
+import { peersOf } from '../peerings/peerings.ts';
+import { vpcsOfNamespace } from '../policies/pod-set-members.ts';
+
+/** Minutes for which the controller keeps flows; 0 without a history. */
+export const historyMinutes = (world: World<Inputs>): number => configOf(world)?.spec.flowHistoryMinutes ?? 0;
+
+/** The namespace whose flows an Inspection in a namespace gets; `undefined` for all. */
+const watchedNamespace = (asking: string, { namespace }: InspectionFlows): string | undefined =>
+  asking === systemNamespace ? namespace : asking;
+
+/** With neither, everything. */
+type Scope = { readonly namespace?: string; readonly vpc?: string };
+
+/** What each reader of new flows watches. */
+const watched: Derivation<Inputs, readonly Scope[]> = {
+  name: 'watchedFlows',
+  compute: (world) =>
+    world.all('Inspection').flatMap((key): readonly Scope[] => {
+      const { meta, spec } = world.get('Inspection', key) ?? {};
+      if (!meta || !spec?.flows?.follow || meta.deleting) return [];
+      const namespace = watchedNamespace(meta.namespace, spec.flows);
+      if (namespace !== undefined) return [{ namespace }];
+      return [spec.flows.vpc === undefined ? {} : { vpc: spec.flows.vpc }];
+    }),
+};
+
+/** Whether any connections are observed. The NetworkConfig owns the meters, and nothing is logged without them. */
+export const isObserving: Derivation<Inputs, boolean> = {
+  name: 'isObserving',
+  compute: (world) =>
+    (world.derive(watched, '').length > 0 && configOf(world) !== undefined) || historyMinutes(world) > 0,
+};
+
+/** Whether the connections in a Vpc are. The other end of a watched pod's connection may be in a peered Vpc. */
+export const isObserved: Derivation<Inputs, boolean> = {
+  name: 'isObserved',
+  compute(world, name) {
+    if (!world.derive(isObserving, '')) return false;
+    if (historyMinutes(world) > 0) return true;
+    const near = [name, ...world.derive(peersOf, name).map(({ vpc }) => vpc)];
+    return world.derive(watched, '').some(({ namespace, vpc }) => {
+      if (namespace !== undefined) return world.derive(vpcsOfNamespace, namespace).some((each) => near.includes(each));
+      return vpc === undefined || near.includes(vpc);
+    });
+  },
+};
+
+/** How agents report; `undefined` while they do not. All nodes together write at most 20 times a second, and 5 times for the history alone. */
+export const reporting: Derivation<Inputs, NodeFlowsSpec | undefined> = {
+  name: 'flowReporting',
+  compute(world) {
+    if (!world.derive(isObserving, '')) return undefined;
+    // In steps, so that a new node seldom changes the objects of all others.
+    const steps = Math.max(0, Math.ceil(Math.log2(world.all('Node').length / 5)));
+    return { intervalMilliseconds: 250 * 2 ** steps * (world.derive(watched, '').length > 0 ? 1 : 4) };
+  },
+};

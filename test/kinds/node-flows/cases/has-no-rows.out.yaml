@@ -1,0 +1,3 @@
+rows: {}
+reports:
+  NodeFlows/n1: nothing to say
