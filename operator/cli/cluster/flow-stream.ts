@@ -35,7 +35,7 @@ const MOST_WAITING = 200;
  */
 export async function* watchFlows(api: Api, request: FlowRequest, signal: AbortSignal): AsyncGenerator<FlowEvent> {
   const { filter, sinceSeconds, follow } = request;
-  const flows = { ...filter, follow, ...(sinceSeconds === undefined ? {} : { sinceSeconds }) };
+  const flows = { ...filter, ...(follow ? { follow } : {}), ...(sinceSeconds === undefined ? {} : { sinceSeconds }) };
   const { name, namespace } = (await pose(api, filter.namespace, { flows }).catch(explainRefusal)).metadata;
   const waiting: InspectionStatus[] = [];
   let failure: unknown;

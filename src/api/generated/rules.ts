@@ -1129,14 +1129,9 @@ const tree119: RuleTree = {
   fields: { pod: tree63, namespace: tree17, from: tree24, to: tree24 },
 };
 const tree120: RuleTree = {
-  rules: [
-    {
-      rule: 'has(self.sinceSeconds) || (has(self.follow) && self.follow)',
-      message: 'write follow: true, sinceSeconds, or both',
-    },
-  ],
+  rules: [{ rule: 'has(self.sinceSeconds) || has(self.follow)', message: 'write follow: true, sinceSeconds, or both' }],
   nullHint: true,
-  fields: { namespace: tree17, pod: tree63, vpc: tree17 },
+  fields: { follow: tree9, namespace: tree17, pod: tree63, vpc: tree17 },
 };
 const tree121: RuleTree = { nullHint: true, fields: { namespace: tree17, name: tree63 } };
 const tree122: RuleTree = {

@@ -2576,7 +2576,7 @@ export interface InspectionFlows {
   /**
    * Whether new connections are shown, as long as the annotation subnetes.io/renewed changes every minute.
    */
-  readonly follow?: boolean;
+  readonly follow?: true;
   /**
    * How far back in the history the answer begins, in seconds.
    */
