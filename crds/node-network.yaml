@@ -139,6 +139,19 @@ spec:
                   x-kubernetes-validations:
                     - rule: self.all(a, self.exists_one(b, b.interface == a.interface))
                       message: "names the same interface twice: give each ProviderNetwork a NIC of its own"
+                bgp:
+                  type: object
+                  description: The node's own settings for BGP.
+                  properties:
+                    localASN:
+                      type: integer
+                      description: The node's AS number, which goes before that of its BGPPeers.
+                      format: int64
+                      minimum: 1
+                      maximum: 4294967294
+                      x-kubernetes-validations:
+                        - rule: self != 23456
+                          message: "is reserved for routers that know only numbers of two bytes: write the real AS number"
                 hardwareOffload:
                   type: string
                   description: "Enabled: Open vSwitch hands flows to NICs that can forward them, from its next start on; absent means Disabled, unless an administrator has configured Open vSwitch otherwise."
@@ -437,6 +450,87 @@ spec:
                       - cidr
                       - use
                   x-kubernetes-list-type: atomic
+                bgp:
+                  type: object
+                  description: The node's BGP sessions, while a BGPPeer selects it.
+                  properties:
+                    localASN:
+                      type: integer
+                      description: The AS number in effect.
+                      format: int64
+                      minimum: 1
+                    sessions:
+                      type: array
+                      description: The sessions.
+                      maxItems: 64
+                      items:
+                        type: object
+                        description: One session.
+                        properties:
+                          peer:
+                            type: string
+                            description: The BGPPeer.
+                            maxLength: 253
+                          router:
+                            type: string
+                            description: The router, as the BGPPeer names it.
+                            maxLength: 64
+                          state:
+                            type: string
+                            description: Whether the session is established.
+                            enum:
+                              - Established
+                              - Down
+                          since:
+                            type: string
+                            description: When it was established, in the form of RFC 3339.
+                            maxLength: 32
+                          bfd:
+                            type: string
+                            description: Whether the router answers BFD; absent without BFD.
+                            enum:
+                              - Up
+                              - Down
+                          announced:
+                            type: integer
+                            description: How many prefixes the router was sent.
+                            minimum: 0
+                          learnt:
+                            type: integer
+                            description: How many of the router's routes were accepted.
+                            minimum: 0
+                          reason:
+                            type: string
+                            description: What is wrong.
+                            enum:
+                              - NoSession
+                              - SpeakerMissing
+                              - InterfaceNotFound
+                              - BFDPortTaken
+                              - RouterTaken
+                              - RefNotFound
+                              - PasswordInvalid
+                          message:
+                            type: string
+                            description: The cause and the cure.
+                            maxLength: 1024
+                        required:
+                          - peer
+                          - router
+                          - state
+                      x-kubernetes-list-type: atomic
+                    prefixes:
+                      type: array
+                      description: The first of the prefixes that the node announces.
+                      maxItems: 32
+                      items:
+                        type: string
+                        description: A prefix.
+                        maxLength: 64
+                      x-kubernetes-list-type: atomic
+                  required:
+                    - localASN
+                    - sessions
                 flowExports:
                   type: array
                   description: The FlowExports that this node follows.

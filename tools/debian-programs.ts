@@ -62,12 +62,14 @@ export class DebianPrograms {
   /**
    * Copies programs to the same places in an image.
    * @param paths of the programs within the packages: `usr/sbin/ip`
+   * @param own a folder beside the libraries, in which the programs have further ones
    */
-  async copyPrograms(root: string, paths: readonly string[]): Promise<void> {
+  async copyPrograms(root: string, paths: readonly string[], own?: string): Promise<void> {
     for (const path of paths) await copyInto(await this.#find(path), join(root, path));
     await this.copyLibraries(
       root,
       paths.map((path) => join(root, path)),
+      own,
     );
   }
 
@@ -77,11 +79,11 @@ export class DebianPrograms {
   }
 
   /** Copies a folder beside the libraries, with the plugins that a program opens while it runs. */
-  async copyPlugins(root: string, name: string): Promise<void> {
+  async copyPlugins(root: string, name: string, only?: readonly string[]): Promise<void> {
     const folder = join(this.#libraries, name);
     await this.copyPrograms(
       root,
-      (await readdir(join(this.#tree, folder))).map((file) => join(folder, file)),
+      (only ?? (await readdir(join(this.#tree, folder)))).map((file) => join(folder, file)),
     );
   }
 
@@ -92,20 +94,17 @@ export class DebianPrograms {
   }
 
   /** Copies the shared libraries that programs load, and the loader, into an image. @throws Error naming a library that no package has */
-  async copyLibraries(root: string, programs: readonly string[]): Promise<void> {
+  async copyLibraries(root: string, programs: readonly string[], own?: string): Promise<void> {
     const done = new Set<string>();
+    const inOwn = own === undefined ? [] : await readdir(join(this.#tree, this.#libraries, own));
     for (let files = [...programs]; files.length > 0; ) {
       const needed = (await Promise.all(files.map(neededBy))).flat().filter((name) => !done.has(name));
       files = [];
       for (const name of new Set(needed)) {
         done.add(name);
-        const target = name.startsWith('/')
-          ? join(root, 'usr', name)
-          : join(root, 'usr/lib', basename(this.#libraries), name);
-        await copyInto(
-          await this.#find(name.startsWith('/') ? join('usr', name) : join(this.#libraries, name)),
-          target,
-        );
+        const folder = name.startsWith('/') ? 'usr' : join(this.#libraries, inOwn.includes(name) ? own! : '');
+        const target = join(root, folder, name);
+        await copyInto(await this.#find(join(folder, name)), target);
         files.push(target);
       }
     }

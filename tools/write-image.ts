@@ -2,6 +2,7 @@
 // ARCH=arm64 or ARCH=amd64 chooses the architecture; without it the images are for this machine. ARCH=all writes OCI archives for both.
 import { copyFile, stat } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
+import { bgpImage } from './bgp-image.ts';
 import { type Architecture, ownArchitecture } from './debian-programs.ts';
 import type { BuiltImage } from './image-cache.ts';
 import { writeImageIndex } from './image-index.ts';
@@ -16,7 +17,11 @@ if (wanted !== 'amd64' && wanted !== 'arm64' && wanted !== 'all') {
 const architectures: readonly Architecture[] = wanted === 'all' ? ['amd64', 'arm64'] : [wanted];
 const suffix = wanted === ownArchitecture ? '' : `-${wanted}`;
 
-for (const [stem, build] of Object.entries({ 'subnetes-image': productImage, 'subnetes-ovn-image': ovnImage })) {
+for (const [stem, build] of Object.entries({
+  'subnetes-image': productImage,
+  'subnetes-ovn-image': ovnImage,
+  'subnetes-bgp-image': bgpImage,
+})) {
   const images: BuiltImage[] = [];
   for (const architecture of architectures) images.push(await build(console.log, architecture));
   const [{ archive, name }] = images as [BuiltImage];

@@ -88,6 +88,10 @@ agent:
     rollingUpdate:
       maxUnavailable: 10%
 
+# The BGP speaker, on nodes that a BGPPeer selects. An empty image means that of the programs, with -bgp before the tag.
+bgp:
+  image: ""
+
 # error, warn, info or debug; empty means info.
 logLevel: ""
 

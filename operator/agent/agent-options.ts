@@ -43,6 +43,8 @@ export type AgentOptions = {
   readonly observeKernel?: (kind: string) => void;
   /** Called with the packets that policies have dropped; they are not counted when absent. */
   readonly observeDrops?: (drops: Drops) => void;
+  /** Called with the number of commands that changed the BGP speaker. */
+  readonly observeSpeaker?: (commands: number) => void;
   /** Called with a bug of the agent: its state is unknown, so the process must end. */
   readonly onBug: (error: unknown) => void;
 };

@@ -6,7 +6,7 @@ import { loadConnection } from '../../src/kube/index.ts';
 import { createLog, createMetrics, HealthServer, onShutdown, readFlags } from '../process/index.ts';
 import { Agent } from './agent.ts';
 import { agentFlags } from './flags.ts';
-import { addMetrics, conntrackMetrics, dropMetrics, kernelMetrics, lineMetrics, probeMetrics } from './metrics.ts';
+import { addMetrics, bgpMetrics, conntrackMetrics, dropMetrics, kernelMetrics, lineMetrics, probeMetrics } from './metrics.ts';
 
 const { values } = readFlags('agent', agentFlags);
 
@@ -61,6 +61,7 @@ const agent: Agent = new Agent({
   observeCall: metrics.observeCall,
   observer: lineMetrics(metrics.registry),
   observeAdd: addMetrics(metrics.registry),
+  observeSpeaker: bgpMetrics(metrics.registry, () => agent.bgpSessions),
   observeKernel: kernelMetrics(metrics.registry, () => agent.kernelFailures),
   observeDrops: dropMetrics(metrics.registry),
   onBug: (error) => {

@@ -35,6 +35,7 @@ export const watchesOf = (node: string): readonly (readonly [kind: SourceKind, f
   ['Subnet'],
   ['MirrorSession'],
   ['FlowExport'],
+  ['BGPPeer'],
   ['Vpc'],
   // Pods whose default route leads elsewhere need routes to what they offer.
   ['VpcPeering'],

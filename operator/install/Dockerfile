@@ -1,6 +1,7 @@
-# Both images for those who have Docker, also on a Mac. The code of "make image" fills them, so they have the same files.
+# The images for those who have Docker, also on a Mac. The code of "make image" fills them, so they have the same files.
 #   docker build -f operator/install/Dockerfile --target subnetes -t subnetes:VERSION .
 #   docker build -f operator/install/Dockerfile --target subnetes-ovn -t subnetes-ovn:VERSION .
+#   docker build -f operator/install/Dockerfile --target subnetes-bgp -t subnetes-bgp:VERSION .
 # No program of the target runs, so --platform needs no emulator.
 FROM --platform=$BUILDPLATFORM golang:1.26-trixie AS go
 
@@ -20,6 +21,14 @@ RUN --mount=type=cache,target=/root/.cache,sharing=locked node --import tsx tool
 
 FROM scratch AS subnetes-ovn
 COPY --from=subnetes-ovn-files /image /
+ENV PATH=/usr/sbin:/usr/bin:/sbin:/bin
+
+FROM build AS subnetes-bgp-files
+ARG TARGETARCH
+RUN --mount=type=cache,target=/root/.cache,sharing=locked node --import tsx tools/image-folder.ts subnetes-bgp $TARGETARCH /image
+
+FROM scratch AS subnetes-bgp
+COPY --from=subnetes-bgp-files /image /
 ENV PATH=/usr/sbin:/usr/bin:/sbin:/bin
 
 FROM build AS subnetes-files

@@ -24,6 +24,7 @@ const marked: InstallSettings = {
   imagePullPolicy: mark('optional', 'image.pullPolicy'),
   imagePullSecrets: mark('optional', 'imagePullSecrets'),
   cni: { binDir: mark('text', 'cni.binDir'), confDir: mark('text', 'cni.confDir') },
+  bgp: { image: mark('text', 'bgp.image') },
   insecureOvsdbTcp: true,
   logLevel: mark('text', 'logLevel'),
   metrics: { address: mark('text', 'metrics.address') },
@@ -52,6 +53,9 @@ const expressions: Readonly<Record<string, string>> = {
   revision: '{{ .Release.Revision }}',
   image: '{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}',
   'ovn.image': '{{ .Values.ovn.image | default (printf "subnetes-ovn:%s" .Chart.AppVersion) }}',
+  // In parentheses: the values that `helm upgrade --reuse-values` takes from an earlier release have no `bgp`.
+  'bgp.image':
+    '{{ (.Values.bgp).image | default (printf "%s-bgp:%s" (splitList "@" .Values.image.repository | first) (.Values.image.tag | default .Chart.AppVersion | toString | splitList "@" | first)) }}',
   'metrics.address':
     '{{ if contains ":" .Values.metrics.address }}[{{ .Values.metrics.address }}]{{ else }}{{ .Values.metrics.address }}{{ end }}',
 };
@@ -328,6 +332,12 @@ An empty image means subnetes-ovn with the version of the chart; datapath is Ker
       },
     ),
     section('The agents, one on each node.', { agent: programDefaults.agent }),
+    section(
+      'The BGP speaker, on nodes that a BGPPeer selects. An empty image means that of the programs, with -bgp before the tag.',
+      {
+        bgp: { image: '' },
+      },
+    ),
     section('error, warn, info or debug; empty means info.', { logLevel: '' }),
     section(
       'The address of the nodes at which the programs serve /metrics, without encryption or login: 0.0.0.0 or "::" for Prometheus.\nEmpty means 127.0.0.1. podMonitor and prometheusRule (alerts) are for Prometheus Operator, which may select them by labels:\n{release: kube-prometheus-stack}.',

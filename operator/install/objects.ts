@@ -12,6 +12,7 @@ import { bundledOvn } from './ovn.ts';
 import { apiServerConfigMap, programs } from './programs.ts';
 import { rbac } from './rbac.ts';
 import { type InstallSettings, isBundled, splitHostPort } from './settings.ts';
+import { speaker } from './speaker.ts';
 
 /**
  * The objects of the installation.
@@ -39,6 +40,7 @@ export function installation(schemas: readonly KindSchema[], settings: InstallSe
     ...(apiServer === undefined ? [] : [apiServerAddress(apiServer)]),
     ...(isBundled(settings.ovn) ? bundledOvn(settings.ovn, settings) : []),
     ...programs(settings),
+    speaker(settings),
     ...(metrics?.podMonitor?.enabled === true ? [selectable(podMonitor)] : []),
     ...(metrics?.prometheusRule?.enabled === true ? [selectable(prometheusRule)] : []),
     ...(networkConfig === undefined

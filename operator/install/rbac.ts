@@ -4,6 +4,7 @@
 import { kinds } from '../../src/api/generated/kinds.ts';
 import { group, serviceAccounts, systemNamespace } from '../../src/api/group.ts';
 import type { KindDescriptor } from '../../src/api/resource.ts';
+import { passwordsSecret } from '../../src/node/bgp/sessions.ts';
 import type { IdentityName } from '../ovn/identities.ts';
 import { installationLabels, type Manifest } from './manifest.ts';
 
@@ -58,7 +59,7 @@ export const controllerRules: readonly PolicyRule[] = [
     ['patch'],
   ),
   core(['namespaces', 'nodes', 'pods', 'services'], read),
-  // The condition NetworkUnavailable of a node whose agent is away.
+  // The condition NetworkUnavailable of a node whose agent is away, and the label of BGP speakers.
   core(['nodes/status'], ['patch']),
   // The addresses that LoadBalancerIPPools give.
   core(['services/status'], ['patch']),
@@ -120,6 +121,20 @@ export function rbac(hasBundledOvn = false): readonly Manifest[] {
     },
     clusterRole('subnetes-agent', agentRules),
     clusterRoleBinding('subnetes-agent', serviceAccounts.agent),
+    {
+      apiVersion: 'rbac.authorization.k8s.io/v1',
+      kind: 'Role',
+      metadata: { name: 'subnetes-agent', namespace: systemNamespace, labels: installationLabels },
+      // No other Secret: the keys of OVN's authorities are in the same namespace.
+      rules: [{ ...core(['secrets'], ['list', 'watch']), resourceNames: [passwordsSecret] }],
+    },
+    {
+      apiVersion: 'rbac.authorization.k8s.io/v1',
+      kind: 'RoleBinding',
+      metadata: { name: 'subnetes-agent', namespace: systemNamespace, labels: installationLabels },
+      roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name: 'subnetes-agent' },
+      subjects: [subject(serviceAccounts.agent)],
+    },
     clusterRole('subnetes-view', [ours(tenants, read)], ['view', 'edit', 'admin']),
     clusterRole('subnetes-edit', [ours(tenants, write)], ['edit', 'admin']),
     clusterRole('subnetes-network-admin', [ours(infrastructure, [...read, ...write]), ours(tenants, read)]),

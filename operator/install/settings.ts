@@ -70,6 +70,10 @@ export interface InstallSettings {
     /** As in a DaemonSet. */
     readonly updateStrategy?: Readonly<Record<string, unknown>>;
   };
+  readonly bgp?: {
+    /** Container image of the BGP speaker; default: that of the programs, with `-bgp` before the tag. */
+    readonly image?: string;
+  };
   /** Default `info`. */
   readonly logLevel?: 'error' | 'warn' | 'info' | 'debug';
   readonly metrics?: {

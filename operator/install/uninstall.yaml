@@ -31,6 +31,7 @@ rules:
       - mirrorsessions
       - loadbalancerippools
       - providernetworks
+      - bgppeers
       - flowexports
       - nodenetworks
       - nodenames

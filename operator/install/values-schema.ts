@@ -73,6 +73,7 @@ export const valuesShape: Shape = object<ValuesFile>({
     resources: kubernetesShapes.ResourceRequirements,
     updateStrategy: kubernetesShapes.DaemonSetUpdateStrategy,
   }),
+  bgp: object<Part<'bgp'>>({ image: { ...text, example: 'the whole name, as registry.example/subnetes-bgp:0.2.0' } }),
   logLevel: oneOf('error', 'warn', 'info', 'debug'),
   metrics: object<Part<'metrics'>>({ address: text, labels, podMonitor: switched, prometheusRule: switched }),
   crds: switched,

@@ -46,6 +46,19 @@ export const alerts: readonly Alert[] = [
     ],
   },
   {
+    name: 'SubnetesBGPSessionDown',
+    severity: 'warning',
+    query: 'subnetes_bgp_session_up == 0',
+    for: '5m',
+    summary: 'The BGP session of {{ $labels.pod }} with {{ $labels.router }} is down',
+    effect:
+      'This router sends nothing to the node. Services with externalTrafficPolicy Local lose the endpoints there, unless the node has another session.',
+    steps: [
+      '`kubectl get vbgp -o wide` names node, router and cause.',
+      '`kubectl -n subnetes-system logs POD` of the pod of DaemonSet `bgp` on that node shows why the session ended.',
+    ],
+  },
+  {
     name: 'SubnetesDatabaseRefuses',
     severity: 'warning',
     query: 'increase(subnetes_line_failures_total{program="controller"}[10m]) > 0',

@@ -20,6 +20,15 @@ groups:
           summary: "{{ $labels.pod }} does not answer"
           description: "Of an agent: its pods stay connected, and new pods on the node wait. Of a controller: nothing, as long as another one leads."
           runbook: operator/monitoring/README.md#subnetesprogramdown
+      - alert: SubnetesBGPSessionDown
+        expr: subnetes_bgp_session_up == 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: The BGP session of {{ $labels.pod }} with {{ $labels.router }} is down
+          description: This router sends nothing to the node. Services with externalTrafficPolicy Local lose the endpoints there, unless the node has another session.
+          runbook: operator/monitoring/README.md#subnetesbgpsessiondown
       - alert: SubnetesDatabaseRefuses
         expr: increase(subnetes_line_failures_total{program="controller"}[10m]) > 0
         for: 10m

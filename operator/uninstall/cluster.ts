@@ -63,8 +63,9 @@ export async function removeFromCluster(options: ClusterRemovalOptions, signal: 
   try {
     await removeProgram(client, deployments, 'controller', log, signal);
     await removeProgram(client, daemonSets, 'agent', log, signal);
-    await removeNodeConditions(client, log, signal);
     await nodesAreClean(client, options, signal);
+    // Only now: without their label the BGP speakers exit, and they had to end their sessions first.
+    await removeNodeConditions(client, log, signal);
     const access = await accessOf(client, options, signal);
     if (access) await cleanDatabases(client, access, options, signal);
     else log.warn('the northbound database is not known, so its rows stay: name it with --northbound');

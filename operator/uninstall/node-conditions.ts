@@ -1,5 +1,6 @@
 /** Takes the condition NetworkUnavailable back from nodes whose agent was away: without a controller they would never get new pods again. */
 
+import { speakerLabel } from '../../src/api/group.ts';
 import { type KubeClient, KubeError, type KubeObject } from '../../src/kube/index.ts';
 import type { Log } from '../../src/log.ts';
 import { sources } from '../../src/model/sources.ts';
@@ -9,18 +10,25 @@ type Node = KubeObject & {
   readonly status?: { readonly conditions?: readonly { readonly type: string; readonly reason?: string }[] };
 };
 
-/** Removes the condition where the controller has set it. */
+/** Removes the condition where the controller has set it, and the label of BGP speakers. */
 export async function removeNodeConditions(client: KubeClient, log: Log, signal: AbortSignal): Promise<void> {
   for (;;) {
     const { items } = await client.list<Node>(sources.Node.type, { signal });
-    const marked = items.filter(({ status }) => status?.conditions?.some(isOurs));
+    const marked = items.filter(
+      ({ metadata, status }) => status?.conditions?.some(isOurs) || metadata.labels?.[speakerLabel] !== undefined,
+    );
     if (marked.length === 0) return;
     for (const { metadata, status } of marked) {
       const conditions = status?.conditions?.filter((condition) => !isOurs(condition));
       const options = { subresource: 'status', resourceVersion: metadata.resourceVersion, signal };
       try {
-        await client.patch(sources.Node.type, { name: metadata.name }, { status: { conditions } }, options);
-        log.info('removed the condition NetworkUnavailable', { node: metadata.name });
+        await client.patch(
+          sources.Node.type,
+          { name: metadata.name },
+          { metadata: { labels: { [speakerLabel]: null } }, status: { conditions } },
+          options,
+        );
+        log.info('removed our condition and label from a Node', { node: metadata.name });
       } catch (error) {
         // The kubelet has written the status, or the Node is gone: the next list shows it.
         if (!(error instanceof KubeError && (error.status === 409 || error.notFound))) throw error;

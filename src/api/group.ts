@@ -43,3 +43,6 @@ export const serviceAccounts = {
 
 /** The name of the only NetworkConfig, and of the Vpc and the Subnet that the controller creates from it. */
 export const defaultName = 'default';
+
+/** The label of the Nodes that run a BGP speaker. The controller writes it. */
+export const speakerLabel = `${group}/bgp-speaker`;

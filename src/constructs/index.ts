@@ -1,6 +1,7 @@
 // Generated from crds/schemas by `make generate`: do not edit.
 /** Typed cdk8s constructs of every kind. */
 
+export { BGPPeer, type BGPPeerProps, type BGPPeerSpecProps } from './bgp-peer.ts';
 export { Egress, type EgressProps, type EgressSpecProps } from './egress.ts';
 export { FlowExport, type FlowExportProps, type FlowExportSpecProps } from './flow-export.ts';
 export { Gateway, type GatewayProps, type GatewaySpecProps } from './gateway.ts';

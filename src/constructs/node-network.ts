@@ -23,6 +23,10 @@ export interface NodeNetworkSpecProps {
    */
   readonly providerNetworks?: readonly NodeNetworkUplinkProps[];
   /**
+   * The node's own settings for BGP.
+   */
+  readonly bgp?: NodeNetworkBGPSettingsProps;
+  /**
    * Enabled: Open vSwitch hands flows to NICs that can forward them, from its next start on; absent means Disabled, unless an administrator has configured Open vSwitch otherwise.
    */
   readonly hardwareOffload?: 'Enabled' | 'Disabled';
@@ -58,6 +62,16 @@ export interface NodeNetworkUplinkProps {
    * The node keeps this NIC with its addresses, and Gateways share it; without this field the NIC belongs to the ProviderNetwork alone.
    */
   readonly shared?: true;
+}
+
+/**
+ * The node's own settings for BGP.
+ */
+export interface NodeNetworkBGPSettingsProps {
+  /**
+   * The node's AS number, which goes before that of its BGPPeers.
+   */
+  readonly localASN?: number;
 }
 
 /** What a {@link NodeNetwork} is made of. */

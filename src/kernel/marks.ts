@@ -49,3 +49,9 @@ export function generationOfDevice(name: string): number | undefined {
 
 /** The table that drops clear tunnel packets. operator/ovn/image/encryption-guard.sh writes it, too. */
 export const guardTable = 'subnetes-encryption';
+
+/** The routing table into which the BGP speaker puts what it learns. The rules that lead there are the agent's. */
+export const learntRoutesTable = 8320;
+
+/** The priorities of those rules: just before the kernel's rule for the main table. */
+export const learntRulePriorities = { own: 32_683, learnt: 32_684 } as const;

@@ -156,8 +156,10 @@ export interface Rule {
   readonly kind: 'Rule';
   readonly family: Family;
   readonly priority: number;
-  /** One of `ourRoutingTables` or `encryptionTables`. */
-  readonly table: number;
+  /** One of the tables in marks.ts, or the main table without its default routes. */
+  readonly table: number | 'main';
+  /** Only for what comes in through this interface. */
+  readonly from?: string;
   /** Only for what the node itself sends to this UDP port. */
   readonly udpPort?: number;
   readonly in?: never;
@@ -372,7 +374,7 @@ export function nameOf(object: KernelObject): string {
     case 'Flows':
       return `the flows of ${object.bridge} that drop router advertisements`;
     case 'Rule':
-      return `the ${object.family} routing rule ${object.priority}`;
+      return `the ${object.family} routing rule ${object.priority}${object.from ? ` for ${object.from}` : ''}`;
     case 'WireGuard':
       return `the WireGuard device ${object.name}`;
     case 'WireGuardPeers':

@@ -1,6 +1,7 @@
 /** The registry: one line per kind. A schema without a line here does not compile. */
 
 import type { KindName } from '../api/index.ts';
+import { bgpPeer } from './bgp-peer/index.ts';
 import { clusterNetworkPolicy } from './cluster-network-policy/index.ts';
 import { egress } from './egress/index.ts';
 import { flowExport } from './flow-export/index.ts';
@@ -40,6 +41,7 @@ export const kinds = {
   MirrorSession: mirrorSession,
   LoadBalancerIPPool: loadBalancerIPPool,
   ProviderNetwork: providerNetwork,
+  BGPPeer: bgpPeer,
   FlowExport: flowExport,
   NodeNetwork: nodeNetwork,
   NodeNames: nodeNames,

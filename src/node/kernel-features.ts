@@ -3,6 +3,7 @@
 import { type KernelObject, type WantedKernel, withoutIPv6 } from '../kernel/objects.ts';
 import type { Derivation, World } from '../store/store.ts';
 import { attachmentsKernel, mirrorsKernel } from './attachments/kernel.ts';
+import { bgpKernel } from './bgp/kernel.ts';
 import { egressKernel } from './egress/kernel.ts';
 import { podRoutesKernel } from './egress/pod-routes-kernel.ts';
 import { encryptedRoutesKernel, guardKernel, routesOwner, wireGuardKernel } from './encryption/kernel.ts';
@@ -60,6 +61,7 @@ export const kernelFeatures: readonly KernelFeature[] = [
   { name: 'advertisements', kernel: advertisementsKernel, note: String },
   { name: 'ceilings', kernel: ceilingsKernel, note: ceilingsNote },
   { name: 'pod-routes', kernel: podRoutesKernel, note: String },
+  { name: 'bgp', kernel: bgpKernel, note: String },
   { name: 'encryption-guard', kernel: guardKernel, note: String, isLocal: true },
   { name: 'encryption', kernel: wireGuardKernel, note: encryptionNote },
   { name: routesOwner, kernel: encryptedRoutesKernel, note: String },

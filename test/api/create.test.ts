@@ -57,6 +57,10 @@ const exporting = (protocol: string, more: object) => ({
   ...more,
 });
 
+const peering = (more: object) => ({ localASN: 65001, routers: [{ address: '192.0.2.1' }], ...more });
+const routers = (...all: readonly object[]) => peering({ routers: all });
+const announces = (...all: readonly object[]) => peering({ announce: all });
+
 const cases: Readonly<Record<KindName, readonly Case[]>> = {
   VpcPeering: [
     { title: 'two Vpcs', spec: { vpc: 'red', peer: 'green', cidrs: ['10.1.0.0/24'], peerCidrs: ['fd03::/64'] } },
@@ -1406,6 +1410,49 @@ const cases: Readonly<Record<KindName, readonly Case[]>> = {
       name: 'a.b',
       spec: { uplinks: [{ interface: 'eth1' }] },
       says: ['could name this ProviderNetwork', 'choose a short name'],
+    },
+  ],
+  BGPPeer: [
+    { title: 'a number of four bytes', spec: peering({ localASN: 4_294_967_294 }) },
+    {
+      title: 'routers of each sort',
+      spec: routers({ address: '169.254.255.1', maxHops: 2 }, { interface: 'eth2' }, { defaultGateway: 'IPv4' }),
+    },
+    {
+      title: 'communities of each sort',
+      spec: announces({ subnet: 'web', communities: ['0:65535', '4294967295:0:1', 'no-export'] }),
+    },
+    { title: 'the reserved number', spec: peering({ localASN: 23456 }), says: ['write the real AS number'] },
+    { title: 'a router without a name', spec: routers({ asn: 65000 }), says: ['write exactly one of address'] },
+    {
+      title: 'a router twice',
+      spec: routers({ interface: 'eth2' }, { interface: 'eth2', asn: 1 }),
+      says: ['remove one'],
+    },
+    { title: 'a link-local router', spec: routers({ address: 'fe80::1' }), says: ["write the node's NIC"] },
+    { title: 'an address as NIC', spec: routers({ interface: '10.0.0.1' }), says: ['use the field address'] },
+    { title: 'hops on a NIC', spec: routers({ interface: 'eth2', maxHops: 2 }), says: ['needs address: remove it'] },
+    { title: 'a password as its key', spec: peering({ passwordKey: 'se$cret' }), says: ['put the password into'] },
+    {
+      title: 'two things in an entry',
+      spec: announces({ subnet: 'a', cidr: '10.0.0.0/8' }),
+      says: ['write exactly one'],
+    },
+    { title: 'a Subnet twice', spec: announces({ subnet: 'a' }, { subnet: 'a', prepend: 1 }), says: ['remove one'] },
+    {
+      title: 'host routes of a pool',
+      spec: announces({ loadBalancerIPPool: 'a', hostRoutes: true }),
+      says: ['needs subnet'],
+    },
+    {
+      title: 'a community out of range',
+      spec: announces({ subnet: 'a', communities: ['65536:1'] }),
+      says: ['write two numbers'],
+    },
+    {
+      title: 'a community in words',
+      spec: announces({ subnet: 'a', communities: ['blackhole'] }),
+      says: ['write two numbers'],
     },
   ],
   FlowExport: [

@@ -35,6 +35,7 @@ describe('kubectl', function () {
     await create('Egress', 'bank', { namespaceSelector: {}, gateways: ['edge'] });
     await create('NetworkAttachment', 'storage', { podSelector: {}, interface: 'net1', subnet: 'web' });
     await create('FlowExport', 'flows', { protocol: 'IPFIX', collectors: [{ address: '192.0.2.9', port: 4739 }] });
+    await create('BGPPeer', 'rack', { localASN: 65001, routers: [{ address: '192.0.2.1' }] });
     await create('Inspection', 'question', { object: { kind: 'Service', name: 'web' } });
     const usage = { total: '253', used: '12', available: '241', lastAllocated: '10.1.0.13' };
     const condition = {
@@ -95,6 +96,7 @@ describe('kubectl', function () {
       remove('LoadBalancerIPPool', 'outside'),
       remove('NetworkAttachment', 'storage'),
       ...[remove('QoSPolicy', 'batch'), remove('SecurityGroup', 'db'), remove('MirrorSession', 'look')],
+      remove('BGPPeer', 'rack'),
       ...[remove('Egress', 'bank'), remove('FlowExport', 'flows'), remove('Inspection', 'question')],
     ]);
   });

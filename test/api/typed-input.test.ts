@@ -265,6 +265,22 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
     { flows: { follow: true, selector: 'app=web', vpc: 'shop', port: 80, verdict: 'Dropped' } },
   ],
   ProviderNetwork: [{ uplinks: [{ nodeSelector: selector, interface: 'eth1', shared: true }], mtu: 1500 }],
+  BGPPeer: [
+    {
+      nodeSelector: { matchLabels: { rack: '1' }, matchExpressions: [{ key: 'row', operator: 'In', values: ['a'] }] },
+      localASN: 4_200_000_001,
+      routers: [{ address: '10.0.1.1', asn: 65000, maxHops: 2 }, { interface: 'eth2' }, { defaultGateway: 'IPv6' }],
+      passwordKey: 'rack-1',
+      bfd: 'Enabled',
+      holdSeconds: 9,
+      announce: [
+        { loadBalancerIPPool: 'public', communities: ['65000:100', '4200000001:1:2', 'no-export'] },
+        { subnet: 'web', hostRoutes: true, localPreference: 200 },
+        { cidr: '198.18.0.0/24', prepend: 2 },
+      ],
+      learn: ['10.50.0.0/16'],
+    },
+  ],
   FlowExport: [
     { protocol: 'IPFIX', collectors: [{ address: '192.0.2.9', port: 4739 }], sampling: 10, activeTimeoutSeconds: 30 },
     { protocol: 'IPFIX', collectors: [{ address: '192.0.2.9', port: 4739 }], content: 'PolicyDecisions' },
@@ -280,6 +296,7 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
       tunnel: { address: '10.0.0.1', encapsulation: 'Geneve' },
       gateway: 'Allowed',
       hardwareOffload: 'Enabled',
+      bgp: { localASN: 65101 },
       providerNetworks: [{ name: 'ext', interface: 'eth1', shared: true }],
     },
   ],

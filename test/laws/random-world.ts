@@ -494,7 +494,20 @@ const someSlice = fc
   )
   .map(([name, of, ports, endpoints]) => slice('t', name, of, { ports, endpoints }));
 
+const someBGPPeer = fc
+  .tuple(
+    fc.constantFrom('b1', 'b2'),
+    fc.constantFrom(65001, 65002),
+    fc.constantFrom('192.0.2.1', '192.0.2.2'),
+    fc.uniqueArray(subnets, { maxLength: 3 }),
+  )
+  .map(([name, localASN, address, names]) => {
+    const announce = [{ loadBalancerIPPool: 'pool' }, ...names.map((each) => ({ subnet: each }))];
+    return object({ kind: 'BGPPeer', metadata: { name }, spec: { localASN, routers: [{ address }], announce } });
+  });
+
 const someObject = fc.oneof(
+  { weight: 2, arbitrary: someBGPPeer },
   { weight: 4, arbitrary: someVpc },
   { weight: 6, arbitrary: someSubnet },
   { weight: 3, arbitrary: somePeering },
@@ -542,6 +555,7 @@ const someId = fc.oneof(
   fc.constantFrom('ClusterNetworkPolicy/cnp1', 'ClusterNetworkPolicy/cnp2', 'ClusterNetworkPolicy/cnp3'),
   fc.constantFrom('MirrorSession/t/m1', 'MirrorSession/t/m2'),
   fc.constantFrom('Service/t/v1', 'Service/t/v2', 'EndpointSlice/t/x1', 'EndpointSlice/t/x2'),
+  fc.constantFrom('BGPPeer/b1', 'BGPPeer/b2'),
   fc.constantFrom('IP/t/u1', 'IP/t/u2', 'NodeNetwork/n1'),
   fc.constantFrom('IP/t/f1', 'IP/t/f2', 'LoadBalancerIPPool/pool'),
 );

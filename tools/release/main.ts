@@ -2,6 +2,7 @@
 import { mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import packageFile from '../../package.json' with { type: 'json' };
+import { bgpImage } from '../bgp-image.ts';
 import { dist } from '../bundles.ts';
 import { cachePath } from '../cached-folder.ts';
 import { run } from '../command.ts';
@@ -44,6 +45,7 @@ const inPrograms = await npmComponents(JSON.parse(await readFile(dist('sources.j
 for (const { stem, build, minified } of [
   { stem: 'subnetes-image', build: productImage, minified: inPrograms },
   { stem: 'subnetes-ovn-image', build: ovnImage, minified: [] },
+  { stem: 'subnetes-bgp-image', build: bgpImage, minified: [] },
 ]) {
   const images = await Promise.all([build(console.log, 'amd64'), build(console.log, 'arm64')]);
   const archives = images.map(({ archive }) => archive);

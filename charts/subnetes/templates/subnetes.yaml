@@ -43,6 +43,7 @@ rules:
       - mirrorsessions
       - loadbalancerippools
       - providernetworks
+      - bgppeers
       - flowexports
       - nodenetworks
       - nodenames
@@ -69,6 +70,7 @@ rules:
       - mirrorsessions/status
       - loadbalancerippools/status
       - providernetworks/status
+      - bgppeers/status
       - flowexports/status
       - nodenetworks/status
       - nodenames/status
@@ -289,6 +291,7 @@ rules:
       - mirrorsessions
       - loadbalancerippools
       - providernetworks
+      - bgppeers
       - flowexports
       - nodenetworks
       - nodenames
@@ -375,6 +378,40 @@ subjects:
     namespace: subnetes-system
 ---
 apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: subnetes-agent
+  namespace: subnetes-system
+  labels:
+    app.kubernetes.io/part-of: subnetes
+rules:
+  - apiGroups:
+      - ""
+    resources:
+      - secrets
+    verbs:
+      - list
+      - watch
+    resourceNames:
+      - bgp-passwords
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: subnetes-agent
+  namespace: subnetes-system
+  labels:
+    app.kubernetes.io/part-of: subnetes
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: subnetes-agent
+subjects:
+  - kind: ServiceAccount
+    name: agent
+    namespace: subnetes-system
+---
+apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: subnetes-view
@@ -440,6 +477,7 @@ rules:
       - egresses
       - loadbalancerippools
       - providernetworks
+      - bgppeers
       - flowexports
       - nodenetworks
       - networkconfigs
@@ -900,3 +938,80 @@ spec:
           hostPath:
             path: {{ .Values.cni.binDir }}
             type: DirectoryOrCreate
+---
+apiVersion: apps/v1
+kind: DaemonSet
+metadata:
+  name: bgp
+  namespace: subnetes-system
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: bgp
+spec:
+  selector:
+    matchLabels:
+      app.kubernetes.io/part-of: subnetes
+      app.kubernetes.io/component: bgp
+  updateStrategy:
+    type: RollingUpdate
+    rollingUpdate:
+      maxSurge: 10%
+      maxUnavailable: 0
+  minReadySeconds: 5
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/part-of: subnetes
+        app.kubernetes.io/component: bgp
+    spec:
+      automountServiceAccountToken: false
+{{- if .Values.imagePullSecrets }}
+      imagePullSecrets:
+{{- toYaml .Values.imagePullSecrets | nindent 8 }}
+{{- end }}
+      hostNetwork: true
+      dnsPolicy: Default
+      terminationGracePeriodSeconds: 15
+      priorityClassName: system-node-critical
+      nodeSelector:
+        kubernetes.io/os: linux
+        subnetes.io/bgp-speaker: "true"
+      tolerations:
+        - operator: Exists
+      containers:
+        - name: bgp
+          image: {{ (.Values.bgp).image | default (printf "%s-bgp:%s" (splitList "@" .Values.image.repository | first) (.Values.image.tag | default .Chart.AppVersion | toString | splitList "@" | first)) }}
+{{- if .Values.image.pullPolicy }}
+          imagePullPolicy: {{ .Values.image.pullPolicy }}
+{{- end }}
+          terminationMessagePolicy: FallbackToLogsOnError
+          command:
+            - /usr/lib/subnetes/speaker.sh
+          resources:
+            requests:
+              cpu: 50m
+              memory: 50Mi
+          securityContext:
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+              add:
+                - NET_ADMIN
+                - NET_BIND_SERVICE
+                - NET_RAW
+                - SYS_ADMIN
+          volumeMounts:
+            - name: shared
+              mountPath: /run/frr
+            - name: temporary
+              mountPath: /var/tmp
+      volumes:
+        - name: shared
+          hostPath:
+            path: /run/subnetes/bgp
+            type: DirectoryOrCreate
+        - name: temporary
+          emptyDir:
+            medium: Memory
+            sizeLimit: 16Mi

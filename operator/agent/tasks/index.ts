@@ -1,6 +1,7 @@
 /** All tasks of the agent. */
 
 import type { Core, Task } from '../task.ts';
+import { bgp } from './bgp.ts';
 import { databaseFacts } from './database-facts.ts';
 import { domainNames } from './domain-names.ts';
 import { encryption } from './encryption.ts';
@@ -22,6 +23,7 @@ export const tasks: readonly ((core: Core) => Task)[] = [
   standIns,
   gateways,
   services,
+  bgp,
   domainNames,
   encryption,
   uplinks,

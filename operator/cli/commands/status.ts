@@ -20,7 +20,7 @@ import { activitiesOf, databaseRecord } from '../cluster/bundled-databases.ts';
 import { daemonSets, type NodeObject, nodes } from '../cluster/cluster-facts.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
 import { UsageError } from '../errors.ts';
-import { type Rollout, rolloutOf } from '../install/apply.ts';
+import { isIdleSpeaker, type Rollout, rolloutOf } from '../install/apply.ts';
 import { doing, type Format, type Level, marked, result } from '../report.ts';
 import { type EncryptionStatus, encryptionLines, encryptionOf } from './encryption-status.ts';
 import { processesOf } from './processes.ts';
@@ -113,7 +113,9 @@ export async function readStatus(api: Api): Promise<Status> {
     api.listAll<NodeObject>(nodes),
     unlessForbidden(databaseRecord(api)),
   ]);
-  const workloads = [...controllers, ...agents].map(rolloutOf).filter(({ name }) => name !== removalName);
+  const workloads = [...controllers, ...agents]
+    .map(rolloutOf)
+    .filter((each) => each.name !== removalName && !isIdleSpeaker(each));
   const programs =
     workloads.length > 0 ? workloads : await processesOf(api, lease as Lease | undefined, nodeList.length);
   if (programs.length === 0)

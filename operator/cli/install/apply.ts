@@ -1,7 +1,9 @@
 /** Applies the installation in an order in which the API server takes it. */
+
 import { setTimeout as delay } from 'node:timers/promises';
 import type { ResourceType } from '../../../src/kube/index.ts';
 import type { Manifest } from '../../install/manifest.ts';
+import { speakerName } from '../../install/speaker.ts';
 import { type Api, type Outcome, resourceOf } from '../cluster/api.ts';
 import type { Condition } from '../cluster/cluster-facts.ts';
 
@@ -88,3 +90,6 @@ export function rolloutOf(object: Manifest): Rollout {
   const updated = (daemon ? status.updatedNumberScheduled : status.updatedReplicas) ?? 0;
   return { kind, name: metadata.name, ready, wanted, done: seen && updated >= wanted && ready >= wanted };
 }
+
+/** Whether it is the DaemonSet of BGP speakers while no BGPPeer selects a node. Commands leave it out then. */
+export const isIdleSpeaker = ({ name, wanted }: Rollout): boolean => name === speakerName && wanted === 0;

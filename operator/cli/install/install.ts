@@ -9,6 +9,7 @@ import { installation } from '../../install/objects.ts';
 import { bundledDatabase } from '../../install/ovn.ts';
 import { apiServerConfigMap, componentLabel } from '../../install/programs.ts';
 import { type InstallSettings, isBundled, splitHostPort } from '../../install/settings.ts';
+import { speakerName } from '../../install/speaker.ts';
 import { Api } from '../cluster/api.ts';
 import { type ClusterFacts, configMaps, type NodeObject, readCluster, secrets } from '../cluster/cluster-facts.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
@@ -102,7 +103,7 @@ async function apply(api: Api, settings: InstallSettings, plan: Plan, signal: Ab
   if (await deleteUninstallation(api)) progress('ok', 'the objects of an earlier uninstallation are deleted');
   // The controllers end while the databases and their certificates are missing, and Kubernetes starts them again ever later.
   const needsDatabases = ({ kind, metadata }: Manifest): boolean =>
-    kind === 'NetworkConfig' || ['controller', 'agent'].includes(metadata.labels?.[componentLabel] ?? '');
+    kind === 'NetworkConfig' || ['controller', 'agent', speakerName].includes(metadata.labels?.[componentLabel] ?? '');
   const applied: Applied[] = [];
   const rollouts = new Rollouts(api, nodes, patience);
   for (const part of [manifests.filter((one) => !needsDatabases(one)), manifests.filter(needsDatabases)]) {

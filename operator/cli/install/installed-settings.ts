@@ -14,12 +14,13 @@ const name = 'install-settings';
 /** Reads the settings of the last installation; an image with the tag of its version gets the tag of this one. */
 export async function lastSettings(api: Pick<Api, 'find'>): Promise<InstallSettings> {
   const { settings, version } = await read(api);
-  const { image, ovn } = settings;
+  const { image, ovn, bgp } = settings;
   const upgraded = (name: string): string =>
     version !== '' && name.endsWith(`:${version}`) ? `${name.slice(0, -version.length)}${packageFile.version}` : name;
   return {
     ...settings,
     ...(image === undefined ? {} : { image: upgraded(image) }),
+    ...(bgp?.image === undefined ? {} : { bgp: { image: upgraded(bgp.image) } }),
     ...(ovn?.image === undefined ? {} : { ovn: { ...ovn, image: upgraded(ovn.image) } }),
   };
 }

@@ -16,6 +16,7 @@ export const kindNames = [
   'MirrorSession',
   'LoadBalancerIPPool',
   'ProviderNetwork',
+  'BGPPeer',
   'FlowExport',
   'NodeNetwork',
   'NodeNames',
@@ -138,6 +139,15 @@ export const kinds: { readonly [K in KindName]: KindDescriptor<K> } = {
     shortNames: ['vprov'],
     owner: 'network-admin',
   },
+  BGPPeer: {
+    group: 'subnetes.io',
+    version: 'v1alpha1',
+    plural: 'bgppeers',
+    kind: 'BGPPeer',
+    namespaced: false,
+    shortNames: ['vbgp'],
+    owner: 'network-admin',
+  },
   FlowExport: {
     group: 'subnetes.io',
     version: 'v1alpha1',
@@ -257,6 +267,7 @@ export const specDefaults: { readonly [K in KindName]: DefaultsTree } = {
   },
   LoadBalancerIPPool: {},
   ProviderNetwork: {},
+  BGPPeer: { fields: { bfd: { value: 'Disabled' }, holdSeconds: { value: 30 } } },
   FlowExport: {},
   NodeNetwork: { value: {} },
   NodeNames: {},
@@ -316,9 +327,12 @@ export const specFields: { readonly [K in KindName]: string } = {
   LoadBalancerIPPool:
     'cidrs key matchExpressions matchLabels namespaceSelector operator ranges serviceSelector subnet values',
   ProviderNetwork: 'interface key matchExpressions matchLabels mtu nodeSelector operator shared uplinks values',
+  BGPPeer:
+    'address announce asn bfd cidr communities defaultGateway holdSeconds hostRoutes interface key learn loadBalancerIPPool localASN localPreference matchExpressions matchLabels maxHops nodeSelector operator passwordKey prepend routers subnet values',
   FlowExport:
     'activeTimeoutSeconds address collectors content key matchExpressions matchLabels nodeSelector operator port protocol sampling values vpcs',
-  NodeNetwork: 'address encapsulation gateway hardwareOffload interface name providerNetworks shared tunnel',
+  NodeNetwork:
+    'address bgp encapsulation gateway hardwareOffload interface localASN name providerNetworks shared tunnel',
   NodeNames: 'expired names',
   NodeKey: 'address generation keys publicKey',
   NodeFlows: 'intervalMilliseconds',

@@ -1026,9 +1026,102 @@ const tree103: RuleTree = {
   items: tree102,
 };
 const tree104: RuleTree = { fields: { uplinks: tree103 } };
-const tree105: RuleTree = { fields: { address: tree24 } };
-const tree106: RuleTree = { items: tree105 };
+const tree105: RuleTree = {
+  rules: [
+    {
+      rule: 'self != 23456',
+      message: 'is reserved for routers that know only numbers of two bytes: write the real AS number',
+    },
+  ],
+};
+const tree106: RuleTree = {
+  rules: [
+    {
+      rule: '(has(self.address) ? 1 : 0) + (has(self.interface) ? 1 : 0) + (has(self.defaultGateway) ? 1 : 0) == 1',
+      message: 'must name one router: write exactly one of address, interface and defaultGateway',
+    },
+    {
+      rule: '!has(self.maxHops) || has(self.address)',
+      fieldPath: '.maxHops',
+      message: 'needs address: remove it, because a router on an interface or a default gateway is a neighbour',
+    },
+    {
+      rule: "!has(self.address) || !self.address.matches('^fe[89ab][0-9a-f]:')",
+      fieldPath: '.address',
+      message: "is link-local: write the node's NIC into interface instead",
+    },
+    {
+      rule: "!has(self.interface) || self.interface.matches('[A-Za-z]')",
+      fieldPath: '.interface',
+      message: 'has no letter, so it reads as an address: write a NIC such as eth2, or use the field address',
+    },
+  ],
+  fields: { address: tree7, interface: tree101, asn: tree105 },
+};
 const tree107: RuleTree = {
+  rules: [
+    {
+      rule: 'self.all(a, self.exists_one(b, (has(a.address) && has(b.address) && a.address == b.address) || (has(a.interface) && has(b.interface) && a.interface == b.interface) || (has(a.defaultGateway) && has(b.defaultGateway) && a.defaultGateway == b.defaultGateway)) || !(has(a.address) || has(a.interface) || has(a.defaultGateway)))',
+      message: 'names a router twice: remove one of the entries',
+    },
+  ],
+  items: tree106,
+};
+const tree108: RuleTree = {
+  rules: [
+    {
+      rule: "self.matches('^[-._A-Za-z0-9]+$')",
+      message:
+        'is not a key of a Secret: write letters, digits, dots, dashes and underscores, for example rack-1, and put the password into the Secret bgp-passwords',
+    },
+  ],
+};
+const tree109: RuleTree = {
+  rules: [
+    {
+      rule: "self == 'no-export' || (self.matches('^(0|[1-9][0-9]{0,9})(:(0|[1-9][0-9]{0,9})){1,2}$') && self.split(':').all(n, int(n) <= (self.split(':').size() == 2 ? 65535 : 4294967295)))",
+      message:
+        'is not a community: write two numbers up to 65535 such as 65000:100, three up to 4294967295 such as 65000:1:100, or no-export',
+    },
+  ],
+};
+const tree110: RuleTree = { items: tree109 };
+const tree111: RuleTree = {
+  rules: [
+    {
+      rule: '(has(self.loadBalancerIPPool) ? 1 : 0) + (has(self.subnet) ? 1 : 0) + (has(self.cidr) ? 1 : 0) == 1',
+      message: 'must name one thing: write exactly one of loadBalancerIPPool, subnet and cidr',
+    },
+    {
+      rule: '!has(self.hostRoutes) || has(self.subnet)',
+      fieldPath: '.hostRoutes',
+      message: 'needs subnet: remove it, because the addresses of Services are always announced one by one',
+    },
+  ],
+  fields: { loadBalancerIPPool: tree17, subnet: tree17, cidr: tree6, hostRoutes: tree9, communities: tree110 },
+};
+const tree112: RuleTree = {
+  rules: [
+    {
+      rule: 'self.all(a, self.exists_one(b, (has(a.loadBalancerIPPool) && has(b.loadBalancerIPPool) && a.loadBalancerIPPool == b.loadBalancerIPPool) || (has(a.subnet) && has(b.subnet) && a.subnet == b.subnet) || (has(a.cidr) && has(b.cidr) && a.cidr == b.cidr)) || !(has(a.loadBalancerIPPool) || has(a.subnet) || has(a.cidr)))',
+      message: 'names a pool, Subnet or network twice: remove one of the entries',
+    },
+  ],
+  items: tree111,
+};
+const tree113: RuleTree = {
+  fields: {
+    nodeSelector: tree37,
+    localASN: tree105,
+    routers: tree107,
+    passwordKey: tree108,
+    announce: tree112,
+    learn: tree12,
+  },
+};
+const tree114: RuleTree = { fields: { address: tree24 } };
+const tree115: RuleTree = { items: tree114 };
+const tree116: RuleTree = {
   rules: [
     {
       rule: "self.protocol != 'NetFlow' || !has(self.sampling)",
@@ -1050,11 +1143,11 @@ const tree107: RuleTree = {
       message: 'sampling is at most 65535 with content: PolicyDecisions: write a smaller number',
     },
   ],
-  fields: { collectors: tree106, nodeSelector: tree37, vpcs: tree47 },
+  fields: { collectors: tree115, nodeSelector: tree37, vpcs: tree47 },
 };
-const tree108: RuleTree = { nullHint: true, fields: { address: tree24 } };
-const tree109: RuleTree = { fields: { name: tree17, interface: tree101, shared: tree9 } };
-const tree110: RuleTree = {
+const tree117: RuleTree = { nullHint: true, fields: { address: tree24 } };
+const tree118: RuleTree = { fields: { name: tree17, interface: tree101, shared: tree9 } };
+const tree119: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.interface == a.interface))',
@@ -1065,13 +1158,14 @@ const tree110: RuleTree = {
       message: 'holds two entries with the same name: give each its own',
     },
   ],
-  items: tree109,
+  items: tree118,
 };
-const tree111: RuleTree = { fields: { tunnel: tree108, providerNetworks: tree110 } };
-const tree112: RuleTree = { fields: { names: tree43, expired: tree43 } };
-const tree113: RuleTree = { fields: { service: tree18 } };
-const tree114: RuleTree = { fields: { collectors: tree12, namespaceSelector: tree37 } };
-const tree115: RuleTree = {
+const tree120: RuleTree = { nullHint: true, fields: { localASN: tree105 } };
+const tree121: RuleTree = { fields: { tunnel: tree117, providerNetworks: tree119, bgp: tree120 } };
+const tree122: RuleTree = { fields: { names: tree43, expired: tree43 } };
+const tree123: RuleTree = { fields: { service: tree18 } };
+const tree124: RuleTree = { fields: { collectors: tree12, namespaceSelector: tree37 } };
+const tree125: RuleTree = {
   rules: [
     {
       rule: "self.matches('^(ssl|tcp):([A-Za-z0-9._-]+|\\\\[[0-9a-fA-F:.]+\\\\]):[0-9]{1,5}$') || self.matches('^unix:/[^ ]+$')",
@@ -1086,9 +1180,9 @@ const tree115: RuleTree = {
     },
   ],
 };
-const tree116: RuleTree = { items: tree115 };
-const tree117: RuleTree = { nullHint: true, fields: { northbound: tree116, southbound: tree116, tlsSecret: tree63 } };
-const tree118: RuleTree = {
+const tree126: RuleTree = { items: tree125 };
+const tree127: RuleTree = { nullHint: true, fields: { northbound: tree126, southbound: tree126, tlsSecret: tree63 } };
+const tree128: RuleTree = {
   rules: [
     {
       rule: '!has(self.podCidrs) || !(self.podCidrs + self.joinCidrs).all(c, isCIDR(c)) || self.podCidrs.all(a, self.joinCidrs.all(b, !cidr(a).containsCIDR(b) && !cidr(b).containsCIDR(a)))',
@@ -1112,12 +1206,12 @@ const tree118: RuleTree = {
     nodeLocalCidrs: tree12,
     serviceCidrs: tree2,
     clusterServices: tree19,
-    dns: tree113,
-    mirroring: tree114,
-    database: tree117,
+    dns: tree123,
+    mirroring: tree124,
+    database: tree127,
   },
 };
-const tree119: RuleTree = {
+const tree129: RuleTree = {
   rules: [
     { rule: 'has(self.pod) != has(self.from)', message: 'write exactly one of pod and from' },
     {
@@ -1128,13 +1222,13 @@ const tree119: RuleTree = {
   nullHint: true,
   fields: { pod: tree63, namespace: tree17, from: tree24, to: tree24 },
 };
-const tree120: RuleTree = {
+const tree130: RuleTree = {
   rules: [{ rule: 'has(self.sinceSeconds) || has(self.follow)', message: 'write follow: true, sinceSeconds, or both' }],
   nullHint: true,
   fields: { follow: tree9, namespace: tree17, pod: tree63, vpc: tree17 },
 };
-const tree121: RuleTree = { nullHint: true, fields: { namespace: tree17, name: tree63 } };
-const tree122: RuleTree = {
+const tree131: RuleTree = { nullHint: true, fields: { namespace: tree17, name: tree63 } };
+const tree132: RuleTree = {
   rules: [
     {
       rule: 'has(self.flows) ? !has(self.packet) && !has(self.object) : has(self.packet) != has(self.object)',
@@ -1142,7 +1236,7 @@ const tree122: RuleTree = {
     },
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another Inspection" }],
-  fields: { packet: tree119, flows: tree120, object: tree121 },
+  fields: { packet: tree129, flows: tree130, object: tree131 },
 };
 
 /** The CEL rules of each kind, at the place in the object where they are evaluated. */
@@ -1245,9 +1339,10 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
     ],
     fields: { spec: tree104 },
   },
-  FlowExport: { fields: { spec: tree107 } },
-  NodeNetwork: { fields: { spec: tree111 } },
-  NodeNames: { fields: { spec: tree112 } },
+  BGPPeer: { fields: { spec: tree113 } },
+  FlowExport: { fields: { spec: tree116 } },
+  NodeNetwork: { fields: { spec: tree121 } },
+  NodeNames: { fields: { spec: tree122 } },
   NodeKey: {},
   NodeFlows: {},
   NetworkConfig: {
@@ -1257,7 +1352,7 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
         message: 'the name of the only NetworkConfig is default: write metadata.name: default',
       },
     ],
-    fields: { spec: tree118 },
+    fields: { spec: tree128 },
   },
-  Inspection: { fields: { spec: tree122 } },
+  Inspection: { fields: { spec: tree132 } },
 };

@@ -1778,6 +1778,190 @@ export interface ProviderNetworkFailure {
 /**
  * The desired state, written by the network admin.
  */
+export interface BGPPeerSpec {
+  /**
+   * The nodes, by their labels; absent means all.
+   */
+  readonly nodeSelector?: LabelSelector;
+  /**
+   * The AS number of the nodes, unless a NodeNetwork has its own.
+   */
+  readonly localASN: number;
+  /**
+   * The routers with which each of the nodes has a session.
+   */
+  readonly routers: readonly BGPRouter[];
+  /**
+   * The key of the Secret bgp-passwords in subnetes-system that holds the sessions' password (TCP MD5); absent means none.
+   */
+  readonly passwordKey?: string;
+  /**
+   * Whether BFD watches the sessions, with the timers in spec.bfd of the NetworkConfig. Default: "Disabled".
+   */
+  readonly bfd: 'Enabled' | 'Disabled';
+  /**
+   * The time without a message after which a session ends, in seconds. Default: 30.
+   */
+  readonly holdSeconds: number;
+  /**
+   * What the nodes announce; the first entry that covers a prefix gives its attributes.
+   */
+  readonly announce?: readonly BGPAnnouncement[];
+  /**
+   * The nodes accept routes inside these networks, for traffic that leaves their Vpcs; absent means none.
+   */
+  readonly learn?: readonly string[];
+}
+
+/**
+ * One router, by exactly one of address, interface and defaultGateway.
+ */
+export interface BGPRouter {
+  /**
+   * The router's address; the session carries routes of this family.
+   */
+  readonly address?: string;
+  /**
+   * The node's NIC at whose other end the router is (BGP unnumbered); the session carries both families.
+   */
+  readonly interface?: string;
+  /**
+   * The next hop of each node's own default route in this family.
+   */
+  readonly defaultGateway?: 'IPv4' | 'IPv6';
+  /**
+   * The router's AS number; the node's own means iBGP, and absent means any other.
+   */
+  readonly asn?: number;
+  /**
+   * How many hops away the router may be; absent means that it is a neighbour.
+   */
+  readonly maxHops?: number;
+}
+
+/**
+ * What to announce, by exactly one of loadBalancerIPPool, subnet and cidr.
+ */
+export interface BGPAnnouncement {
+  /**
+   * The addresses that Services have from this pool.
+   */
+  readonly loadBalancerIPPool?: string;
+  /**
+   * The ranges of this Subnet.
+   */
+  readonly subnet?: string;
+  /**
+   * The addresses in this network that another controller gave to Services of type LoadBalancer.
+   */
+  readonly cidr?: string;
+  /**
+   * Each node also announces the addresses of its own pods in the Subnet.
+   */
+  readonly hostRoutes?: true;
+  /**
+   * The communities of these routes.
+   */
+  readonly communities?: readonly string[];
+  /**
+   * The local preference of these routes, which only iBGP routers get.
+   */
+  readonly localPreference?: number;
+  /**
+   * How many more times the node's AS number stands in the path that eBGP routers get.
+   */
+  readonly prepend?: number;
+}
+
+/**
+ * The observed state, written by the controller.
+ */
+export interface BGPPeerStatus {
+  /**
+   * Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+   */
+  readonly conditions?: readonly Condition[];
+  /**
+   * The metadata.generation that the status speaks of.
+   */
+  readonly observedGeneration?: number;
+  /**
+   * How many nodes are selected.
+   */
+  readonly nodes?: number;
+  /**
+   * How many sessions are established, of how many, for example 5/6.
+   */
+  readonly sessions?: string;
+  /**
+   * How many different prefixes the nodes are to announce.
+   */
+  readonly announced?: number;
+  /**
+   * The largest number of routes that one node has accepted.
+   */
+  readonly learnt?: number;
+  /**
+   * The first of the prefixes that the nodes are to announce.
+   */
+  readonly prefixes?: readonly string[];
+  /**
+   * The first of the sessions that have a problem.
+   */
+  readonly failing?: readonly BGPPeerFailure[];
+  /**
+   * The pools and Subnets of spec.announce that are in effect, which agents read.
+   */
+  readonly announcements?: readonly BGPAnnouncementStatus[];
+}
+
+/**
+ * A session and its problem.
+ */
+export interface BGPPeerFailure {
+  /**
+   * The node.
+   */
+  readonly node: string;
+  /**
+   * The router, as the spec names it.
+   */
+  readonly router: string;
+  /**
+   * The reason; absent while the node has not reported.
+   */
+  readonly reason?: string;
+}
+
+/**
+ * One pool or Subnet.
+ */
+export interface BGPAnnouncementStatus {
+  /**
+   * The pool.
+   */
+  readonly loadBalancerIPPool?: string;
+  /**
+   * The Subnet.
+   */
+  readonly subnet?: string;
+  /**
+   * Its networks and ranges.
+   */
+  readonly ranges: readonly string[];
+  /**
+   * Nodes: the selected nodes announce it; Gateways: only a node on which a routed Gateway is active does.
+   */
+  readonly from: 'Nodes' | 'Gateways';
+  /**
+   * The addresses of the Gateways that routers are to send to; absent means the node itself.
+   */
+  readonly nextHops?: readonly string[];
+}
+
+/**
+ * The desired state, written by the network admin.
+ */
 export interface FlowExportSpec {
   /**
    * The protocol that the collectors understand: IPFIX and NetFlow (version 5, IPv4 only) send flows, sFlow sends the first bytes of packets.
@@ -1858,6 +2042,10 @@ export interface NodeNetworkSpec {
    */
   readonly providerNetworks?: readonly NodeNetworkUplink[];
   /**
+   * The node's own settings for BGP.
+   */
+  readonly bgp?: NodeNetworkBGPSettings;
+  /**
    * Enabled: Open vSwitch hands flows to NICs that can forward them, from its next start on; absent means Disabled, unless an administrator has configured Open vSwitch otherwise.
    */
   readonly hardwareOffload?: 'Enabled' | 'Disabled';
@@ -1893,6 +2081,16 @@ export interface NodeNetworkUplink {
    * The node keeps this NIC with its addresses, and Gateways share it; without this field the NIC belongs to the ProviderNetwork alone.
    */
   readonly shared?: true;
+}
+
+/**
+ * The node's own settings for BGP.
+ */
+export interface NodeNetworkBGPSettings {
+  /**
+   * The node's AS number, which goes before that of its BGPPeers.
+   */
+  readonly localASN?: number;
 }
 
 /**
@@ -1959,6 +2157,10 @@ export interface NodeNetworkStatus {
    * Networks and addresses that the node itself uses, which a Subnet of a Vpc with a nodeAttachment must not overlap; absent while the agent is of an older version.
    */
   readonly hostNetworks?: readonly NodeNetworkHostNetwork[];
+  /**
+   * The node's BGP sessions, while a BGPPeer selects it.
+   */
+  readonly bgp?: NodeNetworkBGP;
   /**
    * The FlowExports that this node follows.
    */
@@ -2125,6 +2327,73 @@ export interface NodeNetworkHostNetwork {
    * The node's interface that leads there.
    */
   readonly interface?: string;
+}
+
+/**
+ * The node's BGP sessions, while a BGPPeer selects it.
+ */
+export interface NodeNetworkBGP {
+  /**
+   * The AS number in effect.
+   */
+  readonly localASN: number;
+  /**
+   * The sessions.
+   */
+  readonly sessions: readonly NodeNetworkBGPSession[];
+  /**
+   * The first of the prefixes that the node announces.
+   */
+  readonly prefixes?: readonly string[];
+}
+
+/**
+ * One session.
+ */
+export interface NodeNetworkBGPSession {
+  /**
+   * The BGPPeer.
+   */
+  readonly peer: string;
+  /**
+   * The router, as the BGPPeer names it.
+   */
+  readonly router: string;
+  /**
+   * Whether the session is established.
+   */
+  readonly state: 'Established' | 'Down';
+  /**
+   * When it was established, in the form of RFC 3339.
+   */
+  readonly since?: string;
+  /**
+   * Whether the router answers BFD; absent without BFD.
+   */
+  readonly bfd?: 'Up' | 'Down';
+  /**
+   * How many prefixes the router was sent.
+   */
+  readonly announced?: number;
+  /**
+   * How many of the router's routes were accepted.
+   */
+  readonly learnt?: number;
+  /**
+   * What is wrong.
+   */
+  readonly reason?:
+    | 'NoSession'
+    | 'SpeakerMissing'
+    | 'InterfaceNotFound'
+    | 'BFDPortTaken'
+    | 'RouterTaken'
+    | 'RefNotFound'
+    | 'PasswordInvalid';
+  /**
+   * The cause and the cure.
+   */
+  readonly message?: string;
 }
 
 /**
@@ -2785,6 +3054,9 @@ export type LoadBalancerIPPool = Resource<'LoadBalancerIPPool', LoadBalancerIPPo
 /** A physical network that nodes are connected to by a NIC, which becomes the uplink of an Open vSwitch bridge. */
 export type ProviderNetwork = Resource<'ProviderNetwork', ProviderNetworkSpec, ProviderNetworkStatus>;
 
+/** BGP sessions between nodes and routers, in which the nodes announce addresses of the cluster and learn routes for their Vpcs. */
+export type BGPPeer = Resource<'BGPPeer', BGPPeerSpec, BGPPeerStatus>;
+
 /** Reports to collectors which flows the nodes forward between pods, and to and from them, or what policies decide about them. */
 export type FlowExport = Resource<'FlowExport', FlowExportSpec, FlowExportStatus>;
 
@@ -2820,6 +3092,7 @@ export interface Kinds {
   readonly MirrorSession: MirrorSession;
   readonly LoadBalancerIPPool: LoadBalancerIPPool;
   readonly ProviderNetwork: ProviderNetwork;
+  readonly BGPPeer: BGPPeer;
   readonly FlowExport: FlowExport;
   readonly NodeNetwork: NodeNetwork;
   readonly NodeNames: NodeNames;

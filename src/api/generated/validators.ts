@@ -21218,8 +21218,1676 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
   return errors === 0;
 }
 
-export const validateFlowExport = validate22;
+export const validateBGPPeer = validate22;
 const schema23 = {
+  $id: 'BGPPeer',
+  type: 'object',
+  required: ['spec'],
+  properties: {
+    apiVersion: { const: 'subnetes.io/v1alpha1' },
+    kind: { const: 'BGPPeer' },
+    metadata: { type: 'object' },
+    spec: {
+      type: 'object',
+      properties: {
+        nodeSelector: {
+          type: 'object',
+          properties: {
+            matchLabels: { type: 'object', maxProperties: 32, additionalProperties: { type: 'string', maxLength: 63 } },
+            matchExpressions: {
+              type: 'array',
+              maxItems: 16,
+              items: {
+                type: 'object',
+                properties: {
+                  key: { type: 'string', maxLength: 317 },
+                  operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                  values: { type: 'array', maxItems: 32, items: { type: 'string', maxLength: 63 } },
+                },
+                required: ['key', 'operator'],
+                additionalProperties: false,
+              },
+            },
+          },
+          required: [],
+          additionalProperties: false,
+        },
+        localASN: { type: 'integer', minimum: 1, maximum: 4294967294 },
+        routers: {
+          type: 'array',
+          minItems: 1,
+          maxItems: 8,
+          items: {
+            type: 'object',
+            properties: {
+              address: { type: 'string', maxLength: 64 },
+              interface: { type: 'string', maxLength: 64 },
+              defaultGateway: { type: 'string', enum: ['IPv4', 'IPv6'] },
+              asn: { type: 'integer', minimum: 1, maximum: 4294967294 },
+              maxHops: { type: 'integer', minimum: 2, maximum: 255 },
+            },
+            required: [],
+            additionalProperties: false,
+          },
+        },
+        passwordKey: { type: 'string', maxLength: 253 },
+        bfd: { type: 'string', enum: ['Enabled', 'Disabled'] },
+        holdSeconds: { type: 'integer', minimum: 3, maximum: 3600 },
+        announce: {
+          type: 'array',
+          maxItems: 32,
+          items: {
+            type: 'object',
+            properties: {
+              loadBalancerIPPool: { type: 'string', maxLength: 63 },
+              subnet: { type: 'string', maxLength: 63 },
+              cidr: { type: 'string', maxLength: 64 },
+              hostRoutes: { type: 'boolean' },
+              communities: {
+                type: 'array',
+                minItems: 1,
+                maxItems: 8,
+                uniqueItems: true,
+                items: { type: 'string', maxLength: 32 },
+              },
+              localPreference: { type: 'integer', minimum: 0, maximum: 4294967295 },
+              prepend: { type: 'integer', minimum: 1, maximum: 8 },
+            },
+            required: [],
+            additionalProperties: false,
+          },
+        },
+        learn: { type: 'array', maxItems: 32, uniqueItems: true, items: { type: 'string', maxLength: 64 } },
+      },
+      required: ['localASN', 'routers', 'bfd', 'holdSeconds'],
+      additionalProperties: false,
+    },
+    status: { type: 'object' },
+  },
+  additionalProperties: false,
+};
+
+function validate22(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+  /*# sourceURL="BGPPeer" */
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == 'object' && !Array.isArray(data)) {
+    if (data.spec === undefined) {
+      const err0 = {
+        instancePath,
+        schemaPath: '#/required',
+        keyword: 'required',
+        params: { missingProperty: 'spec' },
+        message: "must have required property '" + 'spec' + "'",
+      };
+      if (vErrors === null) {
+        vErrors = [err0];
+      } else {
+        vErrors.push(err0);
+      }
+      errors++;
+    }
+    for (const key0 in data) {
+      if (!(key0 === 'apiVersion' || key0 === 'kind' || key0 === 'metadata' || key0 === 'spec' || key0 === 'status')) {
+        const err1 = {
+          instancePath,
+          schemaPath: '#/additionalProperties',
+          keyword: 'additionalProperties',
+          params: { additionalProperty: key0 },
+          message: 'must NOT have additional properties',
+        };
+        if (vErrors === null) {
+          vErrors = [err1];
+        } else {
+          vErrors.push(err1);
+        }
+        errors++;
+      }
+    }
+    if (data.apiVersion !== undefined) {
+      if ('subnetes.io/v1alpha1' !== data.apiVersion) {
+        const err2 = {
+          instancePath: instancePath + '/apiVersion',
+          schemaPath: '#/properties/apiVersion/const',
+          keyword: 'const',
+          params: { allowedValue: 'subnetes.io/v1alpha1' },
+          message: 'must be equal to constant',
+        };
+        if (vErrors === null) {
+          vErrors = [err2];
+        } else {
+          vErrors.push(err2);
+        }
+        errors++;
+      }
+    }
+    if (data.kind !== undefined) {
+      if ('BGPPeer' !== data.kind) {
+        const err3 = {
+          instancePath: instancePath + '/kind',
+          schemaPath: '#/properties/kind/const',
+          keyword: 'const',
+          params: { allowedValue: 'BGPPeer' },
+          message: 'must be equal to constant',
+        };
+        if (vErrors === null) {
+          vErrors = [err3];
+        } else {
+          vErrors.push(err3);
+        }
+        errors++;
+      }
+    }
+    if (data.metadata !== undefined) {
+      const data2 = data.metadata;
+      if (!(data2 && typeof data2 == 'object' && !Array.isArray(data2))) {
+        const err4 = {
+          instancePath: instancePath + '/metadata',
+          schemaPath: '#/properties/metadata/type',
+          keyword: 'type',
+          params: { type: 'object' },
+          message: 'must be object',
+        };
+        if (vErrors === null) {
+          vErrors = [err4];
+        } else {
+          vErrors.push(err4);
+        }
+        errors++;
+      }
+    }
+    if (data.spec !== undefined) {
+      const data3 = data.spec;
+      if (data3 && typeof data3 == 'object' && !Array.isArray(data3)) {
+        if (data3.localASN === undefined) {
+          const err5 = {
+            instancePath: instancePath + '/spec',
+            schemaPath: '#/properties/spec/required',
+            keyword: 'required',
+            params: { missingProperty: 'localASN' },
+            message: "must have required property '" + 'localASN' + "'",
+          };
+          if (vErrors === null) {
+            vErrors = [err5];
+          } else {
+            vErrors.push(err5);
+          }
+          errors++;
+        }
+        if (data3.routers === undefined) {
+          const err6 = {
+            instancePath: instancePath + '/spec',
+            schemaPath: '#/properties/spec/required',
+            keyword: 'required',
+            params: { missingProperty: 'routers' },
+            message: "must have required property '" + 'routers' + "'",
+          };
+          if (vErrors === null) {
+            vErrors = [err6];
+          } else {
+            vErrors.push(err6);
+          }
+          errors++;
+        }
+        if (data3.bfd === undefined) {
+          const err7 = {
+            instancePath: instancePath + '/spec',
+            schemaPath: '#/properties/spec/required',
+            keyword: 'required',
+            params: { missingProperty: 'bfd' },
+            message: "must have required property '" + 'bfd' + "'",
+          };
+          if (vErrors === null) {
+            vErrors = [err7];
+          } else {
+            vErrors.push(err7);
+          }
+          errors++;
+        }
+        if (data3.holdSeconds === undefined) {
+          const err8 = {
+            instancePath: instancePath + '/spec',
+            schemaPath: '#/properties/spec/required',
+            keyword: 'required',
+            params: { missingProperty: 'holdSeconds' },
+            message: "must have required property '" + 'holdSeconds' + "'",
+          };
+          if (vErrors === null) {
+            vErrors = [err8];
+          } else {
+            vErrors.push(err8);
+          }
+          errors++;
+        }
+        for (const key1 in data3) {
+          if (
+            !(
+              key1 === 'nodeSelector' ||
+              key1 === 'localASN' ||
+              key1 === 'routers' ||
+              key1 === 'passwordKey' ||
+              key1 === 'bfd' ||
+              key1 === 'holdSeconds' ||
+              key1 === 'announce' ||
+              key1 === 'learn'
+            )
+          ) {
+            const err9 = {
+              instancePath: instancePath + '/spec',
+              schemaPath: '#/properties/spec/additionalProperties',
+              keyword: 'additionalProperties',
+              params: { additionalProperty: key1 },
+              message: 'must NOT have additional properties',
+            };
+            if (vErrors === null) {
+              vErrors = [err9];
+            } else {
+              vErrors.push(err9);
+            }
+            errors++;
+          }
+        }
+        if (data3.nodeSelector !== undefined) {
+          const data4 = data3.nodeSelector;
+          if (data4 && typeof data4 == 'object' && !Array.isArray(data4)) {
+            for (const key2 in data4) {
+              if (!(key2 === 'matchLabels' || key2 === 'matchExpressions')) {
+                const err10 = {
+                  instancePath: instancePath + '/spec/nodeSelector',
+                  schemaPath: '#/properties/spec/properties/nodeSelector/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key2 },
+                  message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err10];
+                } else {
+                  vErrors.push(err10);
+                }
+                errors++;
+              }
+            }
+            if (data4.matchLabels !== undefined) {
+              const data5 = data4.matchLabels;
+              if (data5 && typeof data5 == 'object' && !Array.isArray(data5)) {
+                if (Object.keys(data5).length > 32) {
+                  const err11 = {
+                    instancePath: instancePath + '/spec/nodeSelector/matchLabels',
+                    schemaPath: '#/properties/spec/properties/nodeSelector/properties/matchLabels/maxProperties',
+                    keyword: 'maxProperties',
+                    params: { limit: 32 },
+                    message: 'must NOT have more than 32 properties',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err11];
+                  } else {
+                    vErrors.push(err11);
+                  }
+                  errors++;
+                }
+                for (const key3 in data5) {
+                  const data6 = data5[key3];
+                  if (typeof data6 === 'string') {
+                    if (data6.length > 63) {
+                      const err12 = {
+                        instancePath:
+                          instancePath +
+                          '/spec/nodeSelector/matchLabels/' +
+                          key3.replace(/~/g, '~0').replace(/\//g, '~1'),
+                        schemaPath:
+                          '#/properties/spec/properties/nodeSelector/properties/matchLabels/additionalProperties/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err12];
+                      } else {
+                        vErrors.push(err12);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err13 = {
+                      instancePath:
+                        instancePath +
+                        '/spec/nodeSelector/matchLabels/' +
+                        key3.replace(/~/g, '~0').replace(/\//g, '~1'),
+                      schemaPath:
+                        '#/properties/spec/properties/nodeSelector/properties/matchLabels/additionalProperties/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err13];
+                    } else {
+                      vErrors.push(err13);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err14 = {
+                  instancePath: instancePath + '/spec/nodeSelector/matchLabels',
+                  schemaPath: '#/properties/spec/properties/nodeSelector/properties/matchLabels/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err14];
+                } else {
+                  vErrors.push(err14);
+                }
+                errors++;
+              }
+            }
+            if (data4.matchExpressions !== undefined) {
+              const data7 = data4.matchExpressions;
+              if (Array.isArray(data7)) {
+                if (data7.length > 16) {
+                  const err15 = {
+                    instancePath: instancePath + '/spec/nodeSelector/matchExpressions',
+                    schemaPath: '#/properties/spec/properties/nodeSelector/properties/matchExpressions/maxItems',
+                    keyword: 'maxItems',
+                    params: { limit: 16 },
+                    message: 'must NOT have more than 16 items',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err15];
+                  } else {
+                    vErrors.push(err15);
+                  }
+                  errors++;
+                }
+                const len0 = data7.length;
+                for (let i0 = 0; i0 < len0; i0++) {
+                  const data8 = data7[i0];
+                  if (data8 && typeof data8 == 'object' && !Array.isArray(data8)) {
+                    if (data8.key === undefined) {
+                      const err16 = {
+                        instancePath: instancePath + '/spec/nodeSelector/matchExpressions/' + i0,
+                        schemaPath:
+                          '#/properties/spec/properties/nodeSelector/properties/matchExpressions/items/required',
+                        keyword: 'required',
+                        params: { missingProperty: 'key' },
+                        message: "must have required property '" + 'key' + "'",
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err16];
+                      } else {
+                        vErrors.push(err16);
+                      }
+                      errors++;
+                    }
+                    if (data8.operator === undefined) {
+                      const err17 = {
+                        instancePath: instancePath + '/spec/nodeSelector/matchExpressions/' + i0,
+                        schemaPath:
+                          '#/properties/spec/properties/nodeSelector/properties/matchExpressions/items/required',
+                        keyword: 'required',
+                        params: { missingProperty: 'operator' },
+                        message: "must have required property '" + 'operator' + "'",
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err17];
+                      } else {
+                        vErrors.push(err17);
+                      }
+                      errors++;
+                    }
+                    for (const key4 in data8) {
+                      if (!(key4 === 'key' || key4 === 'operator' || key4 === 'values')) {
+                        const err18 = {
+                          instancePath: instancePath + '/spec/nodeSelector/matchExpressions/' + i0,
+                          schemaPath:
+                            '#/properties/spec/properties/nodeSelector/properties/matchExpressions/items/additionalProperties',
+                          keyword: 'additionalProperties',
+                          params: { additionalProperty: key4 },
+                          message: 'must NOT have additional properties',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err18];
+                        } else {
+                          vErrors.push(err18);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data8.key !== undefined) {
+                      const data9 = data8.key;
+                      if (typeof data9 === 'string') {
+                        if (data9.length > 317) {
+                          const err19 = {
+                            instancePath: instancePath + '/spec/nodeSelector/matchExpressions/' + i0 + '/key',
+                            schemaPath:
+                              '#/properties/spec/properties/nodeSelector/properties/matchExpressions/items/properties/key/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 317 },
+                            message: 'must NOT have more than 317 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err19];
+                          } else {
+                            vErrors.push(err19);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err20 = {
+                          instancePath: instancePath + '/spec/nodeSelector/matchExpressions/' + i0 + '/key',
+                          schemaPath:
+                            '#/properties/spec/properties/nodeSelector/properties/matchExpressions/items/properties/key/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err20];
+                        } else {
+                          vErrors.push(err20);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data8.operator !== undefined) {
+                      const data10 = data8.operator;
+                      if (typeof data10 !== 'string') {
+                        const err21 = {
+                          instancePath: instancePath + '/spec/nodeSelector/matchExpressions/' + i0 + '/operator',
+                          schemaPath:
+                            '#/properties/spec/properties/nodeSelector/properties/matchExpressions/items/properties/operator/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err21];
+                        } else {
+                          vErrors.push(err21);
+                        }
+                        errors++;
+                      }
+                      if (
+                        !(data10 === 'In' || data10 === 'NotIn' || data10 === 'Exists' || data10 === 'DoesNotExist')
+                      ) {
+                        const err22 = {
+                          instancePath: instancePath + '/spec/nodeSelector/matchExpressions/' + i0 + '/operator',
+                          schemaPath:
+                            '#/properties/spec/properties/nodeSelector/properties/matchExpressions/items/properties/operator/enum',
+                          keyword: 'enum',
+                          params: {
+                            allowedValues:
+                              schema23.properties.spec.properties.nodeSelector.properties.matchExpressions.items
+                                .properties.operator.enum,
+                          },
+                          message: 'must be equal to one of the allowed values',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err22];
+                        } else {
+                          vErrors.push(err22);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data8.values !== undefined) {
+                      const data11 = data8.values;
+                      if (Array.isArray(data11)) {
+                        if (data11.length > 32) {
+                          const err23 = {
+                            instancePath: instancePath + '/spec/nodeSelector/matchExpressions/' + i0 + '/values',
+                            schemaPath:
+                              '#/properties/spec/properties/nodeSelector/properties/matchExpressions/items/properties/values/maxItems',
+                            keyword: 'maxItems',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 items',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err23];
+                          } else {
+                            vErrors.push(err23);
+                          }
+                          errors++;
+                        }
+                        const len1 = data11.length;
+                        for (let i1 = 0; i1 < len1; i1++) {
+                          const data12 = data11[i1];
+                          if (typeof data12 === 'string') {
+                            if (data12.length > 63) {
+                              const err24 = {
+                                instancePath:
+                                  instancePath + '/spec/nodeSelector/matchExpressions/' + i0 + '/values/' + i1,
+                                schemaPath:
+                                  '#/properties/spec/properties/nodeSelector/properties/matchExpressions/items/properties/values/items/maxLength',
+                                keyword: 'maxLength',
+                                params: { limit: 63 },
+                                message: 'must NOT have more than 63 characters',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err24];
+                              } else {
+                                vErrors.push(err24);
+                              }
+                              errors++;
+                            }
+                          } else {
+                            const err25 = {
+                              instancePath:
+                                instancePath + '/spec/nodeSelector/matchExpressions/' + i0 + '/values/' + i1,
+                              schemaPath:
+                                '#/properties/spec/properties/nodeSelector/properties/matchExpressions/items/properties/values/items/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err25];
+                            } else {
+                              vErrors.push(err25);
+                            }
+                            errors++;
+                          }
+                        }
+                      } else {
+                        const err26 = {
+                          instancePath: instancePath + '/spec/nodeSelector/matchExpressions/' + i0 + '/values',
+                          schemaPath:
+                            '#/properties/spec/properties/nodeSelector/properties/matchExpressions/items/properties/values/type',
+                          keyword: 'type',
+                          params: { type: 'array' },
+                          message: 'must be array',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err26];
+                        } else {
+                          vErrors.push(err26);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err27 = {
+                      instancePath: instancePath + '/spec/nodeSelector/matchExpressions/' + i0,
+                      schemaPath: '#/properties/spec/properties/nodeSelector/properties/matchExpressions/items/type',
+                      keyword: 'type',
+                      params: { type: 'object' },
+                      message: 'must be object',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err27];
+                    } else {
+                      vErrors.push(err27);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err28 = {
+                  instancePath: instancePath + '/spec/nodeSelector/matchExpressions',
+                  schemaPath: '#/properties/spec/properties/nodeSelector/properties/matchExpressions/type',
+                  keyword: 'type',
+                  params: { type: 'array' },
+                  message: 'must be array',
+                };
+                if (vErrors === null) {
+                  vErrors = [err28];
+                } else {
+                  vErrors.push(err28);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err29 = {
+              instancePath: instancePath + '/spec/nodeSelector',
+              schemaPath: '#/properties/spec/properties/nodeSelector/type',
+              keyword: 'type',
+              params: { type: 'object' },
+              message: 'must be object',
+            };
+            if (vErrors === null) {
+              vErrors = [err29];
+            } else {
+              vErrors.push(err29);
+            }
+            errors++;
+          }
+        }
+        if (data3.localASN !== undefined) {
+          const data13 = data3.localASN;
+          if (!(typeof data13 == 'number' && !(data13 % 1) && !isNaN(data13) && isFinite(data13))) {
+            const err30 = {
+              instancePath: instancePath + '/spec/localASN',
+              schemaPath: '#/properties/spec/properties/localASN/type',
+              keyword: 'type',
+              params: { type: 'integer' },
+              message: 'must be integer',
+            };
+            if (vErrors === null) {
+              vErrors = [err30];
+            } else {
+              vErrors.push(err30);
+            }
+            errors++;
+          }
+          if (typeof data13 == 'number' && isFinite(data13)) {
+            if (data13 > 4294967294 || isNaN(data13)) {
+              const err31 = {
+                instancePath: instancePath + '/spec/localASN',
+                schemaPath: '#/properties/spec/properties/localASN/maximum',
+                keyword: 'maximum',
+                params: { comparison: '<=', limit: 4294967294 },
+                message: 'must be <= 4294967294',
+              };
+              if (vErrors === null) {
+                vErrors = [err31];
+              } else {
+                vErrors.push(err31);
+              }
+              errors++;
+            }
+            if (data13 < 1 || isNaN(data13)) {
+              const err32 = {
+                instancePath: instancePath + '/spec/localASN',
+                schemaPath: '#/properties/spec/properties/localASN/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 1 },
+                message: 'must be >= 1',
+              };
+              if (vErrors === null) {
+                vErrors = [err32];
+              } else {
+                vErrors.push(err32);
+              }
+              errors++;
+            }
+          }
+        }
+        if (data3.routers !== undefined) {
+          const data14 = data3.routers;
+          if (Array.isArray(data14)) {
+            if (data14.length > 8) {
+              const err33 = {
+                instancePath: instancePath + '/spec/routers',
+                schemaPath: '#/properties/spec/properties/routers/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 8 },
+                message: 'must NOT have more than 8 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err33];
+              } else {
+                vErrors.push(err33);
+              }
+              errors++;
+            }
+            if (data14.length < 1) {
+              const err34 = {
+                instancePath: instancePath + '/spec/routers',
+                schemaPath: '#/properties/spec/properties/routers/minItems',
+                keyword: 'minItems',
+                params: { limit: 1 },
+                message: 'must NOT have fewer than 1 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err34];
+              } else {
+                vErrors.push(err34);
+              }
+              errors++;
+            }
+            const len2 = data14.length;
+            for (let i2 = 0; i2 < len2; i2++) {
+              const data15 = data14[i2];
+              if (data15 && typeof data15 == 'object' && !Array.isArray(data15)) {
+                for (const key5 in data15) {
+                  if (
+                    !(
+                      key5 === 'address' ||
+                      key5 === 'interface' ||
+                      key5 === 'defaultGateway' ||
+                      key5 === 'asn' ||
+                      key5 === 'maxHops'
+                    )
+                  ) {
+                    const err35 = {
+                      instancePath: instancePath + '/spec/routers/' + i2,
+                      schemaPath: '#/properties/spec/properties/routers/items/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key5 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err35];
+                    } else {
+                      vErrors.push(err35);
+                    }
+                    errors++;
+                  }
+                }
+                if (data15.address !== undefined) {
+                  const data16 = data15.address;
+                  if (typeof data16 === 'string') {
+                    if (data16.length > 64) {
+                      const err36 = {
+                        instancePath: instancePath + '/spec/routers/' + i2 + '/address',
+                        schemaPath: '#/properties/spec/properties/routers/items/properties/address/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 64 },
+                        message: 'must NOT have more than 64 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err36];
+                      } else {
+                        vErrors.push(err36);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err37 = {
+                      instancePath: instancePath + '/spec/routers/' + i2 + '/address',
+                      schemaPath: '#/properties/spec/properties/routers/items/properties/address/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err37];
+                    } else {
+                      vErrors.push(err37);
+                    }
+                    errors++;
+                  }
+                }
+                if (data15.interface !== undefined) {
+                  const data17 = data15.interface;
+                  if (typeof data17 === 'string') {
+                    if (data17.length > 64) {
+                      const err38 = {
+                        instancePath: instancePath + '/spec/routers/' + i2 + '/interface',
+                        schemaPath: '#/properties/spec/properties/routers/items/properties/interface/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 64 },
+                        message: 'must NOT have more than 64 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err38];
+                      } else {
+                        vErrors.push(err38);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err39 = {
+                      instancePath: instancePath + '/spec/routers/' + i2 + '/interface',
+                      schemaPath: '#/properties/spec/properties/routers/items/properties/interface/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err39];
+                    } else {
+                      vErrors.push(err39);
+                    }
+                    errors++;
+                  }
+                }
+                if (data15.defaultGateway !== undefined) {
+                  const data18 = data15.defaultGateway;
+                  if (typeof data18 !== 'string') {
+                    const err40 = {
+                      instancePath: instancePath + '/spec/routers/' + i2 + '/defaultGateway',
+                      schemaPath: '#/properties/spec/properties/routers/items/properties/defaultGateway/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err40];
+                    } else {
+                      vErrors.push(err40);
+                    }
+                    errors++;
+                  }
+                  if (!(data18 === 'IPv4' || data18 === 'IPv6')) {
+                    const err41 = {
+                      instancePath: instancePath + '/spec/routers/' + i2 + '/defaultGateway',
+                      schemaPath: '#/properties/spec/properties/routers/items/properties/defaultGateway/enum',
+                      keyword: 'enum',
+                      params: {
+                        allowedValues: schema23.properties.spec.properties.routers.items.properties.defaultGateway.enum,
+                      },
+                      message: 'must be equal to one of the allowed values',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err41];
+                    } else {
+                      vErrors.push(err41);
+                    }
+                    errors++;
+                  }
+                }
+                if (data15.asn !== undefined) {
+                  const data19 = data15.asn;
+                  if (!(typeof data19 == 'number' && !(data19 % 1) && !isNaN(data19) && isFinite(data19))) {
+                    const err42 = {
+                      instancePath: instancePath + '/spec/routers/' + i2 + '/asn',
+                      schemaPath: '#/properties/spec/properties/routers/items/properties/asn/type',
+                      keyword: 'type',
+                      params: { type: 'integer' },
+                      message: 'must be integer',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err42];
+                    } else {
+                      vErrors.push(err42);
+                    }
+                    errors++;
+                  }
+                  if (typeof data19 == 'number' && isFinite(data19)) {
+                    if (data19 > 4294967294 || isNaN(data19)) {
+                      const err43 = {
+                        instancePath: instancePath + '/spec/routers/' + i2 + '/asn',
+                        schemaPath: '#/properties/spec/properties/routers/items/properties/asn/maximum',
+                        keyword: 'maximum',
+                        params: { comparison: '<=', limit: 4294967294 },
+                        message: 'must be <= 4294967294',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err43];
+                      } else {
+                        vErrors.push(err43);
+                      }
+                      errors++;
+                    }
+                    if (data19 < 1 || isNaN(data19)) {
+                      const err44 = {
+                        instancePath: instancePath + '/spec/routers/' + i2 + '/asn',
+                        schemaPath: '#/properties/spec/properties/routers/items/properties/asn/minimum',
+                        keyword: 'minimum',
+                        params: { comparison: '>=', limit: 1 },
+                        message: 'must be >= 1',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err44];
+                      } else {
+                        vErrors.push(err44);
+                      }
+                      errors++;
+                    }
+                  }
+                }
+                if (data15.maxHops !== undefined) {
+                  const data20 = data15.maxHops;
+                  if (!(typeof data20 == 'number' && !(data20 % 1) && !isNaN(data20) && isFinite(data20))) {
+                    const err45 = {
+                      instancePath: instancePath + '/spec/routers/' + i2 + '/maxHops',
+                      schemaPath: '#/properties/spec/properties/routers/items/properties/maxHops/type',
+                      keyword: 'type',
+                      params: { type: 'integer' },
+                      message: 'must be integer',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err45];
+                    } else {
+                      vErrors.push(err45);
+                    }
+                    errors++;
+                  }
+                  if (typeof data20 == 'number' && isFinite(data20)) {
+                    if (data20 > 255 || isNaN(data20)) {
+                      const err46 = {
+                        instancePath: instancePath + '/spec/routers/' + i2 + '/maxHops',
+                        schemaPath: '#/properties/spec/properties/routers/items/properties/maxHops/maximum',
+                        keyword: 'maximum',
+                        params: { comparison: '<=', limit: 255 },
+                        message: 'must be <= 255',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err46];
+                      } else {
+                        vErrors.push(err46);
+                      }
+                      errors++;
+                    }
+                    if (data20 < 2 || isNaN(data20)) {
+                      const err47 = {
+                        instancePath: instancePath + '/spec/routers/' + i2 + '/maxHops',
+                        schemaPath: '#/properties/spec/properties/routers/items/properties/maxHops/minimum',
+                        keyword: 'minimum',
+                        params: { comparison: '>=', limit: 2 },
+                        message: 'must be >= 2',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err47];
+                      } else {
+                        vErrors.push(err47);
+                      }
+                      errors++;
+                    }
+                  }
+                }
+              } else {
+                const err48 = {
+                  instancePath: instancePath + '/spec/routers/' + i2,
+                  schemaPath: '#/properties/spec/properties/routers/items/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err48];
+                } else {
+                  vErrors.push(err48);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err49 = {
+              instancePath: instancePath + '/spec/routers',
+              schemaPath: '#/properties/spec/properties/routers/type',
+              keyword: 'type',
+              params: { type: 'array' },
+              message: 'must be array',
+            };
+            if (vErrors === null) {
+              vErrors = [err49];
+            } else {
+              vErrors.push(err49);
+            }
+            errors++;
+          }
+        }
+        if (data3.passwordKey !== undefined) {
+          const data21 = data3.passwordKey;
+          if (typeof data21 === 'string') {
+            if (data21.length > 253) {
+              const err50 = {
+                instancePath: instancePath + '/spec/passwordKey',
+                schemaPath: '#/properties/spec/properties/passwordKey/maxLength',
+                keyword: 'maxLength',
+                params: { limit: 253 },
+                message: 'must NOT have more than 253 characters',
+              };
+              if (vErrors === null) {
+                vErrors = [err50];
+              } else {
+                vErrors.push(err50);
+              }
+              errors++;
+            }
+          } else {
+            const err51 = {
+              instancePath: instancePath + '/spec/passwordKey',
+              schemaPath: '#/properties/spec/properties/passwordKey/type',
+              keyword: 'type',
+              params: { type: 'string' },
+              message: 'must be string',
+            };
+            if (vErrors === null) {
+              vErrors = [err51];
+            } else {
+              vErrors.push(err51);
+            }
+            errors++;
+          }
+        }
+        if (data3.bfd !== undefined) {
+          const data22 = data3.bfd;
+          if (typeof data22 !== 'string') {
+            const err52 = {
+              instancePath: instancePath + '/spec/bfd',
+              schemaPath: '#/properties/spec/properties/bfd/type',
+              keyword: 'type',
+              params: { type: 'string' },
+              message: 'must be string',
+            };
+            if (vErrors === null) {
+              vErrors = [err52];
+            } else {
+              vErrors.push(err52);
+            }
+            errors++;
+          }
+          if (!(data22 === 'Enabled' || data22 === 'Disabled')) {
+            const err53 = {
+              instancePath: instancePath + '/spec/bfd',
+              schemaPath: '#/properties/spec/properties/bfd/enum',
+              keyword: 'enum',
+              params: { allowedValues: schema23.properties.spec.properties.bfd.enum },
+              message: 'must be equal to one of the allowed values',
+            };
+            if (vErrors === null) {
+              vErrors = [err53];
+            } else {
+              vErrors.push(err53);
+            }
+            errors++;
+          }
+        }
+        if (data3.holdSeconds !== undefined) {
+          const data23 = data3.holdSeconds;
+          if (!(typeof data23 == 'number' && !(data23 % 1) && !isNaN(data23) && isFinite(data23))) {
+            const err54 = {
+              instancePath: instancePath + '/spec/holdSeconds',
+              schemaPath: '#/properties/spec/properties/holdSeconds/type',
+              keyword: 'type',
+              params: { type: 'integer' },
+              message: 'must be integer',
+            };
+            if (vErrors === null) {
+              vErrors = [err54];
+            } else {
+              vErrors.push(err54);
+            }
+            errors++;
+          }
+          if (typeof data23 == 'number' && isFinite(data23)) {
+            if (data23 > 3600 || isNaN(data23)) {
+              const err55 = {
+                instancePath: instancePath + '/spec/holdSeconds',
+                schemaPath: '#/properties/spec/properties/holdSeconds/maximum',
+                keyword: 'maximum',
+                params: { comparison: '<=', limit: 3600 },
+                message: 'must be <= 3600',
+              };
+              if (vErrors === null) {
+                vErrors = [err55];
+              } else {
+                vErrors.push(err55);
+              }
+              errors++;
+            }
+            if (data23 < 3 || isNaN(data23)) {
+              const err56 = {
+                instancePath: instancePath + '/spec/holdSeconds',
+                schemaPath: '#/properties/spec/properties/holdSeconds/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 3 },
+                message: 'must be >= 3',
+              };
+              if (vErrors === null) {
+                vErrors = [err56];
+              } else {
+                vErrors.push(err56);
+              }
+              errors++;
+            }
+          }
+        }
+        if (data3.announce !== undefined) {
+          const data24 = data3.announce;
+          if (Array.isArray(data24)) {
+            if (data24.length > 32) {
+              const err57 = {
+                instancePath: instancePath + '/spec/announce',
+                schemaPath: '#/properties/spec/properties/announce/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 32 },
+                message: 'must NOT have more than 32 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err57];
+              } else {
+                vErrors.push(err57);
+              }
+              errors++;
+            }
+            const len3 = data24.length;
+            for (let i3 = 0; i3 < len3; i3++) {
+              const data25 = data24[i3];
+              if (data25 && typeof data25 == 'object' && !Array.isArray(data25)) {
+                for (const key6 in data25) {
+                  if (
+                    !(
+                      key6 === 'loadBalancerIPPool' ||
+                      key6 === 'subnet' ||
+                      key6 === 'cidr' ||
+                      key6 === 'hostRoutes' ||
+                      key6 === 'communities' ||
+                      key6 === 'localPreference' ||
+                      key6 === 'prepend'
+                    )
+                  ) {
+                    const err58 = {
+                      instancePath: instancePath + '/spec/announce/' + i3,
+                      schemaPath: '#/properties/spec/properties/announce/items/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key6 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err58];
+                    } else {
+                      vErrors.push(err58);
+                    }
+                    errors++;
+                  }
+                }
+                if (data25.loadBalancerIPPool !== undefined) {
+                  const data26 = data25.loadBalancerIPPool;
+                  if (typeof data26 === 'string') {
+                    if (data26.length > 63) {
+                      const err59 = {
+                        instancePath: instancePath + '/spec/announce/' + i3 + '/loadBalancerIPPool',
+                        schemaPath:
+                          '#/properties/spec/properties/announce/items/properties/loadBalancerIPPool/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err59];
+                      } else {
+                        vErrors.push(err59);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err60 = {
+                      instancePath: instancePath + '/spec/announce/' + i3 + '/loadBalancerIPPool',
+                      schemaPath: '#/properties/spec/properties/announce/items/properties/loadBalancerIPPool/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err60];
+                    } else {
+                      vErrors.push(err60);
+                    }
+                    errors++;
+                  }
+                }
+                if (data25.subnet !== undefined) {
+                  const data27 = data25.subnet;
+                  if (typeof data27 === 'string') {
+                    if (data27.length > 63) {
+                      const err61 = {
+                        instancePath: instancePath + '/spec/announce/' + i3 + '/subnet',
+                        schemaPath: '#/properties/spec/properties/announce/items/properties/subnet/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err61];
+                      } else {
+                        vErrors.push(err61);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err62 = {
+                      instancePath: instancePath + '/spec/announce/' + i3 + '/subnet',
+                      schemaPath: '#/properties/spec/properties/announce/items/properties/subnet/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err62];
+                    } else {
+                      vErrors.push(err62);
+                    }
+                    errors++;
+                  }
+                }
+                if (data25.cidr !== undefined) {
+                  const data28 = data25.cidr;
+                  if (typeof data28 === 'string') {
+                    if (data28.length > 64) {
+                      const err63 = {
+                        instancePath: instancePath + '/spec/announce/' + i3 + '/cidr',
+                        schemaPath: '#/properties/spec/properties/announce/items/properties/cidr/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 64 },
+                        message: 'must NOT have more than 64 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err63];
+                      } else {
+                        vErrors.push(err63);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err64 = {
+                      instancePath: instancePath + '/spec/announce/' + i3 + '/cidr',
+                      schemaPath: '#/properties/spec/properties/announce/items/properties/cidr/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err64];
+                    } else {
+                      vErrors.push(err64);
+                    }
+                    errors++;
+                  }
+                }
+                if (data25.hostRoutes !== undefined) {
+                  if (typeof data25.hostRoutes !== 'boolean') {
+                    const err65 = {
+                      instancePath: instancePath + '/spec/announce/' + i3 + '/hostRoutes',
+                      schemaPath: '#/properties/spec/properties/announce/items/properties/hostRoutes/type',
+                      keyword: 'type',
+                      params: { type: 'boolean' },
+                      message: 'must be boolean',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err65];
+                    } else {
+                      vErrors.push(err65);
+                    }
+                    errors++;
+                  }
+                }
+                if (data25.communities !== undefined) {
+                  const data30 = data25.communities;
+                  if (Array.isArray(data30)) {
+                    if (data30.length > 8) {
+                      const err66 = {
+                        instancePath: instancePath + '/spec/announce/' + i3 + '/communities',
+                        schemaPath: '#/properties/spec/properties/announce/items/properties/communities/maxItems',
+                        keyword: 'maxItems',
+                        params: { limit: 8 },
+                        message: 'must NOT have more than 8 items',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err66];
+                      } else {
+                        vErrors.push(err66);
+                      }
+                      errors++;
+                    }
+                    if (data30.length < 1) {
+                      const err67 = {
+                        instancePath: instancePath + '/spec/announce/' + i3 + '/communities',
+                        schemaPath: '#/properties/spec/properties/announce/items/properties/communities/minItems',
+                        keyword: 'minItems',
+                        params: { limit: 1 },
+                        message: 'must NOT have fewer than 1 items',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err67];
+                      } else {
+                        vErrors.push(err67);
+                      }
+                      errors++;
+                    }
+                    const len4 = data30.length;
+                    for (let i4 = 0; i4 < len4; i4++) {
+                      const data31 = data30[i4];
+                      if (typeof data31 === 'string') {
+                        if (data31.length > 32) {
+                          const err68 = {
+                            instancePath: instancePath + '/spec/announce/' + i3 + '/communities/' + i4,
+                            schemaPath:
+                              '#/properties/spec/properties/announce/items/properties/communities/items/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err68];
+                          } else {
+                            vErrors.push(err68);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err69 = {
+                          instancePath: instancePath + '/spec/announce/' + i3 + '/communities/' + i4,
+                          schemaPath: '#/properties/spec/properties/announce/items/properties/communities/items/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err69];
+                        } else {
+                          vErrors.push(err69);
+                        }
+                        errors++;
+                      }
+                    }
+                    let i5 = data30.length;
+                    let j0;
+                    if (i5 > 1) {
+                      const indices0 = {};
+                      for (; i5--; ) {
+                        const item0 = data30[i5];
+                        if (typeof item0 !== 'string') {
+                          continue;
+                        }
+                        if (typeof indices0[item0] == 'number') {
+                          j0 = indices0[item0];
+                          const err70 = {
+                            instancePath: instancePath + '/spec/announce/' + i3 + '/communities',
+                            schemaPath:
+                              '#/properties/spec/properties/announce/items/properties/communities/uniqueItems',
+                            keyword: 'uniqueItems',
+                            params: { i: i5, j: j0 },
+                            message: 'must NOT have duplicate items (items ## ' + j0 + ' and ' + i5 + ' are identical)',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err70];
+                          } else {
+                            vErrors.push(err70);
+                          }
+                          errors++;
+                          break;
+                        }
+                        indices0[item0] = i5;
+                      }
+                    }
+                  } else {
+                    const err71 = {
+                      instancePath: instancePath + '/spec/announce/' + i3 + '/communities',
+                      schemaPath: '#/properties/spec/properties/announce/items/properties/communities/type',
+                      keyword: 'type',
+                      params: { type: 'array' },
+                      message: 'must be array',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err71];
+                    } else {
+                      vErrors.push(err71);
+                    }
+                    errors++;
+                  }
+                }
+                if (data25.localPreference !== undefined) {
+                  const data32 = data25.localPreference;
+                  if (!(typeof data32 == 'number' && !(data32 % 1) && !isNaN(data32) && isFinite(data32))) {
+                    const err72 = {
+                      instancePath: instancePath + '/spec/announce/' + i3 + '/localPreference',
+                      schemaPath: '#/properties/spec/properties/announce/items/properties/localPreference/type',
+                      keyword: 'type',
+                      params: { type: 'integer' },
+                      message: 'must be integer',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err72];
+                    } else {
+                      vErrors.push(err72);
+                    }
+                    errors++;
+                  }
+                  if (typeof data32 == 'number' && isFinite(data32)) {
+                    if (data32 > 4294967295 || isNaN(data32)) {
+                      const err73 = {
+                        instancePath: instancePath + '/spec/announce/' + i3 + '/localPreference',
+                        schemaPath: '#/properties/spec/properties/announce/items/properties/localPreference/maximum',
+                        keyword: 'maximum',
+                        params: { comparison: '<=', limit: 4294967295 },
+                        message: 'must be <= 4294967295',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err73];
+                      } else {
+                        vErrors.push(err73);
+                      }
+                      errors++;
+                    }
+                    if (data32 < 0 || isNaN(data32)) {
+                      const err74 = {
+                        instancePath: instancePath + '/spec/announce/' + i3 + '/localPreference',
+                        schemaPath: '#/properties/spec/properties/announce/items/properties/localPreference/minimum',
+                        keyword: 'minimum',
+                        params: { comparison: '>=', limit: 0 },
+                        message: 'must be >= 0',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err74];
+                      } else {
+                        vErrors.push(err74);
+                      }
+                      errors++;
+                    }
+                  }
+                }
+                if (data25.prepend !== undefined) {
+                  const data33 = data25.prepend;
+                  if (!(typeof data33 == 'number' && !(data33 % 1) && !isNaN(data33) && isFinite(data33))) {
+                    const err75 = {
+                      instancePath: instancePath + '/spec/announce/' + i3 + '/prepend',
+                      schemaPath: '#/properties/spec/properties/announce/items/properties/prepend/type',
+                      keyword: 'type',
+                      params: { type: 'integer' },
+                      message: 'must be integer',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err75];
+                    } else {
+                      vErrors.push(err75);
+                    }
+                    errors++;
+                  }
+                  if (typeof data33 == 'number' && isFinite(data33)) {
+                    if (data33 > 8 || isNaN(data33)) {
+                      const err76 = {
+                        instancePath: instancePath + '/spec/announce/' + i3 + '/prepend',
+                        schemaPath: '#/properties/spec/properties/announce/items/properties/prepend/maximum',
+                        keyword: 'maximum',
+                        params: { comparison: '<=', limit: 8 },
+                        message: 'must be <= 8',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err76];
+                      } else {
+                        vErrors.push(err76);
+                      }
+                      errors++;
+                    }
+                    if (data33 < 1 || isNaN(data33)) {
+                      const err77 = {
+                        instancePath: instancePath + '/spec/announce/' + i3 + '/prepend',
+                        schemaPath: '#/properties/spec/properties/announce/items/properties/prepend/minimum',
+                        keyword: 'minimum',
+                        params: { comparison: '>=', limit: 1 },
+                        message: 'must be >= 1',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err77];
+                      } else {
+                        vErrors.push(err77);
+                      }
+                      errors++;
+                    }
+                  }
+                }
+              } else {
+                const err78 = {
+                  instancePath: instancePath + '/spec/announce/' + i3,
+                  schemaPath: '#/properties/spec/properties/announce/items/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err78];
+                } else {
+                  vErrors.push(err78);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err79 = {
+              instancePath: instancePath + '/spec/announce',
+              schemaPath: '#/properties/spec/properties/announce/type',
+              keyword: 'type',
+              params: { type: 'array' },
+              message: 'must be array',
+            };
+            if (vErrors === null) {
+              vErrors = [err79];
+            } else {
+              vErrors.push(err79);
+            }
+            errors++;
+          }
+        }
+        if (data3.learn !== undefined) {
+          const data34 = data3.learn;
+          if (Array.isArray(data34)) {
+            if (data34.length > 32) {
+              const err80 = {
+                instancePath: instancePath + '/spec/learn',
+                schemaPath: '#/properties/spec/properties/learn/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 32 },
+                message: 'must NOT have more than 32 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err80];
+              } else {
+                vErrors.push(err80);
+              }
+              errors++;
+            }
+            const len5 = data34.length;
+            for (let i6 = 0; i6 < len5; i6++) {
+              const data35 = data34[i6];
+              if (typeof data35 === 'string') {
+                if (data35.length > 64) {
+                  const err81 = {
+                    instancePath: instancePath + '/spec/learn/' + i6,
+                    schemaPath: '#/properties/spec/properties/learn/items/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 64 },
+                    message: 'must NOT have more than 64 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err81];
+                  } else {
+                    vErrors.push(err81);
+                  }
+                  errors++;
+                }
+              } else {
+                const err82 = {
+                  instancePath: instancePath + '/spec/learn/' + i6,
+                  schemaPath: '#/properties/spec/properties/learn/items/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err82];
+                } else {
+                  vErrors.push(err82);
+                }
+                errors++;
+              }
+            }
+            let i7 = data34.length;
+            let j1;
+            if (i7 > 1) {
+              const indices1 = {};
+              for (; i7--; ) {
+                const item1 = data34[i7];
+                if (typeof item1 !== 'string') {
+                  continue;
+                }
+                if (typeof indices1[item1] == 'number') {
+                  j1 = indices1[item1];
+                  const err83 = {
+                    instancePath: instancePath + '/spec/learn',
+                    schemaPath: '#/properties/spec/properties/learn/uniqueItems',
+                    keyword: 'uniqueItems',
+                    params: { i: i7, j: j1 },
+                    message: 'must NOT have duplicate items (items ## ' + j1 + ' and ' + i7 + ' are identical)',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err83];
+                  } else {
+                    vErrors.push(err83);
+                  }
+                  errors++;
+                  break;
+                }
+                indices1[item1] = i7;
+              }
+            }
+          } else {
+            const err84 = {
+              instancePath: instancePath + '/spec/learn',
+              schemaPath: '#/properties/spec/properties/learn/type',
+              keyword: 'type',
+              params: { type: 'array' },
+              message: 'must be array',
+            };
+            if (vErrors === null) {
+              vErrors = [err84];
+            } else {
+              vErrors.push(err84);
+            }
+            errors++;
+          }
+        }
+      } else {
+        const err85 = {
+          instancePath: instancePath + '/spec',
+          schemaPath: '#/properties/spec/type',
+          keyword: 'type',
+          params: { type: 'object' },
+          message: 'must be object',
+        };
+        if (vErrors === null) {
+          vErrors = [err85];
+        } else {
+          vErrors.push(err85);
+        }
+        errors++;
+      }
+    }
+    if (data.status !== undefined) {
+      const data36 = data.status;
+      if (!(data36 && typeof data36 == 'object' && !Array.isArray(data36))) {
+        const err86 = {
+          instancePath: instancePath + '/status',
+          schemaPath: '#/properties/status/type',
+          keyword: 'type',
+          params: { type: 'object' },
+          message: 'must be object',
+        };
+        if (vErrors === null) {
+          vErrors = [err86];
+        } else {
+          vErrors.push(err86);
+        }
+        errors++;
+      }
+    }
+  } else {
+    const err87 = {
+      instancePath,
+      schemaPath: '#/type',
+      keyword: 'type',
+      params: { type: 'object' },
+      message: 'must be object',
+    };
+    if (vErrors === null) {
+      vErrors = [err87];
+    } else {
+      vErrors.push(err87);
+    }
+    errors++;
+  }
+  validate22.errors = vErrors;
+  return errors === 0;
+}
+
+export const validateFlowExport = validate23;
+const schema24 = {
   $id: 'FlowExport',
   type: 'object',
   required: ['spec'],
@@ -21280,7 +22948,7 @@ const schema23 = {
   additionalProperties: false,
 };
 
-function validate22(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate23(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="FlowExport" */
   let vErrors = null;
   let errors = 0;
@@ -21451,7 +23119,7 @@ function validate22(data, { instancePath = '', parentData, parentDataProperty, r
               instancePath: instancePath + '/spec/protocol',
               schemaPath: '#/properties/spec/properties/protocol/enum',
               keyword: 'enum',
-              params: { allowedValues: schema23.properties.spec.properties.protocol.enum },
+              params: { allowedValues: schema24.properties.spec.properties.protocol.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -21894,7 +23562,7 @@ function validate22(data, { instancePath = '', parentData, parentDataProperty, r
                           keyword: 'enum',
                           params: {
                             allowedValues:
-                              schema23.properties.spec.properties.nodeSelector.properties.matchExpressions.items
+                              schema24.properties.spec.properties.nodeSelector.properties.matchExpressions.items
                                 .properties.operator.enum,
                           },
                           message: 'must be equal to one of the allowed values',
@@ -22052,7 +23720,7 @@ function validate22(data, { instancePath = '', parentData, parentDataProperty, r
               instancePath: instancePath + '/spec/content',
               schemaPath: '#/properties/spec/properties/content/enum',
               keyword: 'enum',
-              params: { allowedValues: schema23.properties.spec.properties.content.enum },
+              params: { allowedValues: schema24.properties.spec.properties.content.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -22325,12 +23993,12 @@ function validate22(data, { instancePath = '', parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate22.errors = vErrors;
+  validate23.errors = vErrors;
   return errors === 0;
 }
 
-export const validateNodeNetwork = validate23;
-const schema24 = {
+export const validateNodeNetwork = validate24;
+const schema25 = {
   $id: 'NodeNetwork',
   type: 'object',
   required: ['spec'],
@@ -22365,6 +24033,12 @@ const schema24 = {
             additionalProperties: false,
           },
         },
+        bgp: {
+          type: 'object',
+          properties: { localASN: { type: 'integer', minimum: 1, maximum: 4294967294 } },
+          required: [],
+          additionalProperties: false,
+        },
         hardwareOffload: { type: 'string', enum: ['Enabled', 'Disabled'] },
       },
       required: [],
@@ -22375,7 +24049,7 @@ const schema24 = {
   additionalProperties: false,
 };
 
-function validate23(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate24(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="NodeNetwork" */
   let vErrors = null;
   let errors = 0;
@@ -22468,7 +24142,15 @@ function validate23(data, { instancePath = '', parentData, parentDataProperty, r
       const data3 = data.spec;
       if (data3 && typeof data3 == 'object' && !Array.isArray(data3)) {
         for (const key1 in data3) {
-          if (!(key1 === 'tunnel' || key1 === 'gateway' || key1 === 'providerNetworks' || key1 === 'hardwareOffload')) {
+          if (
+            !(
+              key1 === 'tunnel' ||
+              key1 === 'gateway' ||
+              key1 === 'providerNetworks' ||
+              key1 === 'bgp' ||
+              key1 === 'hardwareOffload'
+            )
+          ) {
             const err5 = {
               instancePath: instancePath + '/spec',
               schemaPath: '#/properties/spec/additionalProperties',
@@ -22560,7 +24242,7 @@ function validate23(data, { instancePath = '', parentData, parentDataProperty, r
                   instancePath: instancePath + '/spec/tunnel/encapsulation',
                   schemaPath: '#/properties/spec/properties/tunnel/properties/encapsulation/enum',
                   keyword: 'enum',
-                  params: { allowedValues: schema24.properties.spec.properties.tunnel.properties.encapsulation.enum },
+                  params: { allowedValues: schema25.properties.spec.properties.tunnel.properties.encapsulation.enum },
                   message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
@@ -22609,7 +24291,7 @@ function validate23(data, { instancePath = '', parentData, parentDataProperty, r
               instancePath: instancePath + '/spec/gateway',
               schemaPath: '#/properties/spec/properties/gateway/enum',
               keyword: 'enum',
-              params: { allowedValues: schema24.properties.spec.properties.gateway.enum },
+              params: { allowedValues: schema25.properties.spec.properties.gateway.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -22807,10 +24489,96 @@ function validate23(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
+        if (data3.bgp !== undefined) {
+          const data13 = data3.bgp;
+          if (data13 && typeof data13 == 'object' && !Array.isArray(data13)) {
+            for (const key4 in data13) {
+              if (!(key4 === 'localASN')) {
+                const err25 = {
+                  instancePath: instancePath + '/spec/bgp',
+                  schemaPath: '#/properties/spec/properties/bgp/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key4 },
+                  message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err25];
+                } else {
+                  vErrors.push(err25);
+                }
+                errors++;
+              }
+            }
+            if (data13.localASN !== undefined) {
+              const data14 = data13.localASN;
+              if (!(typeof data14 == 'number' && !(data14 % 1) && !isNaN(data14) && isFinite(data14))) {
+                const err26 = {
+                  instancePath: instancePath + '/spec/bgp/localASN',
+                  schemaPath: '#/properties/spec/properties/bgp/properties/localASN/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err26];
+                } else {
+                  vErrors.push(err26);
+                }
+                errors++;
+              }
+              if (typeof data14 == 'number' && isFinite(data14)) {
+                if (data14 > 4294967294 || isNaN(data14)) {
+                  const err27 = {
+                    instancePath: instancePath + '/spec/bgp/localASN',
+                    schemaPath: '#/properties/spec/properties/bgp/properties/localASN/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 4294967294 },
+                    message: 'must be <= 4294967294',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err27];
+                  } else {
+                    vErrors.push(err27);
+                  }
+                  errors++;
+                }
+                if (data14 < 1 || isNaN(data14)) {
+                  const err28 = {
+                    instancePath: instancePath + '/spec/bgp/localASN',
+                    schemaPath: '#/properties/spec/properties/bgp/properties/localASN/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 1 },
+                    message: 'must be >= 1',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err28];
+                  } else {
+                    vErrors.push(err28);
+                  }
+                  errors++;
+                }
+              }
+            }
+          } else {
+            const err29 = {
+              instancePath: instancePath + '/spec/bgp',
+              schemaPath: '#/properties/spec/properties/bgp/type',
+              keyword: 'type',
+              params: { type: 'object' },
+              message: 'must be object',
+            };
+            if (vErrors === null) {
+              vErrors = [err29];
+            } else {
+              vErrors.push(err29);
+            }
+            errors++;
+          }
+        }
         if (data3.hardwareOffload !== undefined) {
-          const data13 = data3.hardwareOffload;
-          if (typeof data13 !== 'string') {
-            const err25 = {
+          const data15 = data3.hardwareOffload;
+          if (typeof data15 !== 'string') {
+            const err30 = {
               instancePath: instancePath + '/spec/hardwareOffload',
               schemaPath: '#/properties/spec/properties/hardwareOffload/type',
               keyword: 'type',
@@ -22818,30 +24586,30 @@ function validate23(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be string',
             };
             if (vErrors === null) {
-              vErrors = [err25];
+              vErrors = [err30];
             } else {
-              vErrors.push(err25);
+              vErrors.push(err30);
             }
             errors++;
           }
-          if (!(data13 === 'Enabled' || data13 === 'Disabled')) {
-            const err26 = {
+          if (!(data15 === 'Enabled' || data15 === 'Disabled')) {
+            const err31 = {
               instancePath: instancePath + '/spec/hardwareOffload',
               schemaPath: '#/properties/spec/properties/hardwareOffload/enum',
               keyword: 'enum',
-              params: { allowedValues: schema24.properties.spec.properties.hardwareOffload.enum },
+              params: { allowedValues: schema25.properties.spec.properties.hardwareOffload.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
-              vErrors = [err26];
+              vErrors = [err31];
             } else {
-              vErrors.push(err26);
+              vErrors.push(err31);
             }
             errors++;
           }
         }
       } else {
-        const err27 = {
+        const err32 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -22849,17 +24617,17 @@ function validate23(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err27];
+          vErrors = [err32];
         } else {
-          vErrors.push(err27);
+          vErrors.push(err32);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data14 = data.status;
-      if (!(data14 && typeof data14 == 'object' && !Array.isArray(data14))) {
-        const err28 = {
+      const data16 = data.status;
+      if (!(data16 && typeof data16 == 'object' && !Array.isArray(data16))) {
+        const err33 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -22867,15 +24635,15 @@ function validate23(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err28];
+          vErrors = [err33];
         } else {
-          vErrors.push(err28);
+          vErrors.push(err33);
         }
         errors++;
       }
     }
   } else {
-    const err29 = {
+    const err34 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -22883,18 +24651,18 @@ function validate23(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err29];
+      vErrors = [err34];
     } else {
-      vErrors.push(err29);
+      vErrors.push(err34);
     }
     errors++;
   }
-  validate23.errors = vErrors;
+  validate24.errors = vErrors;
   return errors === 0;
 }
 
-export const validateNodeNames = validate24;
-const schema25 = {
+export const validateNodeNames = validate25;
+const schema26 = {
   $id: 'NodeNames',
   type: 'object',
   required: ['spec'],
@@ -22924,7 +24692,7 @@ const schema25 = {
   additionalProperties: false,
 };
 
-function validate24(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate25(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="NodeNames" */
   let vErrors = null;
   let errors = 0;
@@ -23292,12 +25060,12 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate24.errors = vErrors;
+  validate25.errors = vErrors;
   return errors === 0;
 }
 
-export const validateNodeKey = validate25;
-const schema26 = {
+export const validateNodeKey = validate26;
+const schema27 = {
   $id: 'NodeKey',
   type: 'object',
   required: ['spec'],
@@ -23331,7 +25099,7 @@ const schema26 = {
   additionalProperties: false,
 };
 
-function validate25(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate26(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="NodeKey" */
   let vErrors = null;
   let errors = 0;
@@ -23738,12 +25506,12 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate25.errors = vErrors;
+  validate26.errors = vErrors;
   return errors === 0;
 }
 
-export const validateNodeFlows = validate26;
-const schema27 = {
+export const validateNodeFlows = validate27;
+const schema28 = {
   $id: 'NodeFlows',
   type: 'object',
   required: ['spec'],
@@ -23762,7 +25530,7 @@ const schema27 = {
   additionalProperties: false,
 };
 
-function validate26(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate27(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="NodeFlows" */
   let vErrors = null;
   let errors = 0;
@@ -23985,12 +25753,12 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate26.errors = vErrors;
+  validate27.errors = vErrors;
   return errors === 0;
 }
 
-export const validateNetworkConfig = validate27;
-const schema28 = {
+export const validateNetworkConfig = validate28;
+const schema29 = {
   $id: 'NetworkConfig',
   type: 'object',
   required: ['spec'],
@@ -24099,7 +25867,7 @@ const schema28 = {
   additionalProperties: false,
 };
 
-function validate27(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate28(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="NetworkConfig" */
   let vErrors = null;
   let errors = 0;
@@ -24297,7 +26065,7 @@ function validate27(data, { instancePath = '', parentData, parentDataProperty, r
           errors++;
         }
         for (const key1 in data3) {
-          if (!func2.call(schema28.properties.spec.properties, key1)) {
+          if (!func2.call(schema29.properties.spec.properties, key1)) {
             const err12 = {
               instancePath: instancePath + '/spec',
               schemaPath: '#/properties/spec/additionalProperties',
@@ -24335,7 +26103,7 @@ function validate27(data, { instancePath = '', parentData, parentDataProperty, r
               instancePath: instancePath + '/spec/encapsulation',
               schemaPath: '#/properties/spec/properties/encapsulation/enum',
               keyword: 'enum',
-              params: { allowedValues: schema28.properties.spec.properties.encapsulation.enum },
+              params: { allowedValues: schema29.properties.spec.properties.encapsulation.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -24368,7 +26136,7 @@ function validate27(data, { instancePath = '', parentData, parentDataProperty, r
               instancePath: instancePath + '/spec/encryption',
               schemaPath: '#/properties/spec/properties/encryption/enum',
               keyword: 'enum',
-              params: { allowedValues: schema28.properties.spec.properties.encryption.enum },
+              params: { allowedValues: schema29.properties.spec.properties.encryption.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -25609,7 +27377,7 @@ function validate27(data, { instancePath = '', parentData, parentDataProperty, r
                   schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/enum',
                   keyword: 'enum',
                   params: {
-                    allowedValues: schema28.properties.spec.properties.mirroring.properties.nodeInterfaces.enum,
+                    allowedValues: schema29.properties.spec.properties.mirroring.properties.nodeInterfaces.enum,
                   },
                   message: 'must be equal to one of the allowed values',
                 };
@@ -25959,7 +27727,7 @@ function validate27(data, { instancePath = '', parentData, parentDataProperty, r
                               keyword: 'enum',
                               params: {
                                 allowedValues:
-                                  schema28.properties.spec.properties.mirroring.properties.namespaceSelector.properties
+                                  schema29.properties.spec.properties.mirroring.properties.namespaceSelector.properties
                                     .matchExpressions.items.properties.operator.enum,
                               },
                               message: 'must be equal to one of the allowed values',
@@ -26410,12 +28178,12 @@ function validate27(data, { instancePath = '', parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate27.errors = vErrors;
+  validate28.errors = vErrors;
   return errors === 0;
 }
 
-export const validateInspection = validate28;
-const schema29 = {
+export const validateInspection = validate29;
+const schema30 = {
   $id: 'Inspection',
   type: 'object',
   required: ['spec'],
@@ -26473,7 +28241,7 @@ const schema29 = {
   additionalProperties: false,
 };
 
-function validate28(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate29(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="Inspection" */
   let vErrors = null;
   let errors = 0;
@@ -26799,7 +28567,7 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                   instancePath: instancePath + '/spec/packet/protocol',
                   schemaPath: '#/properties/spec/properties/packet/properties/protocol/enum',
                   keyword: 'enum',
-                  params: { allowedValues: schema29.properties.spec.properties.packet.properties.protocol.enum },
+                  params: { allowedValues: schema30.properties.spec.properties.packet.properties.protocol.enum },
                   message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
@@ -27182,7 +28950,7 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                   instancePath: instancePath + '/spec/flows/verdict',
                   schemaPath: '#/properties/spec/properties/flows/properties/verdict/enum',
                   keyword: 'enum',
-                  params: { allowedValues: schema29.properties.spec.properties.flows.properties.verdict.enum },
+                  params: { allowedValues: schema30.properties.spec.properties.flows.properties.verdict.enum },
                   message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
@@ -27426,7 +29194,7 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate28.errors = vErrors;
+  validate29.errors = vErrors;
   return errors === 0;
 }
 
@@ -27443,6 +29211,7 @@ export const validators = {
   MirrorSession: validateMirrorSession,
   LoadBalancerIPPool: validateLoadBalancerIPPool,
   ProviderNetwork: validateProviderNetwork,
+  BGPPeer: validateBGPPeer,
   FlowExport: validateFlowExport,
   NodeNetwork: validateNodeNetwork,
   NodeNames: validateNodeNames,

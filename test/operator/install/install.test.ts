@@ -49,7 +49,7 @@ describe('the installation', () => {
     // It waits beside the agent until that has ended.
     const ports = [...manifests, ...removal()]
       .filter(({ kind }) => kind === 'DaemonSet' || kind === 'Deployment')
-      .map((workload) => podOf(workload).containers[0]?.readinessProbe?.httpGet.port);
+      .flatMap((workload) => podOf(workload).containers[0]?.readinessProbe?.httpGet.port ?? []);
     assert.equal(new Set(ports).size, 3);
   });
 

@@ -99,6 +99,8 @@ endpoints: [{addresses: [10.1.0.5], conditions: {ready: false}, nodeName: n1, ho
 const own = `
 Egress {destinations: [203.0.113.0/24], gateways: [lab-edge], namespaceSelector: {matchLabels: {kubernetes.io/metadata.name:
   lab}}, podSelector: {matchLabels: {app: orders}}, snatAddresses: [192.0.2.102]}
+BGPPeer {announce: [{communities: ["65000:100"], loadBalancerIPPool: public}, {hostRoutes: true, subnet: default}], learn: [10.50.0.0/16],
+  localASN: 65001, routers: [{address: 192.0.2.1, asn: 65000}, {interface: eth2}]}
 FlowExport {activeTimeoutSeconds: 5, collectors: [{address: 198.51.100.1, port: 4739}], protocol: IPFIX, sampling: 100}
 Gateway {external: {addresses: [192.0.2.100, 2001:db8:2::100, 192.0.2.101, 192.0.2.102], subnet: campus-100}, placement:
   {preferredNodes: [n2, n3], replicas: 2}, vpc: lab}

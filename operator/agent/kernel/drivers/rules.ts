@@ -1,7 +1,12 @@
 /** Routing rules of the node (ip-rule(8)). */
 
 import { parseList } from '../../../../src/kernel/listings.ts';
-import { isEncryptionTable, isOurRoutingTable } from '../../../../src/kernel/marks.ts';
+import {
+  isEncryptionTable,
+  isOurRoutingTable,
+  learntRoutesTable,
+  learntRulePriorities,
+} from '../../../../src/kernel/marks.ts';
 import type { Rule } from '../../../../src/kernel/objects.ts';
 import { type Driver, refusal, type Step } from '../driver.ts';
 
@@ -11,7 +16,18 @@ type RuleJson = {
   readonly table?: string;
   readonly protocol?: string;
   readonly dport?: number | undefined;
+  readonly iif?: string | undefined;
+  readonly suppress_prefixlen?: number;
 };
+
+const isOurs = ({ table, priority, suppress_prefixlen }: RuleJson): boolean =>
+  isOurRoutingTable(table) ||
+  isEncryptionTable(table) ||
+  Number(table) === learntRoutesTable ||
+  (priority === learntRulePriorities.own && suppress_prefixlen === 0);
+
+/** The main table has a name, unless the image lacks the file with the names. */
+const tableOf = ({ table }: RuleJson): string | undefined => (table === '254' ? 'main' : table);
 
 /** systemd-networkd removes every rule that it did not create, unless it has this protocol (networkd.conf(5), ManageForeignRoutingPolicyRules). */
 const protocol = 'kernel';
@@ -25,12 +41,14 @@ export const ruleDriver: Driver<Rule> = {
     for (const family of ['ipv4', 'ipv6']) {
       // Not in a batch: there `ip rule` means IPv4.
       const flag = family === 'ipv4' ? '-4' : '-6';
-      const change = (verb: string, { priority, table = '', protocol, dport }: RuleJson) => {
+      const change = (verb: string, { priority, table = '', protocol, dport, iif }: RuleJson) => {
         // By its number: the image has no /etc/protocols.
         const udp =
           dport === undefined || verb === 'delete' ? [] : ['iif', 'lo', 'ipproto', '17', 'dport', String(dport)];
         const mark = protocol === undefined ? [] : ['protocol', protocol];
-        const args = [flag, 'rule', verb, 'priority', String(priority), ...udp, 'table', table, ...mark];
+        const from = iif === undefined || dport !== undefined ? [] : ['iif', iif];
+        const lookup = ['table', table, ...(table === 'main' ? ['suppress_prefixlength', '0'] : [])];
+        const args = [flag, 'rule', verb, 'priority', String(priority), ...udp, ...from, ...lookup, ...mark];
         return { text: `ip ${args.join(' ')}`, run: () => place.run('ip', args) };
       };
       const own = wanted.filter((rule) => rule.family === family);
@@ -40,13 +58,20 @@ export const ruleDriver: Driver<Rule> = {
         return '';
       });
       const shown = parseList<RuleJson>(json);
-      const unwanted = new Set(shown.filter(({ table }) => isOurRoutingTable(table) || isEncryptionTable(table)));
+      const unwanted = new Set(shown.filter(isOurs));
       for (const object of own) {
-        const rule = { priority: object.priority, table: String(object.table), protocol, dport: object.udpPort };
+        const rule = {
+          priority: object.priority,
+          table: String(object.table),
+          protocol,
+          dport: object.udpPort,
+          iif: object.from,
+        };
         const present = [...unwanted].find(
           (each) =>
             each.priority === rule.priority &&
-            each.table === rule.table &&
+            tableOf(each) === rule.table &&
+            (rule.iif === undefined || each.iif === rule.iif) &&
             each.protocol === protocol &&
             each.dport === rule.dport,
         );

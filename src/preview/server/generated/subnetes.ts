@@ -707,6 +707,61 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
       mtu: { type: 'integer' },
     },
   },
+  BGPPeer: {
+    type: 'object',
+    properties: {
+      nodeSelector: {
+        type: 'object',
+        properties: {
+          matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+          matchExpressions: {
+            type: 'array',
+            items: {
+              type: 'object',
+              properties: {
+                key: { type: 'string' },
+                operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                values: { type: 'array', items: { type: 'string' } },
+              },
+            },
+          },
+        },
+      },
+      localASN: { type: 'integer' },
+      routers: {
+        type: 'array',
+        items: {
+          type: 'object',
+          properties: {
+            address: { type: 'string' },
+            interface: { type: 'string' },
+            defaultGateway: { type: 'string', enum: ['IPv4', 'IPv6'] },
+            asn: { type: 'integer' },
+            maxHops: { type: 'integer' },
+          },
+        },
+      },
+      passwordKey: { type: 'string' },
+      bfd: { type: 'string', enum: ['Enabled', 'Disabled'] },
+      holdSeconds: { type: 'integer' },
+      announce: {
+        type: 'array',
+        items: {
+          type: 'object',
+          properties: {
+            loadBalancerIPPool: { type: 'string' },
+            subnet: { type: 'string' },
+            cidr: { type: 'string' },
+            hostRoutes: { type: 'boolean' },
+            communities: { type: 'array', items: { type: 'string' }, keys: [] },
+            localPreference: { type: 'integer' },
+            prepend: { type: 'integer' },
+          },
+        },
+      },
+      learn: { type: 'array', items: { type: 'string' }, keys: [] },
+    },
+  },
   FlowExport: {
     type: 'object',
     properties: {
@@ -754,6 +809,7 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
         },
         keys: ['name'],
       },
+      bgp: { type: 'object', properties: { localASN: { type: 'integer' } } },
       hardwareOffload: { type: 'string', enum: ['Enabled', 'Disabled'] },
     },
   },

@@ -1,0 +1,230 @@
+/** Drives the node's speaker: writes its files, sends bgpd the difference to what it runs, and reads the state of the sessions. */
+import { readFile } from 'node:fs/promises';
+import type { NodeNetworkBGP } from '../../../src/api/index.ts';
+import type { Log } from '../../../src/log.ts';
+import { changesOf, parseConfig, passwordsIn, prefixesIn } from '../../../src/node/bgp/frr-changes.ts';
+import { bfddConfig, bfddFarewell, bgpdConfig, passwordIn, restartSeconds } from '../../../src/node/bgp/frr-config.ts';
+import { bgpStatus, type Seen, type ShownNeighbour } from '../../../src/node/bgp/sessions.ts';
+import { nameOfNeighbour, type Speaker } from '../../../src/node/bgp/speaker.ts';
+import { equal } from '../../../src/store/equal.ts';
+import { removeLearntRoutes } from './learnt-routes.ts';
+import type { SpeakerFolder } from './speaker-folder.ts';
+import type { Vty } from './vty.ts';
+
+/** What the store wants. */
+export interface WantedSpeaker {
+  readonly speaker: Speaker;
+  readonly prefixes: readonly string[];
+  /** Whether the node's packet filter and ports work. Otherwise it announces nothing new. */
+  readonly isServing: boolean;
+  readonly isNodeReady: boolean;
+}
+
+/** How a {@link SpeakerDriver} is set up. */
+export type SpeakerDriverOptions = {
+  readonly folder: SpeakerFolder;
+  /** Resolves when the packet filter has all that the store has now, with whether that worked. */
+  readonly served: () => Promise<boolean>;
+  /** What the NodeNetwork says now. */
+  readonly reported: () => NodeNetworkBGP | undefined;
+  /** Called with `undefined` when the speaker has ended. */
+  readonly onStatus: (status: NodeNetworkBGP | undefined) => void;
+  readonly onCommands: (count: number) => void;
+  readonly log: Log;
+};
+
+/** Milliseconds between two readings of the sessions, two reports that differ in counts only, and two comparisons without a cause. */
+const [readMs, countsMs, compareMs] = [1000, 5000, 30_000];
+
+/** The driver. Without a speaker to keep it has no timer. */
+export class SpeakerDriver {
+  readonly #options: SpeakerDriverOptions;
+  #wanted: WantedSpeaker | undefined;
+  #secret: Seen['secret'];
+  /** The prefixes that the packet filter is known to serve. */
+  #served: ReadonlySet<string> = new Set();
+  #bgpd: Vty | undefined;
+  #bfdd: Vty | undefined;
+  #prefixes: readonly string[] = [];
+  #refusals: ReadonlyMap<string, string> = new Map();
+  #status: NodeNetworkBGP | undefined;
+  #lastProblem = '';
+  /** When each is due, in the time of `performance.now()`. */
+  readonly #due = { compare: 0, read: 0, counts: 0, sweep: Number.POSITIVE_INFINITY };
+  #timer: NodeJS.Timeout | undefined;
+  #running: Promise<void> | undefined;
+  #isStopped = false;
+
+  constructor(options: SpeakerDriverOptions) {
+    this.#options = options;
+  }
+
+  /** Sets what is wanted; `undefined` ends the speaker. */
+  want(wanted: WantedSpeaker | undefined): void {
+    this.#wanted = wanted;
+    const prefixes = wanted?.prefixes ?? [];
+    this.#served = new Set(prefixes.filter((prefix) => this.#served.has(prefix)));
+    // Withdrawals do not wait for this.
+    if (wanted?.isServing && this.#served.size < prefixes.length)
+      this.#options.served().then(
+        (isServed) => {
+          if (!isServed) return;
+          this.#served = new Set([...this.#served, ...prefixes]);
+          this.#compareNow();
+        },
+        () => undefined, // the agent is stopping
+      );
+    this.#compareNow();
+  }
+
+  /** Sets the keys and values of the Secret; `undefined` while they are not known. */
+  setSecret(secret: Seen['secret']): void {
+    this.#secret = secret;
+    if (this.#wanted) this.#compareNow();
+  }
+
+  /** Resolves when nothing is under way any more. The speaker goes on. */
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    clearTimeout(this.#timer);
+    this.#disconnect();
+    await this.#running;
+    this.#disconnect();
+  }
+
+  #disconnect(): void {
+    this.#bgpd?.close();
+    this.#bfdd?.close();
+  }
+
+  #compareNow(): void {
+    this.#due.compare = 0;
+    this.#run();
+  }
+
+  #run(): void {
+    if (this.#running || this.#isStopped) return;
+    clearTimeout(this.#timer);
+    this.#running = this.#pass().then(
+      () => this.#after(false),
+      (error: unknown) => {
+        if (!this.#isStopped) this.#warn(String(error));
+        this.#due.compare = 0;
+        this.#after(true);
+      },
+    );
+  }
+
+  #after(hasFailed: boolean): void {
+    this.#running = undefined;
+    if (this.#isStopped) return;
+    if (!hasFailed && this.#due.compare === 0) this.#run();
+    else if (hasFailed || this.#wanted) this.#timer = setTimeout(() => this.#run(), readMs);
+  }
+
+  #warn(problem: string): void {
+    if (problem !== this.#lastProblem && problem !== '')
+      this.#options.log.warn('cannot configure the BGP speaker; retrying', { problem });
+    this.#lastProblem = problem;
+  }
+
+  async #pass(): Promise<void> {
+    const { folder, onStatus } = this.#options;
+    const wanted = this.#wanted;
+    let isDue = performance.now() >= this.#due.compare;
+    if (isDue) this.#due.compare = performance.now() + compareMs;
+    if (!wanted) {
+      this.#disconnect();
+      await folder.endSpeaker();
+      this.#status = undefined;
+      return onStatus(undefined);
+    }
+    if (!this.#bgpd?.isOpen) {
+      this.#bgpd = await folder.open('bgpd');
+      isDue ||= this.#bgpd !== undefined;
+      this.#due.sweep = performance.now() + restartSeconds * 1000;
+    }
+    if (wanted.speaker.bfd && !this.#bfdd?.isOpen) {
+      this.#bfdd = await folder.open('bfdd');
+      isDue ||= this.#bfdd !== undefined;
+    }
+    if (isDue) await this.#configure(wanted);
+    if (performance.now() >= this.#due.read) await this.#read(wanted.speaker);
+  }
+
+  async #configure({ speaker, prefixes, isNodeReady }: WantedSpeaker): Promise<void> {
+    const { folder, onCommands } = this.#options;
+    const bgpd = this.#bgpd;
+    const shown = (await bgpd?.show('running-config'))?.split('\n') ?? (await folder.read('bgpd.conf'));
+    const running = parseConfig(shown);
+    const announced = prefixesIn(running);
+    this.#prefixes = prefixes.filter((prefix) => announced.has(prefix) || this.#served.has(prefix));
+    // A session keeps its last password while the Secret has no right one.
+    const passwords = new Map(passwordsIn(running));
+    for (const { neighbour, passwordKey } of speaker.sessions) {
+      const password = passwordIn(this.#secret?.get(passwordKey ?? '') ?? '');
+      if (neighbour && password !== undefined) passwords.set(nameOfNeighbour(neighbour), password);
+    }
+    const lines = bgpdConfig(speaker, this.#prefixes, passwords);
+    const bfd = speaker.bfd && bfddConfig(speaker.bfd);
+    await folder.write('node-not-ready', isNodeReady ? undefined : []);
+    if (bfd) await folder.write('bfdd.conf', bfd);
+    await folder.write('bgpd.conf', lines);
+    // The values of the profile, again: bfdd does not show those that are its defaults.
+    if (this.#bfdd?.isOpen) await this.#bfdd.configure(parseConfig(bfd ?? bfddFarewell));
+    const commands = bgpd ? changesOf(running, parseConfig(lines)) : [];
+    const refusals = (await bgpd?.configure(commands)) ?? [];
+    if (commands.length > 0) onCommands(commands.length);
+    // Last: a BFD session that falls silent would end its BGP session.
+    if (!bfd) await folder.write('bfdd.conf', undefined);
+    this.#refusals = new Map(refusals.map(({ neighbour = '', text }) => [neighbour, text]));
+    this.#warn(refusals[0]?.text ?? '');
+  }
+
+  async #read(speaker: Speaker): Promise<void> {
+    const { reported, onStatus } = this.#options;
+    this.#due.read = performance.now() + readMs / 2;
+    const json = await this.#bgpd?.show('bgp neighbors json');
+    const neighbours = json === undefined ? undefined : neighboursIn(json);
+    const seen: Seen = {
+      neighbours,
+      refusals: this.#refusals,
+      secret: this.#secret,
+      interfaces: speaker.sessions.some(({ neighbour }) => neighbour?.interface) ? await interfaces() : new Set(),
+      isBfdPortTaken: speaker.bfd !== undefined && !this.#bfdd?.isOpen && (await isBfdPortBound()),
+      prefixes: this.#prefixes,
+    };
+    const status = bgpStatus(speaker, seen, this.#status ?? reported());
+    const isNews = !this.#status || !equal(withoutCounts(status), withoutCounts(this.#status));
+    if (isNews || (performance.now() >= this.#due.counts && !equal(status, this.#status))) {
+      this.#due.counts = performance.now() + countsMs;
+      this.#status = status;
+      onStatus(status);
+    }
+    if (!neighbours || this.#due.sweep === Number.POSITIVE_INFINITY) return;
+    if (performance.now() < this.#due.sweep && !(neighbours.size > 0 && [...neighbours.values()].every(hasSentAll)))
+      return;
+    await removeLearntRoutes('copies');
+    this.#due.sweep = Number.POSITIVE_INFINITY;
+  }
+}
+
+const neighboursIn = (json: string): ReadonlyMap<string, ShownNeighbour> =>
+  new Map(Object.entries(JSON.parse(json) as Record<string, ShownNeighbour>).filter(([, each]) => each.bgpState));
+
+/** Whether a router has marked the end of its routes in each family. */
+const hasSentAll = ({ bgpState, addressFamilyInfo = {}, gracefulRestartInfo }: ShownNeighbour): boolean =>
+  bgpState === 'Established' && Object.keys(addressFamilyInfo).every((key) => gracefulRestartInfo?.endOfRibRecv?.[key]);
+
+const withoutCounts = ({ localASN, sessions }: NodeNetworkBGP): unknown => [
+  localASN,
+  sessions.map(({ announced: _announced, learnt: _learnt, ...rest }) => rest),
+];
+
+const interfaces = async (): Promise<ReadonlySet<string>> =>
+  new Set([...(await readFile('/proc/self/net/dev', 'utf8')).matchAll(/^ *([^\s:]+):/gm)].map(([, name = '']) => name));
+
+async function isBfdPortBound(): Promise<boolean> {
+  const tables = ['udp', 'udp6'].map((name) => readFile(`/proc/self/net/${name}`, 'utf8').catch(() => ''));
+  return (await Promise.all(tables)).some((text) => /^ *\d+: [0-9A-F]+:0EC8 /m.test(text));
+}

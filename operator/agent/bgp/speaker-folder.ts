@@ -1,0 +1,62 @@
+/** The folder that agent and speaker share. The speaker runs a daemon while its file is there, and starts it from that file. */
+import { existsSync } from 'node:fs';
+import { mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { changesOf, parseConfig } from '../../../src/node/bgp/frr-changes.ts';
+import { speakerFolder } from '../../../src/node/bgp/frr-config.ts';
+import { removeLearntRoutes } from './learnt-routes.ts';
+import { Vty } from './vty.ts';
+
+type File = 'bgpd.conf' | 'bfdd.conf' | 'node-not-ready';
+
+/** One such folder. It is below /run, so after a reboot the node is silent until its agent has decided. */
+export class SpeakerFolder {
+  readonly #path: string;
+
+  constructor(stateDirectory: string) {
+    this.#path = join(stateDirectory, speakerFolder);
+  }
+
+  /** Whether an agent has asked for a speaker. */
+  get isInUse(): boolean {
+    return existsSync(join(this.#path, 'bgpd.conf'));
+  }
+
+  /** The lines of a file; none if it is missing. */
+  async read(name: File): Promise<readonly string[]> {
+    return (await readFile(join(this.#path, name), 'utf8').catch(() => '')).split('\n');
+  }
+
+  /** Replaces a file in one step, or removes it. Only root may read it: it can have passwords. */
+  async write(name: File, lines: readonly string[] | undefined): Promise<void> {
+    const path = join(this.#path, name);
+    if (!lines) return rm(path, { force: true });
+    await mkdir(this.#path, { recursive: true });
+    await writeFile(`${path}.new`, `${lines.join('\n')}\n`, { mode: 0o600 });
+    await rename(`${path}.new`, path);
+  }
+
+  open(daemon: 'bgpd' | 'bfdd' | 'zebra'): Promise<Vty | undefined> {
+    return Vty.open(join(this.#path, `${daemon}.vty`));
+  }
+
+  /** Ends all sessions, so that routers drop the node's routes at once. Then it ends the daemons, and removes what they have learnt. */
+  async endSpeaker(): Promise<void> {
+    if (!this.isInUse) return;
+    // Empty at first, and removed last: an agent that is killed in between begins here again.
+    await this.write('bgpd.conf', []);
+    const bgpd = await this.open('bgpd');
+    try {
+      if (bgpd) {
+        await bgpd.configure(changesOf(parseConfig((await bgpd.show('running-config')).split('\n')), []));
+        // Meanwhile zebra removes the routes, and stops its router advertisements.
+        await delay(200);
+      }
+    } finally {
+      bgpd?.close();
+    }
+    await removeLearntRoutes('all');
+    for (const name of ['node-not-ready', 'bfdd.conf', 'bgpd.conf'] as const) await this.write(name, undefined);
+  }
+}

@@ -1,0 +1,79 @@
+/** While a BGPPeer selects the node: drives its speaker, and watches the passwords if a session has one. Otherwise it does nothing. */
+import { dirname } from 'node:path';
+import { systemNamespace } from '../../../src/api/index.ts';
+import { type KubeObject, Reflector } from '../../../src/kube/index.ts';
+import { nodeAttachments } from '../../../src/node/attachments/node-attachments.ts';
+import { passwordsSecret } from '../../../src/node/bgp/sessions.ts';
+import { nodePrefixes, nodeSpeaker } from '../../../src/node/bgp/speaker.ts';
+import { type AgentInputs, local } from '../../../src/node/facts.ts';
+import { tablesProblem } from '../../../src/node/kernel-features.ts';
+import type { World } from '../../../src/store/store.ts';
+import { SpeakerDriver, type WantedSpeaker } from '../bgp/driver.ts';
+import { SpeakerFolder } from '../bgp/speaker-folder.ts';
+import type { Core, Task } from '../task.ts';
+
+/** The task. */
+export function bgp({ options, node, client, store, followed, facts, kernel, log }: Core): Task {
+  const driver = new SpeakerDriver({
+    folder: new SpeakerFolder(dirname(options.cniSocket)),
+    served: async () => (await kernel.settled('services')) === undefined,
+    reported: () => store.world.get('NodeNetwork', node)?.bgp,
+    onStatus: (status) => facts('BGP')(local, { status }),
+    onCommands: (count) => options.observeSpeaker?.(count),
+    log,
+  });
+  let passwords: Reflector<Secret> | undefined;
+  const stopping: Promise<void>[] = [];
+  const watchPasswords = (): Reflector<Secret> => {
+    const pass = () => {
+      if (reflector !== passwords) return;
+      const data = Object.entries([...reflector.objects()][0]?.data ?? {});
+      driver.setSecret(new Map(data.map(([key, value]) => [key, Buffer.from(value, 'base64').toString()])));
+    };
+    const reflector: Reflector<Secret> = new Reflector<Secret>(client, secrets, {
+      namespace: systemNamespace,
+      fieldSelector: `metadata.name=${passwordsSecret}`,
+      onEvent: pass,
+      onResync: pass,
+      onError: options.onBug,
+      log,
+    });
+    reflector.start();
+    return reflector;
+  };
+  followed.add(
+    'BGP',
+    (world) => wantedOn(world, node),
+    ({ wanted }) => {
+      if (wanted?.speaker.sessions.some(({ passwordKey }) => passwordKey !== undefined)) passwords ??= watchPasswords();
+      else if (passwords) {
+        stopping.push(passwords.stop());
+        passwords = undefined;
+        driver.setSecret(undefined);
+      }
+      driver.want(wanted);
+    },
+  );
+  return { stop: () => Promise.all([driver.stop(), passwords?.stop(), ...stopping]) };
+}
+
+type Secret = KubeObject & { readonly data?: Readonly<Record<string, string>> };
+
+const secrets = { group: '', version: 'v1', plural: 'secrets', kind: 'Secret', namespaced: true };
+
+/** `undefined` while it is not known: the speaker then stays as it is. */
+function wantedOn(world: World<AgentInputs>, node: string): { readonly wanted?: WantedSpeaker } | undefined {
+  const speaker = world.derive(nodeSpeaker, node);
+  if (!speaker) return {};
+  const attachments = world.derive(nodeAttachments, node);
+  if (!attachments || !world.get('OpenVSwitch', local)) return undefined;
+  const isServing =
+    world.get('Kernel', 'services') !== undefined &&
+    tablesProblem(world) === undefined &&
+    attachments.every((each) => {
+      const router = world.get('Router', each.interface);
+      return router !== undefined && router.silent === undefined;
+    });
+  const isNodeReady = world.get('Node', node)?.ready === true;
+  return { wanted: { speaker, prefixes: world.derive(nodePrefixes, node), isServing, isNodeReady } };
+}

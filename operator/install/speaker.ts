@@ -1,0 +1,82 @@
+/**
+ * The BGP speaker: a DaemonSet of its own, so that a restart of the agent touches no session. Its pods run only on nodes that the controller has
+ * labelled for a BGPPeer. They share a folder with the agent, and have no token.
+ */
+import packageFile from '../../package.json' with { type: 'json' };
+import { speakerLabel, systemNamespace } from '../../src/api/group.ts';
+import { speakerFolder } from '../../src/node/bgp/frr-config.ts';
+import { installationLabels, type Manifest } from './manifest.ts';
+import {
+  componentLabel,
+  containerBasics,
+  inNodeNetwork,
+  linuxNodes,
+  nodePaths,
+  onEveryNode,
+  pullSecrets,
+} from './programs.ts';
+import { defaultImage, type InstallSettings } from './settings.ts';
+
+/** The name of the DaemonSet and of its component. */
+export const speakerName = 'bgp';
+
+/** The program of the image. */
+export const speakerScript = '/usr/lib/subnetes/speaker.sh';
+
+/** FRR's daemons exit without any of these. */
+export const speakerCapabilities = ['NET_ADMIN', 'NET_BIND_SERVICE', 'NET_RAW', 'SYS_ADMIN'] as const;
+
+/** The image of the speaker. By default it lies beside that of the programs, with the same tag. */
+export function speakerImage({ image = defaultImage, bgp }: InstallSettings): string {
+  const [, repository, tag = packageFile.version] = /^([^@]*?)(?::([^:/@]+))?(?:@.*)?$/.exec(image) ?? [];
+  return bgp?.image ?? `${repository}-bgp:${tag}`;
+}
+
+/** The DaemonSet. */
+export function speaker(settings: InstallSettings): Manifest {
+  const labels = { ...installationLabels, [componentLabel]: speakerName };
+  return {
+    apiVersion: 'apps/v1',
+    kind: 'DaemonSet',
+    metadata: { name: speakerName, namespace: systemNamespace, labels },
+    spec: {
+      selector: { matchLabels: labels },
+      // The new pod waits beside the old one, and takes over when that has exited.
+      updateStrategy: { type: 'RollingUpdate', rollingUpdate: { maxSurge: '10%', maxUnavailable: 0 } },
+      minReadySeconds: 5,
+      template: {
+        metadata: { labels },
+        spec: {
+          automountServiceAccountToken: false,
+          ...pullSecrets(settings),
+          ...inNodeNetwork,
+          priorityClassName: 'system-node-critical',
+          ...onEveryNode,
+          nodeSelector: { ...linuxNodes, [speakerLabel]: 'true' },
+          containers: [
+            {
+              name: speakerName,
+              image: speakerImage(settings),
+              ...containerBasics(settings),
+              command: [speakerScript],
+              // No limit: BFD fails when its process is throttled.
+              resources: { requests: { cpu: '50m', memory: '50Mi' } },
+              securityContext: {
+                readOnlyRootFilesystem: true,
+                capabilities: { drop: ['ALL'], add: speakerCapabilities },
+              },
+              volumeMounts: [
+                { name: 'shared', mountPath: '/run/frr' },
+                { name: 'temporary', mountPath: '/var/tmp' },
+              ],
+            },
+          ],
+          volumes: [
+            { name: 'shared', hostPath: { path: `${nodePaths.state}/${speakerFolder}`, type: 'DirectoryOrCreate' } },
+            { name: 'temporary', emptyDir: { medium: 'Memory', sizeLimit: '16Mi' } },
+          ],
+        },
+      },
+    },
+  };
+}

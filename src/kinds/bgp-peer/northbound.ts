@@ -1,0 +1,57 @@
+/**
+ * The rows of a BGPPeer. A packet for a pod of an announced Subnet may enter at any node, and the answer leaves at the pod's own. The join switch
+ * tracks connections on each node, and would drop that answer. So it does not track what passes between such a Subnet and the outside.
+ */
+import type { Inputs } from '../../model/facts.ts';
+import { type Family, parseAddress } from '../../net/address.ts';
+import { everything, formatCidr, networkOfOne, parseCidr, without } from '../../net/cidr.ts';
+import { aclPlaces } from '../../northbound/priorities.ts';
+import { groupName, ipOf, joinSwitchOf, type Northbound, row, uuidOf } from '../../northbound/rows.ts';
+import type { Row, Translation } from '../../reconcile/output.ts';
+import type { World } from '../../store/store.ts';
+import { joinCidrsOf } from '../../topology/addressing/join-network.ts';
+import { decidedAnnouncements } from '../../topology/bgp/announcements.ts';
+import { egressOf } from '../../topology/egress/egress.ts';
+
+/** The rows of one BGPPeer. An entry that is not in effect holds up no other. */
+export function northbound(context: Northbound, world: World<Inputs>, name: string): Translation {
+  const subnets = world.derive(decidedAnnouncements, name).inForce.flatMap(({ subnet, ranges }) => {
+    if (subnet === undefined || world.derive(egressOf, subnet)?.mode !== 'Distributed') return [];
+    return [{ vpc: world.get('Subnet', subnet)?.spec.vpc ?? '', ranges }];
+  });
+  const rows = [...new Set(subnets.map(({ vpc }) => vpc))].flatMap((vpc) => {
+    const ranges = subnets.filter((each) => each.vpc === vpc).flatMap((each) => each.ranges);
+    return (['ipv4', 'ipv6'] as const).flatMap((family) =>
+      statelessRows(context, world, `BGPPeer/${name}`, { vpc, family, ranges }),
+    );
+  });
+  return { resolved: true, output: { rows, contributions: [] } };
+}
+
+function statelessRows(
+  context: Northbound,
+  world: World<Inputs>,
+  owner: string,
+  { vpc, family, ranges }: { readonly vpc: string; readonly family: Family; readonly ranges: readonly string[] },
+): readonly Row[] {
+  const pods = ranges.flatMap((text) => parseCidr(text) ?? []).filter((each) => each.family === family);
+  const join = joinCidrsOf(world, vpc);
+  if (pods.length === 0 || join.length === 0) return [];
+  // The nodes' own connections stay tracked, for Services. The set lists all others, because OVN multiplies out the members of a `!=`.
+  const nodes = world
+    .all('Node')
+    .flatMap((node) => world.get('Node', node)?.internalAddresses ?? [])
+    .flatMap((text) => parseAddress(text) ?? []);
+  const addresses = new Set(without(everything(family), [...join, ...nodes.map(networkOfOne)]).map(formatCidr));
+  const key = `${vpc}/${family}`;
+  const name = groupName(uuidOf(context, 'Address_Set', owner, key));
+  const [ip, inside] = [ipOf(family), `{${pods.map(formatCidr).join(', ')}}`];
+  const match = `(${ip}.src == ${inside} && ${ip}.dst == $${name}) || (${ip}.dst == ${inside} && ${ip}.src == $${name})`;
+  return [
+    row(context, 'Address_Set', owner, key, { name, addresses }),
+    ...(['from-lport', 'to-lport'] as const).map((direction) => {
+      const columns = { ...aclPlaces.announced, direction, match, action: 'allow-stateless' };
+      return row(context, 'ACL', owner, `${key}/${direction}`, columns, joinSwitchOf(context, vpc));
+    }),
+  ];
+}

@@ -1,0 +1,104 @@
+/** What `kubectl get vbgp` shows, from the reports of the selected nodes' agents. */
+import type { Reason, Verdict } from '../../api/index.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { type Finding, verdict } from '../../model/verdict.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { decidedAnnouncements } from '../../topology/bgp/announcements.ts';
+import { nodesOfPeer, peersOfNode, reportedBGP, routerName } from '../../topology/bgp/peers.ts';
+import { prefixesOfPeer } from '../../topology/bgp/prefixes.ts';
+import type { Report } from '../kind.ts';
+import { programmed } from '../programmed.ts';
+
+/** Most entries of `status.failing` and `status.prefixes`. */
+const MOST_ENTRIES = 16;
+
+/** One session. It has no finding if it works, or if its node has not reported yet. */
+interface Session {
+  readonly node: string;
+  readonly router: string;
+  readonly isUp: boolean;
+  readonly learnt: number;
+  readonly finding: Finding | undefined;
+}
+
+const sessionsOn: Derivation<Inputs, readonly Session[], [peer: string, node: string]> = {
+  name: 'bgpSessionsOn',
+  compute(world, peer, node) {
+    const isOwn = (router: string) => (each: { readonly peer: string; readonly router: string }) =>
+      each.peer === peer && each.router === router;
+    const conflicts = (world.derive(peersOfNode, node)?.conflicts ?? []).map((each) => ({
+      ...each,
+      router: routerName(each.router),
+    }));
+    return (world.get('BGPPeer', peer)?.spec.routers ?? []).map(routerName).map((router) => {
+      const conflict = conflicts.find(isOwn(router))?.finding;
+      if (!world.get('Node', node)?.ready) {
+        const message = `Node ${node} is not ready, so its session with ${router} is unknown.`;
+        return { node, router, isUp: false, learnt: 0, finding: conflict ?? { reason: 'NoSession', message } };
+      }
+      const {
+        state,
+        learnt = 0,
+        reason,
+        message,
+      } = world.derive(reportedBGP, node)?.sessions.find(isOwn(router)) ?? {};
+      const reported = reason && { reason, message: `Node ${node}, router ${router}: ${message ?? reason}` };
+      return { node, router, isUp: state === 'Established', learnt, finding: conflict ?? reported };
+    });
+  },
+};
+
+/** The status of one BGPPeer. */
+export function report(world: World<Inputs>, name: string): Report | undefined {
+  const rows = programmed(world, `BGPPeer/${name}`);
+  if (!world.get('BGPPeer', name) || !rows) return undefined;
+  const nodes = world.derive(nodesOfPeer, name);
+  const byNode = nodes.map((node) => world.derive(sessionsOn, name, node));
+  const sessions = byNode.flat();
+  const first = (...reasons: readonly Reason[]): Finding | undefined =>
+    sessions.find(({ finding }) => finding && reasons.includes(finding.reason))?.finding;
+  const failing = sessions.filter(({ isUp, finding }) => !isUp || finding);
+  const { inForce, finding } = world.derive(decidedAnnouncements, name);
+  const prefixes = world.derive(prefixesOfPeer, name);
+  return {
+    verdicts: {
+      Accepted: verdict('Accepted', first('ASNConflict', 'RouterTaken')),
+      ResolvedRefs: verdict('ResolvedRefs', finding ?? first('RefNotFound', 'PasswordInvalid')),
+      Programmed: rows,
+      Ready: ready(sessions, failing),
+    },
+    status: {
+      nodes: nodes.length,
+      sessions: `${sessions.filter(({ isUp }) => isUp).length}/${sessions.length}`,
+      announced: prefixes.length,
+      learnt: Math.max(0, ...byNode.map((own) => own.reduce((sum, { learnt }) => sum + learnt, 0))),
+      prefixes: orAbsent(prefixes.slice(0, MOST_ENTRIES)),
+      failing: orAbsent(
+        failing
+          .slice(0, MOST_ENTRIES)
+          .map(({ node, router, finding }) => (finding ? { node, router, reason: finding.reason } : { node, router })),
+      ),
+      announcements: orAbsent(inForce),
+    },
+  };
+}
+
+const orAbsent = <T>(list: readonly T[]): readonly T[] | undefined => (list.length > 0 ? list : undefined);
+
+function ready(sessions: readonly Session[], failing: readonly Session[]): Verdict {
+  if (sessions.length === 0)
+    return {
+      status: 'True',
+      reason: 'NoMatchingNodes',
+      message: 'No node matches spec.nodeSelector. Change it, or label nodes: kubectl get nodes --show-labels',
+    };
+  const [first] = failing;
+  if (!first) return verdict('Established', undefined);
+  const { reason, message }: Finding = failing.find(({ finding }) => finding)?.finding ?? {
+    reason: 'NodesPending',
+    message: `Node ${first.node} has not reported yet. Check that its Subnetes agent runs.`,
+  };
+  if (failing.length === sessions.length) return { status: 'False', reason, message };
+  const count = `${failing.length} of ${sessions.length} sessions ${failing.length === 1 ? 'has' : 'have'} a problem.`;
+  return { status: 'True', reason: 'SessionsDown', message: `${count} ${message}` };
+}

@@ -1,0 +1,119 @@
+/**
+ * The route maps and prefix lists of a session, as FRR's lines. Each is named by a hash of its content and never edited, so a session changes
+ * from one to the next in one step.
+ */
+import { createHash } from 'node:crypto';
+import { learntRoutesTable } from '../../kernel/marks.ts';
+import { bitsOf, type Family, formatAddress, parseAddress } from '../../net/address.ts';
+import { type Cidr, formatCidr, overlaps } from '../../net/cidr.ts';
+import type { Entry } from '../../topology/bgp/announcements.ts';
+import { entriesOfSpeaker, type Session, type Speaker } from './speaker.ts';
+
+/** A route map or prefix list, with all lines that it needs. */
+export interface Filter {
+  readonly name: string;
+  readonly lines: readonly string[];
+}
+
+const hashOf = (content: unknown): string =>
+  createHash('sha256').update(JSON.stringify(content)).digest('hex').slice(0, 16);
+
+const wordOf = (family: Family): string => (family === 'ipv4' ? 'ip' : 'ipv6');
+
+const isHost = ({ family, prefix }: Cidr): boolean => prefix === bitsOf(family);
+
+/** A network and all inside it. */
+const within = (network: Cidr): string =>
+  isHost(network) ? formatCidr(network) : `${formatCidr(network)} le ${bitsOf(network.family)}`;
+
+/** The single addresses of a network. */
+const hostsOf = (network: Cidr): string =>
+  isHost(network) ? formatCidr(network) : `${formatCidr(network)} ge ${bitsOf(network.family)}`;
+
+/** One clause of a route map: what a prefix list permits gets these attributes. */
+interface Clause {
+  readonly permit: readonly string[];
+  readonly deny: readonly string[];
+  readonly set: readonly string[];
+}
+
+function routeMap(family: Family, all: readonly Clause[]): Filter {
+  const ip = wordOf(family);
+  const clauses = all
+    .filter(({ permit }) => permit.length > 0)
+    .map(({ permit, deny, set }) => {
+      // FRR refuses an entry that a list has already.
+      const rules = [...new Set([...deny.map((each) => `deny ${each}`), ...permit.map((each) => `permit ${each}`)])];
+      return { list: `L${hashOf([ip, rules])}`, rules, set };
+    });
+  const name = `M${hashOf(clauses)}`;
+  if (clauses.length === 0) return { name, lines: [`route-map ${name} deny 1`, 'exit'] };
+  return {
+    name,
+    lines: clauses.flatMap(({ list, rules, set }, index) => [
+      ...rules.map((rule, place) => `${ip} prefix-list ${list} seq ${place + 1} ${rule}`),
+      `route-map ${name} permit ${index + 1}`,
+      ` match ${ip} address prefix-list ${list}`,
+      ...set.map((each) => ` set ${each}`),
+      'exit',
+    ]),
+  };
+}
+
+const inFamily = (networks: readonly Cidr[], family: Family): readonly Cidr[] =>
+  networks.filter((each) => each.family === family);
+
+/** What a session accepts. Learnt routes go into a table of their own, and to no other router. */
+export function inboundMap(speaker: Speaker, session: Session, family: Family): Filter {
+  const announced = entriesOfSpeaker(speaker).flatMap(({ cidr, networks }) =>
+    inFamily(networks, family).map(cidr === undefined ? within : hostsOf),
+  );
+  return routeMap(family, [
+    {
+      deny: [...inFamily(speaker.own, family).map(within), ...announced],
+      permit: inFamily(session.learn, family).map(within),
+      set: ['community no-advertise', `table ${learntRoutesTable}`],
+    },
+  ]);
+}
+
+/** What a session is sent of the node's prefixes. The first entry that covers one gives its attributes. */
+export function outboundMap(speaker: Speaker, session: Session, family: Family): Filter {
+  const subnets = entriesOfSpeaker(speaker).flatMap(({ subnet, networks }) => (subnet === undefined ? [] : networks));
+  // In an unnumbered session FRR makes the node the next hop of everything.
+  const entries = session.entries.filter(({ nextHops }) => !nextHops || session.neighbour?.address !== undefined);
+  const clauses = entries.map((entry): Clause => {
+    const networks = inFamily(entry.networks, family);
+    const set = attributesOf(speaker, session, entry, family);
+    if (entry.subnet !== undefined)
+      return {
+        deny: [],
+        permit: networks.map(entry.hostRoutes || entry.from === 'Gateways' ? within : formatCidr),
+        set,
+      };
+    // A wide `cidr` must not pass on the pods that another entry announces.
+    const pods = entry.cidr === undefined ? [] : subnets.filter((a) => networks.some((b) => overlaps(a, b)));
+    return { deny: pods.map(within), permit: networks.map(hostsOf), set };
+  });
+  return routeMap(family, clauses);
+}
+
+function attributesOf({ asn, node }: Speaker, session: Session, entry: Entry, family: Family): readonly string[] {
+  const isInternal = session.asn === asn;
+  const { communities = [], localPreference, prepend } = entry;
+  const small = communities.filter((text) => /^(no-export|\d{1,5}:\d{1,5})$/.test(text));
+  const large = communities.filter((text) => /^\d{1,10}:\d{1,10}:\d{1,10}$/.test(text));
+  const hops = (entry.nextHops ?? [])
+    .flatMap((text) => parseAddress(text) ?? [])
+    .filter((hop) => hop.family === family);
+  // A route has one next hop. Nodes choose different Gateways, so the routers see several.
+  const hop = hops[Number.parseInt(hashOf(node).slice(0, 8), 16) % hops.length];
+  return [
+    ...(small.length > 0 ? [`community ${small.join(' ')}`] : []),
+    ...(large.length > 0 ? [`large-community ${large.join(' ')}`] : []),
+    ...(isInternal && localPreference !== undefined ? [`local-preference ${Number(localPreference)}`] : []),
+    // An iBGP router would take its own number in the path for a loop.
+    ...(!isInternal && prepend ? [`as-path prepend${` ${Number(asn)}`.repeat(prepend)}`] : []),
+    ...(hop?.family === 'ipv4' ? [`ip next-hop ${formatAddress(hop)}`] : []),
+  ];
+}

@@ -1,0 +1,107 @@
+/**
+ * The configuration of FRR's daemons, each line as `show running-config` prints it. No name of an object is in it. Numbers and addresses are
+ * parsed and printed again; names of NICs and passwords have passed a list of allowed characters.
+ */
+import type { NetworkConfigBfd } from '../../api/index.ts';
+import type { Family } from '../../net/address.ts';
+import { inboundMap, outboundMap } from './filters.ts';
+import { type Neighbour, nameOfNeighbour, type Session, type Speaker } from './speaker.ts';
+
+/** The folder that the speaker shares with the agent, within the agent's own. */
+export const speakerFolder = 'bgp';
+
+/** Seconds for which routers keep the routes of a speaker that restarts. */
+export const restartSeconds = 60;
+
+/** The name of the BFD profile. operator/bgp/speaker.sh names it, too. */
+const profile = 'subnetes';
+
+/** The password in the value of a Secret's key; `undefined` if FRR can't take it. */
+export const passwordIn = (value: string): string | undefined => /^([!-~]{1,80})\n?$/.exec(value)?.[1];
+
+/** The password of a session, by the name of its neighbour. A session that needs one and has none is left out. */
+export type Passwords = ReadonlyMap<string, string>;
+
+/** The lines of bgpd. */
+export function bgpdConfig(speaker: Speaker, prefixes: readonly string[], passwords: Passwords): readonly string[] {
+  const sessions = speaker.sessions.flatMap((session) => {
+    if (!session.neighbour) return [];
+    const name = nameOfNeighbour(session.neighbour);
+    const password = session.passwordKey === undefined ? undefined : passwordIn(passwords.get(name) ?? '');
+    if (session.passwordKey !== undefined && password === undefined) return [];
+    const maps = session.families.map((family) => ({
+      family,
+      inbound: inboundMap(speaker, session, family),
+      outbound: outboundMap(speaker, session, family),
+    }));
+    return [{ name, maps, lines: neighbourLines(speaker, session, session.neighbour, password) }];
+  });
+  const filters = sessions.flatMap(({ maps }) => maps).flatMap(({ inbound, outbound }) => [inbound, outbound]);
+  const familyLines = (family: Family): readonly string[] => [
+    ` address-family ${family} unicast`,
+    ...prefixes.filter((prefix) => prefix.includes(':') === (family === 'ipv6')).map((prefix) => `  network ${prefix}`),
+    ...sessions.flatMap(({ name, maps }) =>
+      maps
+        .filter((each) => each.family === family)
+        .flatMap(({ inbound, outbound }) => [
+          `  neighbor ${name} route-map ${inbound.name} in`,
+          `  neighbor ${name} route-map ${outbound.name} out`,
+          // Last: the session begins with it.
+          `  neighbor ${name} activate`,
+        ]),
+    ),
+    ' exit-address-family',
+  ];
+  return [
+    ...[...new Map(filters.map(({ name, lines }) => [name, lines])).values()].flat(),
+    `router bgp ${Number(speaker.asn)}`,
+    ` bgp router-id ${speaker.routerId}`,
+    ' bgp log-neighbor-changes',
+    ' no bgp default ipv4-unicast',
+    ' no bgp network import-check',
+    ' no bgp ebgp-requires-policy',
+    ' bgp bestpath as-path multipath-relax',
+    ' bgp graceful-restart',
+    ` bgp graceful-restart restart-time ${restartSeconds}`,
+    ' bgp graceful-restart preserve-fw-state',
+    // So that the end of a session on purpose withdraws its routes at once.
+    ' no bgp graceful-restart notification',
+    ...sessions.flatMap(({ lines }) => lines),
+    ...familyLines('ipv4'),
+    ...familyLines('ipv6'),
+    'exit',
+  ];
+}
+
+function neighbourLines(
+  speaker: Speaker,
+  { asn, maxHops, hasBfd, holdSeconds }: Session,
+  neighbour: Neighbour,
+  password: string | undefined,
+): readonly string[] {
+  const remote = `remote-as ${asn === undefined ? 'external' : Number(asn)}`;
+  return [
+    neighbour.address === undefined ? `interface ${remote}` : remote,
+    ...(neighbour.address !== undefined && neighbour.interface ? [`interface ${neighbour.interface}`] : []),
+    ...(password === undefined ? [] : [`password ${password}`]),
+    ...(maxHops && asn !== speaker.asn ? [maxHops === 255 ? 'ebgp-multihop' : `ebgp-multihop ${Number(maxHops)}`] : []),
+    ...(hasBfd ? ['bfd', `bfd profile ${profile}`] : []),
+    `timers ${Math.floor(holdSeconds / 3)} ${Number(holdSeconds)}`,
+    'timers connect 2',
+  ].map((line) => ` neighbor ${nameOfNeighbour(neighbour)} ${line}`);
+}
+
+/** The lines of bfdd. */
+export const bfddConfig = (bfd: NetworkConfigBfd): readonly string[] => [
+  'bfd',
+  ` profile ${profile}`,
+  `  detect-multiplier ${Number(bfd.multiplier)}`,
+  '  no shutdown',
+  `  transmit-interval ${Number(bfd.minTxMilliseconds)}`,
+  `  receive-interval ${Number(bfd.minRxMilliseconds)}`,
+  ' exit',
+  'exit',
+];
+
+/** Tells the routers that BFD ends on purpose, so that they keep the BGP sessions. */
+export const bfddFarewell: readonly string[] = ['bfd', ` profile ${profile}`, '  shutdown'];

@@ -1,0 +1,60 @@
+/** What BGP needs of a node's kernel. */
+import { learntRoutesTable, learntRulePriorities } from '../../kernel/marks.ts';
+import { chain, ipOf, quoted, set } from '../../kernel/nft.ts';
+import { type KernelObject, type Rule, table } from '../../kernel/objects.ts';
+import { type Cidr, formatCidr, outermost } from '../../net/cidr.ts';
+import type { World } from '../../store/store.ts';
+import { offersOf } from '../../topology/bgp/prefixes.ts';
+import { nodeAttachments } from '../attachments/node-attachments.ts';
+import type { AgentInputs } from '../facts.ts';
+import { entriesOfSpeaker, nodeSpeaker, type Speaker } from './speaker.ts';
+
+const families = ['ipv4', 'ipv6'] as const;
+
+/** Nothing without a BGPPeer. */
+export function bgpKernel(world: World<AgentInputs>, node: string): readonly KernelObject[] | undefined {
+  const speaker = world.derive(nodeSpeaker, node);
+  if (!speaker) return [];
+  const interfaces = world.derive(nodeAttachments, node)?.map((each) => each.interface);
+  return interfaces && [...loopGuard(world, speaker, interfaces), ...learntRules(speaker, interfaces)];
+}
+
+/** What no Service has translated would pass between node and router until its TTL ends. */
+function loopGuard(
+  world: World<AgentInputs>,
+  speaker: Speaker,
+  interfaces: readonly string[],
+): readonly KernelObject[] {
+  const entries = entriesOfSpeaker(speaker).filter(({ subnet, from }) => subnet === undefined && from === 'Nodes');
+  const pools = outermost(entries.flatMap(({ cidr, networks }) => (cidr === undefined ? networks : [])));
+  // The rest of a `cidr` may belong to anybody.
+  const single = entries.flatMap((entry) => (entry.cidr === undefined ? [] : offersOf(world, entry)));
+  const fromOutside = interfaces.length === 0 ? '' : `iifname != ${quoted(interfaces)} `;
+  const rulesFor = (networks: readonly Cidr[]): readonly string[] =>
+    families.flatMap((family) => {
+      const texts = [...new Set(networks.filter((each) => each.family === family).map(formatCidr))].sort();
+      return texts.length === 0 ? [] : [`${fromOutside}${ipOf(family)} daddr ${set(texts)} goto unserved`];
+    });
+  const rules = [...rulesFor(pools), ...rulesFor(single.map(({ network }) => network))];
+  if (rules.length === 0) return [];
+  return [
+    table('subnetes-bgp', [
+      // A late packet of a connection is invalid, and an error for it could end that connection.
+      ...chain('unserved', undefined, ['ct state invalid drop', 'reject']),
+      ...chain('forward', 'type filter hook forward priority filter; policy accept;', rules),
+    ]),
+  ];
+}
+
+/** What comes in through these interfaces follows the node's own routes except its default, and then the learnt ones. */
+export function learntRules({ sessions }: Speaker, interfaces: readonly string[]): readonly Rule[] {
+  const { own, learnt } = learntRulePriorities;
+  return families
+    .filter((family) => sessions.some(({ learn }) => learn.some((each) => each.family === family)))
+    .flatMap((family) =>
+      interfaces.flatMap((from): readonly Rule[] => [
+        { kind: 'Rule', family, priority: own, from, table: 'main' },
+        { kind: 'Rule', family, priority: learnt, from, table: learntRoutesTable },
+      ]),
+    );
+}

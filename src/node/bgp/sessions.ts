@@ -1,0 +1,126 @@
+/** What a node reports of its sessions, from what FRR shows. */
+
+import { systemNamespace } from '../../api/group.ts';
+import type { NodeNetworkBGP, NodeNetworkBGPSession } from '../../api/index.ts';
+import { parseCidr } from '../../net/cidr.ts';
+import { byAddress } from '../../topology/bgp/prefixes.ts';
+import { passwordIn } from './frr-config.ts';
+import { nameOfNeighbour, type Session, type Speaker } from './speaker.ts';
+
+/** The Secret with the passwords of all BGPPeers. It is the only one that agents may read. */
+export const passwordsSecret = 'bgp-passwords';
+
+/** The parts of `show bgp neighbors json` that are read, for one neighbour. */
+export interface ShownNeighbour {
+  readonly bgpState?: string;
+  readonly bgpTimerUpEstablishedEpoch?: number;
+  readonly lastResetDueTo?: string;
+  readonly lastNotificationReason?: string;
+  readonly gracefulRestartInfo?: { readonly endOfRibRecv?: Readonly<Record<string, boolean>> };
+  readonly peerBfdInfo?: { readonly status?: string };
+  readonly addressFamilyInfo?: Readonly<
+    Record<string, { readonly acceptedPrefixCounter?: number; readonly sentPrefixCounter?: number }>
+  >;
+}
+
+/** What the agent has seen. */
+export interface Seen {
+  /** By the name of the neighbour; `undefined` if bgpd does not answer. */
+  readonly neighbours: ReadonlyMap<string, ShownNeighbour> | undefined;
+  /** What bgpd said when it refused a neighbour's line. */
+  readonly refusals: ReadonlyMap<string, string>;
+  /** The keys and values of the Secret; `undefined` while they are not known. */
+  readonly secret: ReadonlyMap<string, string> | undefined;
+  /** The node's interfaces. */
+  readonly interfaces: ReadonlySet<string>;
+  readonly isBfdPortTaken: boolean;
+  readonly prefixes: readonly string[];
+}
+
+/** Entries of `status.bgp.sessions` and `status.bgp.prefixes`. */
+const [MOST_SESSIONS, MOST_PREFIXES] = [64, 32];
+
+/** `status.bgp` of the NodeNetwork. */
+export function bgpStatus(speaker: Speaker, seen: Seen, before: NodeNetworkBGP | undefined): NodeNetworkBGP {
+  const prefixes = seen.prefixes.map((prefix) => ({ prefix, network: parseCidr(prefix)! }));
+  return {
+    localASN: speaker.asn,
+    sessions: speaker.sessions.slice(0, MOST_SESSIONS).map((session) => {
+      const since = before?.sessions.find(
+        ({ peer, router }) => peer === session.peer && router === session.router,
+      )?.since;
+      return sessionStatus(session, seen, since);
+    }),
+    prefixes: prefixes
+      .sort((a, b) => byAddress(a.network, b.network))
+      .slice(0, MOST_PREFIXES)
+      .map(({ prefix }) => prefix),
+  };
+}
+
+function sessionStatus(session: Session, seen: Seen, since: string | undefined): NodeNetworkBGPSession {
+  const shown = session.neighbour && seen.neighbours?.get(nameOfNeighbour(session.neighbour));
+  const common = { peer: session.peer, router: session.router, ...problemOf(session, seen, shown) };
+  if (shown?.bgpState !== 'Established') return { ...common, state: 'Down' };
+  const families = Object.values(shown.addressFamilyInfo ?? {});
+  const began = (shown.bgpTimerUpEstablishedEpoch ?? 0) * 1000;
+  return {
+    ...common,
+    state: 'Established',
+    // FRR computes it from two clocks, so it jumps by a second.
+    since:
+      since !== undefined && Math.abs(Date.parse(since) - began) <= 2000
+        ? since
+        : new Date(began).toISOString().replace('.000', ''),
+    ...(session.hasBfd ? { bfd: shown.peerBfdInfo?.status === 'Up' ? 'Up' : 'Down' } : {}),
+    announced: families.reduce((sum, each) => sum + (each.sentPrefixCounter ?? 0), 0),
+    learnt: families.reduce((sum, each) => sum + (each.acceptedPrefixCounter ?? 0), 0),
+  };
+}
+
+type Problem = Required<Pick<NodeNetworkBGPSession, 'reason' | 'message'>>;
+
+function problemOf(session: Session, seen: Seen, shown: ShownNeighbour | undefined): Problem | undefined {
+  const { neighbour, finding, hasBfd, passwordKey } = session;
+  if (!neighbour) return finding as Problem;
+  const password = passwordProblem(passwordKey, seen.secret);
+  if (password) return password;
+  if (!seen.neighbours)
+    return {
+      reason: 'SpeakerMissing',
+      message: `The speaker does not run. If this stays, see its pod: kubectl -n ${systemNamespace} get pods -l app.kubernetes.io/component=bgp -o wide`,
+    };
+  if (neighbour.interface !== undefined && !seen.interfaces.has(neighbour.interface))
+    return {
+      reason: 'InterfaceNotFound',
+      message: `The node has no NIC ${neighbour.interface}. Correct spec.routers, or select other nodes.`,
+    };
+  if (shown?.bgpState !== 'Established') {
+    const refusal = seen.refusals.get(nameOfNeighbour(neighbour));
+    const last = shown?.lastNotificationReason ?? shown?.lastResetDueTo;
+    const hint = neighbour.address === undefined ? ' It must also send IPv6 router advertisements.' : '';
+    const message =
+      refusal === undefined
+        ? `No session${last ? ` (${last})` : ''}. Check that the router is reachable, and has this node as a neighbour with the same AS numbers and ${passwordKey === undefined ? 'without a' : 'the same'} password.${hint}`
+        : `FRR refuses this router (${refusal}). Correct spec.routers.`;
+    return { reason: 'NoSession', message: message.slice(0, 1024) };
+  }
+  if (!hasBfd || !seen.isBfdPortTaken) return undefined;
+  return {
+    reason: 'BFDPortTaken',
+    message: 'Another program has UDP port 3784, so the session runs without BFD. Stop it, or write bfd: Disabled.',
+  };
+}
+
+function passwordProblem(key: string | undefined, secret: Seen['secret']): Problem | undefined {
+  if (key === undefined || !secret) return undefined;
+  const value = secret.get(key);
+  const where = `Secret ${systemNamespace}/${passwordsSecret}`;
+  if (value === undefined)
+    return { reason: 'RefNotFound', message: `${where} has no key ${key}. Add it, or correct spec.passwordKey.` };
+  if (passwordIn(value) !== undefined) return undefined;
+  return {
+    reason: 'PasswordInvalid',
+    message: `Key ${key} of ${where} is no password. Write 1 to 80 printable ASCII characters without spaces.`,
+  };
+}

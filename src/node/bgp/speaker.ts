@@ -1,0 +1,153 @@
+/** What the speaker of a node is to do: its sessions, what it sends and accepts in each, and its prefixes. Passwords are not in it. */
+import { createHash } from 'node:crypto';
+import type { BGPRouter, NetworkConfigBfd } from '../../api/index.ts';
+import type { Finding } from '../../model/verdict.ts';
+import { type Family, familyName, familyOf, formatAddress, parseAddress } from '../../net/address.ts';
+import { type Cidr, parseCidr } from '../../net/cidr.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { configOf } from '../../topology/addressing/join-network.ts';
+import { type Entry, entriesInForce } from '../../topology/bgp/announcements.ts';
+import { type PeerSession, peersOfNode, routerName, routerTaken } from '../../topology/bgp/peers.ts';
+import { prefixesFrom } from '../../topology/bgp/prefixes.ts';
+import { nodeAttachments } from '../attachments/node-attachments.ts';
+import { type AgentInputs, local } from '../facts.ts';
+
+/** The other end of a session: an address, a NIC (unnumbered), or a link-local address on a NIC. */
+export type Neighbour =
+  | { readonly address: string; readonly interface?: string }
+  | { readonly address?: undefined; readonly interface: string };
+
+/** What FRR calls a neighbour. */
+export const nameOfNeighbour = (neighbour: Neighbour): string => neighbour.address ?? neighbour.interface;
+
+/** One session of a node. */
+export interface Session {
+  readonly peer: string;
+  /** As the BGPPeer names it. */
+  readonly router: string;
+  /** Absent if the session can't begin. `finding` then says why. */
+  readonly neighbour?: Neighbour;
+  readonly finding?: Finding;
+  readonly asn: number | undefined;
+  readonly maxHops: number | undefined;
+  readonly passwordKey: string | undefined;
+  readonly hasBfd: boolean;
+  readonly holdSeconds: number;
+  readonly families: readonly Family[];
+  readonly entries: readonly Entry[];
+  readonly learn: readonly Cidr[];
+}
+
+/** The speaker of a node that has sessions. */
+export interface Speaker {
+  readonly node: string;
+  readonly asn: number;
+  readonly routerId: string;
+  readonly sessions: readonly Session[];
+  /** Networks of pods, nodes' ports and Services: the speaker accepts no route inside them. */
+  readonly own: readonly Cidr[];
+  /** Present if a session has BFD. */
+  readonly bfd?: NetworkConfigBfd;
+}
+
+/** The speaker of a node; `undefined` if no BGPPeer selects it. */
+export const nodeSpeaker: Derivation<AgentInputs, Speaker | undefined> = {
+  name: 'nodeSpeaker',
+  compute(world, node) {
+    const peers = world.derive(peersOfNode, node);
+    if (!peers) return undefined;
+    const sessions: Session[] = [];
+    for (const each of peers.sessions) sessions.push(sessionOf(world, node, each, sessions));
+    const config = configOf(world)?.spec;
+    const own = (world.derive(nodeAttachments, node) ?? []).flatMap(({ cidrs, routes }) => [
+      ...cidrs,
+      ...routes.map(({ destination }) => destination),
+    ]);
+    return {
+      node,
+      asn: peers.asn,
+      routerId: routerIdOf(world, node),
+      sessions,
+      own: [...new Set([...own, ...(config?.serviceCidrs ?? [])])].flatMap((text) => parseCidr(text) ?? []),
+      ...(config && sessions.some(({ hasBfd }) => hasBfd) ? { bfd: config.bfd } : {}),
+    };
+  },
+};
+
+function sessionOf(
+  world: World<AgentInputs>,
+  node: string,
+  { peer, router }: PeerSession,
+  earlier: readonly Session[],
+): Session {
+  const { spec } = world.get('BGPPeer', peer)!;
+  const neighbour = neighbourOf(world, router);
+  const name = neighbour && nameOfNeighbour(neighbour);
+  const holder = earlier.find((each) => each.neighbour && nameOfNeighbour(each.neighbour) === name);
+  const family = familyOf(neighbour?.address ?? '');
+  const common = {
+    peer,
+    router: routerName(router),
+    asn: router.asn,
+    maxHops: router.maxHops,
+    passwordKey: spec.passwordKey,
+    hasBfd: spec.bfd === 'Enabled',
+    holdSeconds: spec.holdSeconds,
+    families: family ? [family] : (['ipv4', 'ipv6'] as const),
+    entries: world.derive(entriesInForce, peer),
+    learn: (spec.learn ?? []).flatMap((text) => parseCidr(text) ?? []),
+  };
+  if (name !== undefined && holder) return { ...common, finding: routerTaken(node, name, holder.peer) };
+  if (neighbour) return { ...common, neighbour };
+  const message = router.defaultGateway
+    ? `The node has no ${router.defaultGateway} default route. Name the router by address, or select other nodes.`
+    : 'This is neither an address nor the name of a NIC. Correct spec.routers.';
+  return { ...common, finding: { reason: 'InterfaceNotFound', message } };
+}
+
+/** Checked here again, because an older CustomResourceDefinition may have let anything through. */
+const isInterfaceName = (text: string | undefined): text is string =>
+  text !== undefined && /^(?=.*[A-Za-z])[A-Za-z0-9][A-Za-z0-9._-]{0,14}$/.test(text);
+
+function neighbourOf(world: World<AgentInputs>, router: BGPRouter): Neighbour | undefined {
+  if (router.interface !== undefined)
+    return isInterfaceName(router.interface) ? { interface: router.interface } : undefined;
+  const route = router.defaultGateway && world.derive(defaultRoute, router.defaultGateway);
+  const address = parseAddress(router.address ?? route?.gateway ?? '');
+  if (!address) return undefined;
+  const text = formatAddress(address);
+  if (!/^fe[89ab].:/.test(text)) return { address: text };
+  return isInterfaceName(route?.device) ? { address: text, interface: route.device } : undefined;
+}
+
+/** The node's default route of a family. A derivation of its own, so that its other routes concern no session. */
+const defaultRoute: Derivation<AgentInputs, { readonly gateway: string; readonly device?: string } | undefined> = {
+  name: 'defaultRouteOfNode',
+  compute(world, family) {
+    for (const { destination, gateways, interface: device } of world.get('Host', local)?.routes ?? []) {
+      const gateway = gateways.find((text) => familyName(familyOf(text) ?? 'ipv4') === family);
+      if (destination.endsWith('/0') && gateway !== undefined) return device ? { gateway, device } : { gateway };
+    }
+    return undefined;
+  },
+};
+
+/** Any 32 bits that are the node's alone and stay the same (RFC 6286). */
+function routerIdOf(world: World<AgentInputs>, node: string): string {
+  const own = world.get('Node', node)?.internalAddresses.find((text) => familyOf(text) === 'ipv4');
+  return own ?? [10, ...createHash('sha256').update(node).digest().subarray(0, 3)].join('.');
+}
+
+/** The entries of all sessions, each once. */
+export const entriesOfSpeaker = ({ sessions }: Speaker): readonly Entry[] =>
+  [...new Map(sessions.map(({ peer, entries }) => [peer, entries])).values()].flat();
+
+/** The prefixes that a node announces in any session, sorted. None while its Open vSwitch has ended. */
+export const nodePrefixes: Derivation<AgentInputs, readonly string[]> = {
+  name: 'nodePrefixes',
+  compute(world, node) {
+    const speaker = world.derive(nodeSpeaker, node);
+    if (!speaker || world.get('OpenVSwitch', local)?.switchEnded) return [];
+    return [...new Set(entriesOfSpeaker(speaker).flatMap((entry) => prefixesFrom(world, node, entry)))].sort();
+  },
+};

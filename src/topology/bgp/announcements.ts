@@ -1,0 +1,169 @@
+/**
+ * What the entries of `announce` stand for. The controller decides that for pools and Subnets, and writes it into the status. Agents read it
+ * there, so they watch no pools.
+ */
+import type { BGPAnnouncement, BGPAnnouncementStatus, BGPPeerSpec } from '../../api/index.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { isPhysical } from '../../model/physical.ts';
+import { byAge } from '../../model/precedence.ts';
+import type { Finding } from '../../model/verdict.ts';
+import { type Cidr, cidrsOf, overlaps, parseRange } from '../../net/cidr.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { hostNetworkOverlap } from '../addressing/host-networks.ts';
+import { sourceAddress } from '../egress/carriers.ts';
+import { egressOf } from '../egress/egress.ts';
+import { rangesInForce } from '../services/load-balancer-pools.ts';
+
+/** An entry of `announce` that is in effect. */
+export interface Entry extends BGPAnnouncement, Pick<BGPAnnouncementStatus, 'from' | 'nextHops'> {
+  /** The same in every BGPPeer that names the same thing. */
+  readonly id: string;
+  readonly networks: readonly Cidr[];
+}
+
+type Named = Pick<BGPAnnouncement, 'loadBalancerIPPool' | 'subnet' | 'cidr'>;
+
+const idOf = ({ loadBalancerIPPool: pool, subnet, cidr }: Named): string =>
+  cidr ?? (subnet === undefined ? `pool ${pool}` : `subnet ${subnet}`);
+
+const networksOf = (ranges: readonly string[]): readonly Cidr[] =>
+  ranges.flatMap((text) => parseRange(text) ?? []).flatMap(cidrsOf);
+
+/** The entries of a spec that are in effect, in its order. */
+export function entriesOf({ announce = [] }: BGPPeerSpec, decided: readonly BGPAnnouncementStatus[]): readonly Entry[] {
+  return announce.flatMap((entry) => {
+    const id = idOf(entry);
+    const status: BGPAnnouncementStatus | undefined =
+      entry.cidr === undefined ? decided.find((each) => idOf(each) === id) : { ranges: [entry.cidr], from: 'Nodes' };
+    if (!status) return [];
+    const { ranges, ...rest } = status;
+    return [{ ...entry, ...rest, id, networks: networksOf(ranges) }];
+  });
+}
+
+/** For agents: the entries of a BGPPeer according to its status. */
+export const entriesInForce: Derivation<Inputs, readonly Entry[]> = {
+  name: 'bgpEntriesInForce',
+  compute(world, name) {
+    const peer = world.get('BGPPeer', name);
+    return peer ? entriesOf(peer.spec, peer.inForce) : [];
+  },
+};
+
+/** For the controller: the pools and Subnets of a BGPPeer that can be announced, and why the first of the others can't. */
+export const decidedAnnouncements: Derivation<
+  Inputs,
+  { readonly inForce: readonly BGPAnnouncementStatus[]; readonly finding: Finding | undefined }
+> = {
+  name: 'decidedAnnouncements',
+  compute(world, name) {
+    const decisions = (world.get('BGPPeer', name)?.spec.announce ?? []).flatMap(({ loadBalancerIPPool, subnet }) => {
+      if (loadBalancerIPPool !== undefined) return [decidePool(world, loadBalancerIPPool)];
+      if (subnet === undefined) return [];
+      return [world.derive(overlapFindings, '').get(subnet) ?? world.derive(decideSubnet, subnet)];
+    });
+    return { inForce: decisions.filter(isInForce), finding: decisions.find((each) => 'reason' in each) };
+  },
+};
+
+type Decision = BGPAnnouncementStatus | Finding;
+
+const isInForce = (decision: Decision): decision is BGPAnnouncementStatus => 'ranges' in decision;
+
+const notAnnounceable = (message: string): Finding => ({ reason: 'NotAnnounceable', message });
+
+function decidePool(world: World<Inputs>, name: string): Decision {
+  const pool = world.get('LoadBalancerIPPool', name);
+  if (!pool)
+    return {
+      reason: 'RefNotFound',
+      message: `LoadBalancerIPPool ${name} (announce) not found. Create it, or reference another one: kubectl get vlbp`,
+    };
+  if (pool.spec.subnet !== undefined)
+    return notAnnounceable(
+      `LoadBalancerIPPool ${name} has addresses of Subnet ${pool.spec.subnet}, which routers reach on its physical network. Remove the entry.`,
+    );
+  const ranges = rangesInForce(world, pool);
+  if (ranges.length > 0) return { loadBalancerIPPool: name, ranges, from: 'Nodes' };
+  return {
+    reason: 'RefNotAccepted',
+    message: `LoadBalancerIPPool ${name} (announce) is not accepted. See kubectl describe vlbp ${name}`,
+  };
+}
+
+const decideSubnet: Derivation<Inputs, Decision> = {
+  name: 'decideAnnouncedSubnet',
+  compute(world, name) {
+    const subnet = world.get('Subnet', name);
+    if (!subnet)
+      return {
+        reason: 'RefNotFound',
+        message: `Subnet ${name} (announce) not found. Create it, or reference another one: kubectl get vsub`,
+      };
+    const egress = world.derive(egressOf, name);
+    if (!egress || isPhysical(subnet))
+      return notAnnounceable(
+        `Subnet ${name} is a physical network, which routers reach by themselves. Remove the entry.`,
+      );
+    if (!subnet.accepted && !subnet.programmed)
+      return {
+        reason: 'RefNotAccepted',
+        message: `Subnet ${name} (announce) is not accepted. See kubectl describe vsub ${name}`,
+      };
+    if (egress.mode === 'None')
+      return notAnnounceable(
+        `Nothing leaves Subnet ${name}, so its pods could not answer. Write egress.mode Distributed or Centralized there, or remove the entry.`,
+      );
+    if (subnet.spec.egress.snat === 'Enabled' && !subnet.spec.egress.snatExceptions)
+      return notAnnounceable(
+        `Subnet ${name} has source NAT, so its pods would answer from another address. Write egress.snat: Disabled there, or list the clients in egress.snatExceptions.`,
+      );
+    const common = { subnet: name, ranges: subnet.spec.cidrs };
+    if (egress.mode === 'Distributed') return { ...common, from: 'Nodes' };
+    // With an IPv6 next hop FRR also sends the node's link-local address, and routers prefer that.
+    if (common.ranges.every((text) => text.includes(':')))
+      return notAnnounceable(
+        `Subnet ${name} has IPv6 only, and a Gateway on a VLAN is announced for IPv4 only. Remove the entry.`,
+      );
+    const nextHops = egress.carriers.flatMap((way) => sourceAddress(way, 'ipv4', undefined) ?? []);
+    return nextHops.length > 0 ? { ...common, from: 'Nodes', nextHops } : { ...common, from: 'Gateways' };
+  },
+};
+
+/** The Subnets that stay unannounced because the fabric can know a range only once. What some status lists is the incumbent. */
+const overlapFindings: Derivation<Inputs, ReadonlyMap<string, Finding>> = {
+  name: 'announcementOverlaps',
+  compute(world) {
+    const peers = world.all('BGPPeer').map((name) => world.get('BGPPeer', name)!);
+    const entries = peers.flatMap(({ spec }) => spec.announce ?? []);
+    const held = peers.flatMap(({ inForce }) => inForce);
+    const taken = [...new Set(entries.flatMap(({ loadBalancerIPPool }) => loadBalancerIPPool ?? []))].flatMap(
+      (name) => {
+        const pool = decidePool(world, name);
+        return isInForce(pool) ? [{ holder: `LoadBalancerIPPool ${name}`, networks: networksOf(pool.ranges) }] : [];
+      },
+    );
+    const subnets = [...new Set(entries.flatMap(({ subnet }) => subnet ?? []))].flatMap((name) => {
+      const decision = world.derive(decideSubnet, name);
+      if (!isInForce(decision)) return [];
+      const isHeld = (text: string) => held.some(({ subnet, ranges }) => subnet === name && ranges.includes(text));
+      const { meta } = world.get('Subnet', name)!;
+      return [{ meta, ranges: decision.ranges, fresh: decision.ranges.filter((text) => !isHeld(text)) }];
+    });
+    const findings = new Map<string, Finding>();
+    subnets.sort((a, b) => Math.sign(a.fresh.length) - Math.sign(b.fresh.length) || byAge(a, b));
+    for (const { meta, ranges, fresh } of subnets) {
+      const networks = networksOf(ranges);
+      const other = taken.find((each) => each.networks.some((a) => networks.some((b) => overlaps(a, b))));
+      const wanted = fresh.flatMap((text) => networksOf([text]).map((range) => ({ range, text })));
+      const overlap = other ? `it overlaps ${other.holder}, which is announced` : hostNetworkOverlap(world, wanted);
+      if (overlap === undefined) taken.push({ holder: `Subnet ${meta.name}`, networks });
+      else
+        findings.set(meta.name, {
+          reason: 'AnnouncementOverlaps',
+          message: `Subnet ${meta.name} is not announced: ${overlap}. Remove one of the two, or use a Subnet with another range.`,
+        });
+    }
+    return findings;
+  },
+};

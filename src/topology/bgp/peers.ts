@@ -1,0 +1,101 @@
+/**
+ * Which sessions a node has. A node has one AS number, and one session with a router. Conflicts are decided node by node, and what the node's
+ * status lists is the incumbent. So a wrong BGPPeer, or a wrong edit of one, ends no session.
+ */
+import type { BGPRouter, NodeNetworkBGP } from '../../api/index.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { precedes } from '../../model/precedence.ts';
+import { selects } from '../../model/selector.ts';
+import type { Finding } from '../../model/verdict.ts';
+import type { Derivation } from '../../store/store.ts';
+
+/** One router of one BGPPeer, on one node. */
+export interface PeerSession {
+  readonly peer: string;
+  readonly router: BGPRouter;
+}
+
+/** What the BGPPeers that select a node come to. */
+export interface NodePeers {
+  readonly asn: number;
+  /** The incumbents first. */
+  readonly sessions: readonly PeerSession[];
+  /** A session with `ASNConflict` is also in `sessions` if it ran before the edit. */
+  readonly conflicts: readonly (PeerSession & { readonly finding: Finding })[];
+}
+
+/** A router as statuses and messages name it. It is stored in clusters: never change it. */
+export const routerName = ({ address, interface: device, defaultGateway }: BGPRouter): string =>
+  address ?? device ?? `default gateway (${defaultGateway})`;
+
+/** Whether a BGPPeer selects a node. */
+export const isSelected: Derivation<Inputs, boolean, [peer: string, node: string]> = {
+  name: 'isSelectedByBGPPeer',
+  compute(world, name, node) {
+    const [peer, labels] = [world.get('BGPPeer', name), world.get('Node', node)?.labels];
+    return peer !== undefined && labels !== undefined && selects(peer.spec.nodeSelector ?? {}, labels);
+  },
+};
+
+/** The nodes that a BGPPeer selects, sorted. */
+export const nodesOfPeer: Derivation<Inputs, readonly string[]> = {
+  name: 'nodesOfBGPPeer',
+  compute: (world, name) => world.all('Node').filter((node) => world.derive(isSelected, name, node)),
+};
+
+/** What a node's agent reports. A derivation of its own, so that other changes of the NodeNetwork concern no BGPPeer. */
+export const reportedBGP: Derivation<Inputs, NodeNetworkBGP | undefined> = {
+  name: 'reportedBGP',
+  compute: (world, node) => world.get('NodeNetwork', node)?.bgp,
+};
+
+/** The sessions of a node; `undefined` if no BGPPeer selects it. */
+export const peersOfNode: Derivation<Inputs, NodePeers | undefined> = {
+  name: 'peersOfNode',
+  compute(world, node) {
+    const selecting = world.all('BGPPeer').filter((name) => world.derive(isSelected, name, node));
+    if (selecting.length === 0) return undefined;
+    const reported = world.derive(reportedBGP, node);
+    const own = world.get('NodeNetwork', node)?.spec.bgp?.localASN;
+    const runs = ({ peer, router }: PeerSession): boolean =>
+      reported?.sessions.some((each) => each.peer === peer && each.router === routerName(router)) === true;
+    const wanted = selecting
+      .map((name) => world.get('BGPPeer', name)!)
+      .sort(precedes)
+      .flatMap(({ meta, spec }) =>
+        spec.routers.map((router) => ({ peer: meta.name, router, asn: own ?? spec.localASN })),
+      );
+    const ordered = [...wanted.filter(runs), ...wanted.filter((each) => !runs(each))];
+    const first = ordered.find((each) => runs(each) && each.asn === reported?.localASN) ?? ordered[0];
+    if (!first) return undefined;
+    const sessions: PeerSession[] = [];
+    const conflicts: NodePeers['conflicts'][number][] = [];
+    for (const { asn, ...session } of ordered) {
+      const name = routerName(session.router);
+      const holder = sessions.find(({ router }) => routerName(router) === name);
+      if (asn !== first.asn) conflicts.push({ ...session, finding: otherNumber(node, first.asn, first.peer) });
+      else if (holder) conflicts.push({ ...session, finding: routerTaken(node, name, holder.peer) });
+      if (!holder && (asn === first.asn || runs(session))) sessions.push(session);
+    }
+    return { asn: first.asn, sessions, conflicts };
+  },
+};
+
+const otherNumber = (node: string, asn: number, holder: string): Finding => ({
+  reason: 'ASNConflict',
+  message: `Node ${node} has AS number ${asn} from BGPPeer ${holder}, and a node has only one. Write localASN: ${asn}, or select other nodes.`,
+});
+
+/** The finding of a second session with one router. */
+export const routerTaken = (node: string, router: string, holder: string): Finding => ({
+  reason: 'RouterTaken',
+  message: `Node ${node} has a session with ${router} from BGPPeer ${holder}. Remove this router and add the entries to that BGPPeer, or select other nodes.`,
+});
+
+/** Whether the speaker's pod belongs on a node. It stays until the agent has ended the last session. */
+export const needsSpeaker: Derivation<Inputs, boolean> = {
+  name: 'needsSpeaker',
+  compute: (world, node) =>
+    world.all('BGPPeer').some((name) => world.derive(isSelected, name, node)) ||
+    world.derive(reportedBGP, node) !== undefined,
+};

@@ -1,0 +1,131 @@
+/** Which node announces which prefix. */
+import type { Inputs } from '../../model/facts.ts';
+import { balancedServices, ipsOfSubnet } from '../../model/indexes.ts';
+import { labelOf } from '../../model/selector.ts';
+import { parseAddress } from '../../net/address.ts';
+import { type Cidr, formatCidr, networkOfOne, overlaps, parseCidr } from '../../net/cidr.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { endpointsOfService, isForwarded } from '../services/services.ts';
+import { decidedAnnouncements, type Entry, entriesInForce, entriesOf } from './announcements.ts';
+import { nodesOfPeer } from './peers.ts';
+
+/** A prefix, and the nodes at which its packets should arrive. */
+export interface Offer {
+  readonly prefix: string;
+  readonly network: Cidr;
+  /** Absent: any node that is not drained. */
+  readonly nodes?: readonly string[];
+}
+
+const offer = (network: Cidr, nodes?: readonly string[]): Offer => ({
+  prefix: formatCidr(network),
+  network,
+  ...(nodes ? { nodes } : {}),
+});
+
+/** The ranges of External Subnets: Gateways serve those addresses, not nodes. */
+const externalNetworks: Derivation<Inputs, readonly Cidr[]> = {
+  name: 'bgpExternalNetworks',
+  compute: (world) =>
+    world
+      .all('Subnet')
+      .map((name) => world.get('Subnet', name)!.spec)
+      .flatMap(({ type, cidrs }) => (type === 'External' ? cidrs.flatMap((text) => parseCidr(text) ?? []) : [])),
+};
+
+/** The addresses in the status of a Service. Never its `externalIPs`: any tenant can write those. */
+const offersOfService: Derivation<Inputs, readonly Offer[]> = {
+  name: 'bgpOffersOfService',
+  compute(world, key) {
+    const service = world.get('Service', key);
+    if (service?.type !== 'LoadBalancer' || !isForwarded(service)) return [];
+    return service.ingressIPs.flatMap((text) => {
+      const address = parseAddress(text);
+      if (!address) return [];
+      const network = networkOfOne(address);
+      if (service.pooled && world.derive(externalNetworks, '').some((each) => overlaps(each, network))) return [];
+      if (!service.externalLocal) return [offer(network)];
+      const endpoints = world.derive(endpointsOfService, key).filter(({ family }) => family === address.family);
+      const ready = endpoints.filter((each) => each.ready);
+      const chosen = ready.length > 0 ? ready : endpoints.filter(({ serving, terminating }) => serving && terminating);
+      return [offer(network, [...new Set(chosen.flatMap(({ node }) => node ?? []))].sort())];
+    });
+  },
+};
+
+/** An agent knows the IPs of its own node only. */
+const offersOfIP: Derivation<Inputs, readonly Offer[]> = {
+  name: 'bgpOffersOfIP',
+  compute(world, key) {
+    const { bound, held, accepted, programmed } = world.get('IP', key) ?? {};
+    if (!bound || !(accepted || programmed)) return [];
+    const addresses = [held?.ipv4, held?.ipv6].flatMap((text) => parseAddress(text ?? '') ?? []);
+    return addresses.map((address) => offer(networkOfOne(address), [bound.node]));
+  },
+};
+
+/** What nodes announce for an entry by themselves, without a routed Gateway. */
+export function offersOf(world: World<Inputs>, entry: Entry): readonly Offer[] {
+  const { subnet, networks, hostRoutes, nextHops, from } = entry;
+  if (from === 'Gateways') return [];
+  const isInside = ({ network }: Offer): boolean => networks.some((each) => overlaps(each, network));
+  if (subnet === undefined)
+    return world
+      .list(balancedServices, '')
+      .flatMap((key) => world.derive(offersOfService, key))
+      .filter(isInside);
+  const hasNextHop = ({ family }: Cidr) => nextHops?.some((text) => parseAddress(text)?.family === family) ?? true;
+  const ips = hostRoutes && !nextHops ? world.list(ipsOfSubnet, subnet) : [];
+  return [
+    ...networks.filter(hasNextHop).map((network) => offer(network)),
+    ...ips.flatMap((key) => world.derive(offersOfIP, key)).filter(isInside),
+  ];
+}
+
+/** Whether a node should get no traffic that other nodes can take. */
+const isDrained: Derivation<Inputs, boolean> = {
+  name: 'isDrainedForBGP',
+  compute(world, name) {
+    const node = world.get('Node', name);
+    if (!node?.ready || node.cordoned) return true;
+    return labelOf(node.labels, 'node.kubernetes.io/exclude-from-external-load-balancers') !== undefined;
+  },
+};
+
+/** Whether a node that is not drained announces an entry, for any BGPPeer. */
+const hasAnnouncer: Derivation<Inputs, boolean, [entry: string]> = {
+  name: 'hasAnnouncer',
+  compute: (world, id) =>
+    world
+      .all('BGPPeer')
+      .filter((name) => world.get('BGPPeer', name)?.accepted)
+      .filter((name) => world.derive(entriesInForce, name).some((entry) => entry.id === id))
+      .some((name) => world.derive(nodesOfPeer, name).some((node) => !world.derive(isDrained, node))),
+};
+
+/** The prefixes of an entry that a selected node announces. A drain never takes the last route to one away. */
+export function prefixesFrom(world: World<Inputs>, node: string, entry: Entry): readonly string[] {
+  const takesAny = !world.derive(isDrained, node) || !world.derive(hasAnnouncer, entry.id);
+  return offersOf(world, entry)
+    .filter(({ nodes }) => nodes?.includes(node) ?? takesAny)
+    .map(({ prefix }) => prefix);
+}
+
+/** Orders networks: IPv4 first, then by address, then the larger first. */
+export const byAddress = (a: Cidr, b: Cidr): number =>
+  Number(a.family === 'ipv6') - Number(b.family === 'ipv6') || Number(a.first - b.first) || a.prefix - b.prefix;
+
+/** For the controller: the prefixes that some node of a BGPPeer is to announce, in the order of their addresses. */
+export const prefixesOfPeer: Derivation<Inputs, readonly string[]> = {
+  name: 'prefixesOfBGPPeer',
+  compute(world, name) {
+    const peer = world.get('BGPPeer', name);
+    const selected = new Set(world.derive(nodesOfPeer, name));
+    if (!peer || selected.size === 0) return [];
+    const offers = entriesOf(peer.spec, world.derive(decidedAnnouncements, name).inForce)
+      .flatMap((entry) => offersOf(world, entry))
+      .filter(({ nodes }) => nodes?.some((node) => selected.has(node)) ?? true)
+      .sort((a, b) => byAddress(a.network, b.network));
+    return [...new Set(offers.map(({ prefix }) => prefix))];
+  },
+};
