@@ -167,6 +167,14 @@ describe('access', function () {
       await remove('IP', 'x');
       assert.equal((await api.request('GET', '/api/v1/secrets', { user: agentOfN1 })).status, 403);
     });
+
+    it('reads the passwords of BGP, and no other Secret', async () => {
+      const status = async (rest: string) =>
+        (await api.request('GET', `/api/v1/namespaces/subnetes-system/secrets${rest}`, { user: agentOfN1 })).status;
+      assert.equal(await status('?fieldSelector=metadata.name%3Dbgp-passwords'), 200);
+      for (const rest of ['', '/ovn', '?fieldSelector=metadata.name%3Dovn'])
+        assert.equal(await status(rest), 403, rest);
+    });
   });
 
   describe('of the controller', () => {

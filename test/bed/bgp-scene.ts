@@ -60,8 +60,9 @@ export class BGPScene {
     this.pods = pods;
   }
 
-  static async start(): Promise<BGPScene> {
-    const cluster = await Cluster.up({ nodes: nodes.length, external: true });
+  static async start(count: number = nodes.length): Promise<BGPScene> {
+    const own = nodes.slice(0, count);
+    const cluster = await Cluster.up({ nodes: count, external: true });
     try {
       const { manifest, external } = cluster.bed;
       await cluster.namespaces('t');
@@ -73,13 +74,13 @@ export class BGPScene {
       });
       await cluster.wait('vsub/open');
       const pods = await Promise.all(
-        nodes.map((node) => cluster.runPod(`on-${node}`, { node, namespace: 't', labels: { on: node } })),
+        own.map((node) => cluster.runPod(`on-${node}`, { node, namespace: 't', labels: { on: node } })),
       );
       await Promise.all(pods.map(({ netns }) => serveWhoAsks(manifest, netns, 8080)));
       const router = await Router.start(manifest, external.underlayHost.netns, { sessions: [] });
       const scene = new BGPScene(cluster, router, pods);
       await scene.configureRouter();
-      for (const node of nodes) await scene.startSpeaker(node);
+      for (const node of own) await scene.startSpeaker(node);
       return scene;
     } catch (error) {
       await cluster.down();

@@ -60,6 +60,8 @@ export interface RouterSession {
   readonly asn?: number;
   readonly password?: string;
   readonly bfd?: boolean;
+  /** Whether the node may be several hops away. */
+  readonly isFar?: boolean;
   /** Further statements of BIRD's `protocol bgp`. */
   readonly more?: string;
 }
@@ -171,11 +173,11 @@ protocol static { ${family}; ${routes.map((prefix) => `route ${prefix} blackhole
     'protocol bfd { debug { events }; interface "*" { interval 300 ms; multiplier 3; }; }',
     ...families,
     ...advertised.map((name) => `protocol radv { interface "${name}" { max ra interval 4; default lifetime 0; }; }`),
-    ...sessions.map(({ name, address, interface: device, asn = 65001, password, bfd, more = '' }) => {
+    ...sessions.map(({ name, address, interface: device, asn = 65001, password, bfd, isFar, more = '' }) => {
       const own = device ? ['ipv4', 'ipv6'] : [address.includes(':') ? 'ipv6' : 'ipv4'];
       const channel = `import all; export where source = RTS_STATIC; ${device ? 'extended next hop on;' : ''}`;
       return `protocol bgp ${name} {
-  local as 65000; neighbor ${address} as ${asn}; ${device ? `interface "${device}";` : ''} direct; passive on; debug { events, routes };
+  local as 65000; neighbor ${address} as ${asn}; ${device ? `interface "${device}";` : ''} ${isFar ? 'multihop' : 'direct'}; passive on; debug { events, routes };
   graceful restart on; long lived graceful restart off; error wait time 1, 2; ${bfd ? 'bfd on;' : ''}
   ${password === undefined ? '' : `password "${password}";`} ${more}
   ${own.map((family) => `${family} { ${channel} };`).join(' ')}

@@ -175,6 +175,9 @@ export class Scene {
     const [node, other] = [bed.node('n1'), bed.node('n2')];
     await external.underlayHost.route(nodePool[0], node.address.ipv4);
     await external.underlayHost.route(nodePool[1], node.address.ipv6);
+    // The announced Subnet enters at the node that its pods are not on.
+    await external.underlayHost.route('10.10.0.0/24', other.address.ipv4);
+    await external.underlayHost.route('fd01:10::/64', other.address.ipv6);
     await batch(node.netns, onLoopback(around.nodeLocal));
     // The witness of the pods' node stands in for its kubelet: it has that port, and a control group of its own.
     const unified = '/sys/fs/cgroup/unified';

@@ -72,6 +72,9 @@ export const networks: readonly string[] = [
   subnet('central', 'default', 1, 'egress: {mode: Centralized, gateways: [default]}'),
   subnet('closed', 'default', 2, 'egress: {mode: None}'),
   subnet('private', 'default', 3, 'isolation: {mode: Private}'),
+  subnet('announced', 'default', 10, 'egress: {snat: Disabled}'),
+  // It has rows without any node. A static route of the nodes' router stands for its sessions.
+  'BGPPeer fabric {nodeSelector: {matchLabels: {rack: none}}, localASN: 65001, routers: [{address: 172.30.0.254}], announce: [{subnet: announced}]}',
   subnet('tenant', 'tenant', 7),
   subnet('friend', 'friend', 8),
   subnet('storage', 'storage', 9, 'allowedNamespaces: {from: All}'),

@@ -88,7 +88,7 @@ export type Path =
 export type Outcomes = { readonly [path in Path]?: Outcome | undefined };
 
 /** The Subnet of the pod's eth0. */
-export type Place = 'default' | 'central' | 'closed' | 'private' | 'office' | 'tenant';
+export type Place = 'default' | 'central' | 'closed' | 'private' | 'announced' | 'office' | 'tenant';
 
 /** Paths by the beginning of their names, or for those into the pod by the source that it sees. */
 type Rule = readonly (Path | `as ${Source}` | 'to ')[];
@@ -162,6 +162,7 @@ export const features: Readonly<Record<string, Feature>> = {
   'egress Centralized': { place: 'central', changes: () => ({ ...leaves('campus as Gateway'), ...hidesClients }) },
   'egress None': { place: 'closed', changes: () => ({ ...leaves('dropped'), ...hidesClients }) },
   'isolation Private': { place: 'private' },
+  'an announced Subnet': { place: 'announced', changes: () => leaves('outside as pod') },
   'a physical network': {
     place: 'office',
     changes: () => ({
