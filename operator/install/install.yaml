@@ -9614,6 +9614,9 @@ spec:
         subnetes.io/bgp-speaker: "true"
       tolerations:
         - operator: Exists
+      securityContext:
+        seLinuxOptions:
+          type: spc_t
       containers:
         - name: bgp
           image: subnetes-bgp:0.2.0

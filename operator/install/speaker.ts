@@ -6,6 +6,7 @@ import packageFile from '../../package.json' with { type: 'json' };
 import { speakerLabel, systemNamespace } from '../../src/api/group.ts';
 import { speakerFolder } from '../../src/node/bgp/frr-config.ts';
 import { installationLabels, type Manifest } from './manifest.ts';
+import { writesNodeFolders } from './ovn-workloads.ts';
 import {
   componentLabel,
   containerBasics,
@@ -53,6 +54,7 @@ export function speaker(settings: InstallSettings): Manifest {
           priorityClassName: 'system-node-critical',
           ...onEveryNode,
           nodeSelector: { ...linuxNodes, [speakerLabel]: 'true' },
+          securityContext: writesNodeFolders,
           containers: [
             {
               name: speakerName,

@@ -36,7 +36,7 @@ describe('generated files', function () {
   it('hold types without any', async () => {
     const text = await readFile(new URL('src/api/generated/types.ts', root), 'utf8');
     assert.doesNotMatch(text, /\bany\b(?=[;[\]])|unknown/);
-    assert.doesNotMatch(text, /^ +(?!readonly |[*/}])\S/m, 'a field that is not readonly');
+    assert.doesNotMatch(text, /^ +(?!readonly |[*/}|])\S/m, 'a field that is not readonly');
   });
 
   it('hold every reason with its cure in the reference', async () => {

@@ -38,6 +38,7 @@ describe('a release', function () {
     const { stdout } = await run(await helmBinary(), ['template', first, '--namespace', 'subnetes-system', ...node]);
     const images = new Set([...stdout.matchAll(/ image: "?([^"\s]+)/g)].map(([, image]) => image));
     assert.deepEqual([...images].sort(), [
+      `registry.example/team/subnetes-bgp:${version}`,
       `registry.example/team/subnetes-ovn:${version}`,
       `registry.example/team/subnetes:${version}`,
     ]);

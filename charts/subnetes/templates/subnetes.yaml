@@ -978,6 +978,9 @@ spec:
         subnetes.io/bgp-speaker: "true"
       tolerations:
         - operator: Exists
+      securityContext:
+        seLinuxOptions:
+          type: spc_t
       containers:
         - name: bgp
           image: {{ (.Values.bgp).image | default (printf "%s-bgp:%s" (splitList "@" .Values.image.repository | first) (.Values.image.tag | default .Chart.AppVersion | toString | splitList "@" | first)) }}

@@ -7,7 +7,7 @@ import { bfddConfig, bfddFarewell, bgpdConfig, passwordIn, restartSeconds } from
 import { bgpStatus, type Seen, type ShownNeighbour } from '../../../src/node/bgp/sessions.ts';
 import { nameOfNeighbour, type Speaker } from '../../../src/node/bgp/speaker.ts';
 import { equal } from '../../../src/store/equal.ts';
-import { removeLearntRoutes } from './learnt-routes.ts';
+import { removeLearntRoutes } from '../kernel/drivers/learnt-routes.ts';
 import type { SpeakerFolder } from './speaker-folder.ts';
 import type { Vty } from './vty.ts';
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { changesOf, parseConfig } from '../../../src/node/bgp/frr-changes.ts';
 import { speakerFolder } from '../../../src/node/bgp/frr-config.ts';
-import { removeLearntRoutes } from './learnt-routes.ts';
+import { removeLearntRoutes } from '../kernel/drivers/learnt-routes.ts';
 import { Vty } from './vty.ts';
 
 type File = 'bgpd.conf' | 'bfdd.conf' | 'node-not-ready';

@@ -12,9 +12,12 @@ import { entriesOfSpeaker, nodeSpeaker, type Speaker } from './speaker.ts';
 const families = ['ipv4', 'ipv6'] as const;
 
 /** Nothing without a BGPPeer. */
-export function bgpKernel(world: World<AgentInputs>, node: string): readonly KernelObject[] | undefined {
+export function bgpKernel(
+  world: World<AgentInputs>,
+  node: string,
+): readonly KernelObject[] | ReadonlyMap<string, never> | undefined {
   const speaker = world.derive(nodeSpeaker, node);
-  if (!speaker) return [];
+  if (!speaker) return new Map<string, never>();
   const interfaces = world.derive(nodeAttachments, node)?.map((each) => each.interface);
   return interfaces && [...loopGuard(world, speaker, interfaces), ...learntRules(speaker, interfaces)];
 }

@@ -28,7 +28,7 @@ describe('every pod template', () => {
   );
 
   it('pulls its images as the settings say', () => {
-    assert.equal(pods.length, 10);
+    assert.equal(pods.length, 11);
     for (const { name, pod } of pods) {
       assert.deepEqual(pod.imagePullSecrets, settings.imagePullSecrets, name);
       for (const container of pod.containers) assert.equal(container.imagePullPolicy, 'Always', name);
@@ -37,7 +37,8 @@ describe('every pod template', () => {
 
   it('is for nodes with Linux, also those that a cloud provider has not initialized', () => {
     for (const { name, pod } of pods) {
-      assert.deepEqual(pod.nodeSelector, { 'kubernetes.io/os': 'linux' }, name);
+      const more = name === 'DaemonSet/bgp' ? { 'subnetes.io/bgp-speaker': 'true' } : {};
+      assert.deepEqual(pod.nodeSelector, { 'kubernetes.io/os': 'linux', ...more }, name);
       const taint = 'node.cloudprovider.kubernetes.io/uninitialized';
       assert.ok(
         pod.tolerations.some(({ key = taint }) => key === taint),

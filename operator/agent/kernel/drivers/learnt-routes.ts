@@ -1,6 +1,6 @@
-/** Removes routes from the table of learnt routes. */
-import { agentProtocol, learntRoutesTable } from '../../../src/kernel/marks.ts';
-import { CommandError, runCommand } from '../host/command.ts';
+/** Removes routes from the table of learnt routes. The BGP speaker keeps that table, so its driver calls this instead of the reconciler. */
+import { agentProtocol, learntRoutesTable } from '../../../../src/kernel/marks.ts';
+import { CommandError, runCommand } from '../../host/command.ts';
 
 /** Removes all, or the copies that operator/bgp/speaker.sh keeps of an earlier speaker's routes until the routers have sent theirs again. */
 export async function removeLearntRoutes(which: 'all' | 'copies'): Promise<void> {
