@@ -1,8 +1,10 @@
 /** Labels the nodes on which the BGP speaker's DaemonSet is to have a pod. Without a BGPPeer there is none, and no node pulls its image. */
 import { speakerLabel } from '../../src/api/group.ts';
 import { labelOf } from '../../src/model/selector.ts';
+import { sources } from '../../src/model/sources.ts';
+import { KubeError } from '../../src/kube/index.ts';
 import { needsSpeaker } from '../../src/topology/bgp/peers.ts';
-import { patchAt, Stage, type StageContext } from './stage.ts';
+import { Stage, type StageContext } from './stage.ts';
 
 /** The stage. */
 export const speakerLabels = (context: StageContext): Stage =>
@@ -15,6 +17,10 @@ export const speakerLabels = (context: StageContext): Stage =>
     },
     calls: (answer) => answer !== undefined,
     // Labels pass with a write of the status, so the controller needs no right to change a Node's spec.
-    act: (name, answer) =>
-      patchAt(context, 'Node', name, { metadata: { labels: { [speakerLabel]: answer?.value } } }, 'status'),
+    async act(name, answer) {
+      const patch = { metadata: { labels: { [speakerLabel]: answer?.value } } };
+      await context.client.patch(sources.Node.type, { name }, patch, { subresource: 'status' }).catch((error: unknown) => {
+        if (!(error instanceof KubeError && error.notFound)) throw error;
+      });
+    },
   });

@@ -42,8 +42,9 @@ function loopGuard(
   if (rules.length === 0) return [];
   return [
     table('subnetes-bgp', [
-      // A late packet of a connection is invalid, and an error for it could end that connection.
-      ...chain('unserved', undefined, ['ct state invalid drop', 'reject']),
+      // A late packet of a connection is invalid, and an error for it could end that connection. The kernel limits the rate of
+      // ICMP errors, and not that of resets.
+      ...chain('unserved', undefined, ['ct state invalid drop', 'meta l4proto tcp reject with tcp reset', 'reject']),
       ...chain('forward', 'type filter hook forward priority filter; policy accept;', rules),
     ]),
   ];
