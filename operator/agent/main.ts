@@ -6,7 +6,15 @@ import { loadConnection } from '../../src/kube/index.ts';
 import { createLog, createMetrics, HealthServer, onShutdown, readFlags } from '../process/index.ts';
 import { Agent } from './agent.ts';
 import { agentFlags } from './flags.ts';
-import { addMetrics, bgpMetrics, conntrackMetrics, dropMetrics, kernelMetrics, lineMetrics, probeMetrics } from './metrics.ts';
+import {
+  addMetrics,
+  bgpMetrics,
+  conntrackMetrics,
+  dropMetrics,
+  kernelMetrics,
+  lineMetrics,
+  probeMetrics,
+} from './metrics.ts';
 
 const { values } = readFlags('agent', agentFlags);
 

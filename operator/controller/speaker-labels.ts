@@ -1,8 +1,8 @@
 /** Labels the nodes on which the BGP speaker's DaemonSet is to have a pod. Without a BGPPeer there is none, and no node pulls its image. */
 import { speakerLabel } from '../../src/api/group.ts';
+import { KubeError } from '../../src/kube/index.ts';
 import { labelOf } from '../../src/model/selector.ts';
 import { sources } from '../../src/model/sources.ts';
-import { KubeError } from '../../src/kube/index.ts';
 import { needsSpeaker } from '../../src/topology/bgp/peers.ts';
 import { Stage, type StageContext } from './stage.ts';
 
@@ -19,8 +19,10 @@ export const speakerLabels = (context: StageContext): Stage =>
     // Labels pass with a write of the status, so the controller needs no right to change a Node's spec.
     async act(name, answer) {
       const patch = { metadata: { labels: { [speakerLabel]: answer?.value } } };
-      await context.client.patch(sources.Node.type, { name }, patch, { subresource: 'status' }).catch((error: unknown) => {
-        if (!(error instanceof KubeError && error.notFound)) throw error;
-      });
+      await context.client
+        .patch(sources.Node.type, { name }, patch, { subresource: 'status' })
+        .catch((error: unknown) => {
+          if (!(error instanceof KubeError && error.notFound)) throw error;
+        });
     },
   });

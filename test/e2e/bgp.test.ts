@@ -106,8 +106,10 @@ describe('BGP', function () {
   it('withdraws nothing when agent, controller and speaker are replaced', async () => {
     const before = await scene.router.history();
     await Promise.all([cluster.restartAgent('n2'), cluster.restartController()]);
-    await eventually('the new agent has looked at its speaker', 30, async () =>
-      (await cluster.agents.get('n2')?.metric('subnetes_bgp_session_up')) === 2,
+    await eventually(
+      'the new agent has looked at its speaker',
+      30,
+      async () => (await cluster.agents.get('n2')?.metric('subnetes_bgp_session_up')) === 2,
     );
     assert.deepEqual(await scene.router.history(), before);
     assert.equal(await cluster.agents.get('n2')?.metric('subnetes_bgp_commands_total'), 0);
