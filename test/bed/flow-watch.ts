@@ -61,9 +61,9 @@ export class FlowWatch {
     );
   }
 
-  /** Presses Ctrl+C. Resolves with the exit code. */
-  async stop(): Promise<unknown> {
-    if (!this.#child.killed) this.#child.kill('SIGINT');
+  /** Presses Ctrl+C, or sends another signal. Resolves with the exit code. */
+  async stop(signal: NodeJS.Signals = 'SIGINT'): Promise<unknown> {
+    if (!this.#child.killed) this.#child.kill(signal);
     return (await this.#ended)[0];
   }
 }
