@@ -240,6 +240,7 @@ async function rollOut(api: ApiServer): Promise<void> {
   for (const [what, value] of [
     ['deployment/controller', status.deployment],
     ['daemonset/agent', status.daemonset],
+    ['daemonset/bgp', status.daemonset],
   ] as const) {
     const patch = ['--subresource=status', '--type=merge', '-p', JSON.stringify({ status: value })];
     await api.kubectl(['patch', '-n', 'subnetes-system', what, ...patch]);

@@ -11,7 +11,13 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Gauge } from 'prom-client';
 import { stringify } from 'yaml';
-import { addMetrics, lineMetrics as agentLine, dropMetrics, probeMetrics } from '../../../operator/agent/metrics.ts';
+import {
+  addMetrics,
+  lineMetrics as agentLine,
+  bgpMetrics,
+  dropMetrics,
+  probeMetrics,
+} from '../../../operator/agent/metrics.ts';
 import { lineMetrics as controllerLine } from '../../../operator/controller/line-metrics.ts';
 import { alerts } from '../../../operator/monitoring/alerts.ts';
 import { panels } from '../../../operator/monitoring/dashboard.ts';
@@ -75,6 +81,7 @@ describe('alerts and dashboard', function () {
     const line = agentLine(metrics.registry);
     const add = addMetrics(metrics.registry);
     probeMetrics(metrics.registry);
+    bgpMetrics(metrics.registry, () => [{ peer: 'rack', router: '192.0.2.1', state: 'Down' }]);
     const drop = dropMetrics(metrics.registry);
     new Gauge({
       name: 'subnetes_agent_sandboxes',
@@ -126,8 +133,8 @@ describe('alerts and dashboard', function () {
   });
 
   it('fire on what they are about, and only then', async () => {
-    // The programs of this test are refused, put rows back, and miss every second answer; they lead, run, and are quick.
-    const firing = ['SubnetesDatabaseRefuses', 'SubnetesRowsContested', 'SubnetesApiErrors'];
+    // The programs of this test are refused, put rows back, lack a BGP session, and miss every second answer; they lead, run, and are quick.
+    const firing = ['SubnetesDatabaseRefuses', 'SubnetesRowsContested', 'SubnetesApiErrors', 'SubnetesBGPSessionDown'];
     for (const { name, query } of alerts) {
       const holds = async (asked = query) => (await ask('query', asked)).length > 0;
       if (firing.includes(name)) await eventually(name, 30, holds);

@@ -5,6 +5,9 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { KernelObject } from '../../../../src/kernel/objects.ts';
+import { everything } from '../../../../src/net/cidr.ts';
+import { learntRules } from '../../../../src/node/bgp/kernel.ts';
+import type { Speaker } from '../../../../src/node/bgp/speaker.ts';
 import type { UplinkMemory } from '../../../../src/node/facts.ts';
 import { ceilingObjects } from '../../../../src/node/pods/ceilings.ts';
 import { addressCheckObjects } from '../../../../src/node/uplinks/address-checks.ts';
@@ -105,6 +108,12 @@ export class BusyNode extends TestNode {
     return new Map<string, readonly KernelObject[]>([
       ...features(),
       ['ceilings', ceilingObjects({ hostInterface: 'pod0', ifname: 'eth0', netns }, rates)],
+      [
+        'bgp',
+        learntRules({ sessions: [{ learn: [everything('ipv4'), everything('ipv6')] }] } as unknown as Speaker, [
+          'ovn0',
+        ]),
+      ],
       ['pod-routes', [{ kind: 'PodRoutes', in: netns, device: 'eth0', peer: 'pod0', inMainTable: true, routes }]],
       ['moved', uplink(moved)],
       ['shared', uplink({ ...moved, interface: 'eth2', mac: '0a:58:00:00:00:e2', links })],

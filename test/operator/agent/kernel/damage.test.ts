@@ -76,7 +76,12 @@ const damages: Readonly<Record<Kind, readonly string[]>> = {
     'pod ip route replace fd09::/64 via fd08::4 proto 83 mtu 1500',
     'pod ip route add 10.10.0.0/24 via 10.8.0.4 proto 83',
   ],
-  Rule: ['ip rule delete table 8300', 'ip -6 rule delete table 8300'],
+  Rule: [
+    'ip rule delete table 8300',
+    'ip -6 rule delete table 8300',
+    'ip rule delete priority 32683',
+    'ip -6 rule delete table 8320',
+  ],
   Redirect: [
     'ip link delete sink; ip link add name sink up type veth peer name sink-far; ip link set sink-far up',
     'tc qdisc delete dev mirror0 clsact',
