@@ -52,7 +52,8 @@ export class Northd {
     const [northbound, southbound] = databases.map((database) => this.#endpoints.get(database)?.join(','));
     if (northbound === undefined || southbound === undefined) return undefined;
     // With the socket, the one beside the leader works while the port is closed for a rebuild, or by a firewall.
-    return [`--ovnnb-db=${northbound}`, `--ovnsb-db=unix:${socketOf('southbound')},${southbound}`];
+    // It comes last: after a list that begins with a socket ovn-northd sends no probes, and would wait for ever for a leader that fell silent.
+    return [`--ovnnb-db=${northbound}`, `--ovnsb-db=${southbound},unix:${socketOf('southbound')}`];
   }
 }
 

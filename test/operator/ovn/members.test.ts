@@ -148,6 +148,37 @@ describe('the members of the bundled databases', function () {
     assert.ok((await logEnd(n3)) > index + 1e9);
   });
 
+  it('go on translating when the southbound leader falls silent', async () => {
+    const sbctl = (node: MemberNode, ...args: readonly string[]) =>
+      node.exec('ovn-sbctl', '--no-leader-only', '--timeout=10', ...args).catch(() => '');
+    const ask = ['ovn-appctl', '-t', '/run/ovn/ovn-northd.ctl', 'sb-connection-status'];
+    for (const node of bed.nodes)
+      await eventually(
+        'ovn-northd reaches the leader',
+        60,
+        async () => (await node.exec(...ask).catch(String)) === 'connected',
+      );
+    const leader = await eventually('there is a leader', 60, async () => bed.api.record.summaries?.southbound.leader);
+    const other = bed.nodes.find(({ name }) => name !== leader)!;
+    const cable = (state: string) => run('ip', ['-n', bed.image.netns, 'link', 'set', leader, state]);
+    await cable('down');
+    await eventually('the others have a majority', 60, async () => {
+      const { summaries } = bed.api.record;
+      return databases.every((database) => (summaries?.[database].leader ?? leader) !== leader);
+    });
+    await eventually('the switch is stored', 60, () =>
+      nbctl(other, '--may-exist', 'ls-add', 'meanwhile').then(
+        () => true,
+        () => false,
+      ),
+    );
+    await eventually('it is translated', 90, async () =>
+      (await sbctl(other, 'list', 'Datapath_Binding')).includes('meanwhile'),
+    );
+    await cable('up');
+    await membersAre(n1, n2, n3);
+  });
+
   it('shrink to one named node, which is not the leader, in the same clusters', async () => {
     const before = clusters();
     const { summaries } = bed.api.record;
