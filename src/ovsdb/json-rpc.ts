@@ -34,10 +34,12 @@ export class JsonRpcConnection {
   #resolveClosed: (reason: Error) => void = () => undefined;
   #probe: NodeJS.Timeout | undefined;
   #probing = false;
+  #probeIntervalMs: number;
 
   constructor(socket: Stream, options: JsonRpcOptions) {
     this.#socket = socket;
     this.#options = options;
+    this.#probeIntervalMs = options.probeIntervalMs;
     this.#reader = new FrameReader(options.limits);
     this.closed = new Promise((resolve) => {
       this.#resolveClosed = resolve;
@@ -111,12 +113,18 @@ export class JsonRpcConnection {
     for (const { reject } of pending) reject(new OvsdbDisconnectedError(reason.message, true, { cause: reason }));
   }
 
+  /** Shortens the probe interval. A connection without probes stays so. */
+  probeAtLeastEvery(milliseconds: number): void {
+    this.#probeIntervalMs = Math.min(this.#probeIntervalMs, milliseconds);
+    if (this.#reason === undefined) this.#watchForSilence();
+  }
+
   #send(message: unknown): void {
     if (this.#reason === undefined) this.#socket.write(JSON.stringify(message));
   }
 
   #onSilence(): void {
-    const { probeIntervalMs } = this.#options;
+    const probeIntervalMs = this.#probeIntervalMs;
     if (this.#probing) {
       this.close(new Error(`no answer to the inactivity probe within ${probeIntervalMs} ms`));
       return;
@@ -127,7 +135,7 @@ export class JsonRpcConnection {
   }
 
   #watchForSilence(): void {
-    const { probeIntervalMs } = this.#options;
+    const probeIntervalMs = this.#probeIntervalMs;
     clearTimeout(this.#probe);
     if (probeIntervalMs > 0) this.#probe = setTimeout(() => this.#onSilence(), probeIntervalMs);
   }

@@ -31,6 +31,8 @@ export type OvsdbClientOptions<Tables extends TableTypes = TableTypes> = {
   readonly leaderOnly?: boolean;
   /** Silence after which the server is probed, and again after which it is left. Default 30,000; 0 never. */
   readonly probeIntervalMs?: number;
+  /** The same, if shorter, once the replica is in sync and there are other endpoints to turn to. Default 10,000. */
+  readonly failoverProbeMs?: number;
   /** Longest time to open one connection. Default 10,000. */
   readonly connectTimeoutMs?: number;
   /** Pause after a round through all endpoints failed. Default 100 ms to 8 s. */
@@ -248,6 +250,8 @@ export class OvsdbClient<Tables extends TableTypes = TableTypes> {
       });
       await this.#watchServer(rpc, monitors);
       await this.#follow(rpc, endpoint, monitors);
+      // Not earlier: a server is silent for long while it prepares a large dump, and so would the next one be.
+      if (this.#endpoints.length > 1) rpc.probeAtLeastEvery(this.#options.failoverProbeMs ?? 10_000);
       return await rpc.closed;
     } catch (error) {
       const reason = error instanceof Error ? error : new Error(String(error));

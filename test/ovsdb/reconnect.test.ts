@@ -231,24 +231,25 @@ describe('OvsdbClient and its server', () => {
     assert.deepEqual(names(), ['n0', 'n1']);
   });
 
-  it('leaves a frozen server after two probe intervals, and uses the next', async () => {
-    const [a, b] = [await bed.standalone(schema), await bed.standalone(schema)];
-    const client = clients.start({
-      database: everythingDatabase,
-      endpoints: [a.endpoint, b.endpoint],
-      tables,
-      probeIntervalMs: 150,
+  for (const option of ['probeIntervalMs', 'failoverProbeMs'])
+    it(`leaves a frozen server after twice ${option}, and uses the next`, async () => {
+      const [a, b] = [await bed.standalone(schema), await bed.standalone(schema)];
+      const client = clients.start({
+        database: everythingDatabase,
+        endpoints: [a.endpoint, b.endpoint],
+        tables,
+        [option]: 150,
+      });
+      // On a busy machine the first server may be too slow for the probe before it is frozen.
+      const { endpoint } = await next<{ endpoint: string }>(client, 'synced');
+      const [frozen, other] = endpoint === a.endpoint ? [a, b] : [b, a];
+      const lost = next<Disconnected>(client, 'disconnected');
+      const back = next<{ endpoint: string }>(client, 'synced');
+      frozen.signal('SIGSTOP');
+      assert.match((await lost).reason, /inactivity probe within 150 ms/);
+      assert.equal((await back).endpoint, other.endpoint);
+      frozen.signal('SIGCONT');
     });
-    // On a busy machine the first server may be too slow for the probe before it is frozen.
-    const { endpoint } = await next<{ endpoint: string }>(client, 'synced');
-    const [frozen, other] = endpoint === a.endpoint ? [a, b] : [b, a];
-    const lost = next<Disconnected>(client, 'disconnected');
-    const back = next<{ endpoint: string }>(client, 'synced');
-    frozen.signal('SIGSTOP');
-    assert.match((await lost).reason, /inactivity probe/);
-    assert.equal((await back).endpoint, other.endpoint);
-    frozen.signal('SIGCONT');
-  });
 
   it('answers the probes of the server', async () => {
     const socket = new ScriptedServer();
