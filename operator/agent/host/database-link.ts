@@ -6,6 +6,7 @@
  */
 import type { Log } from '../../../src/log.ts';
 import { askProgram } from './control-socket.ts';
+import { Poller } from './poller.ts';
 
 /** Who should reach which database, and the commands that tell and cure it. */
 type DatabaseUse = {
@@ -69,8 +70,7 @@ export function databaseLinks(log: Log, onSouthbound: (isBroken: boolean) => voi
 export class DatabaseLink {
   readonly #options: DatabaseLinkOptions;
   readonly #toleratedMs: number;
-  #timer: NodeJS.Timeout | undefined;
-  #stopped = false;
+  readonly #poller: Poller<string | undefined>;
   /** Since when the program has said that it is not connected, in the time of `performance.now()`. */
   #since: number | undefined;
   /** When the next reset is due, in milliseconds after that. */
@@ -81,6 +81,10 @@ export class DatabaseLink {
     this.#options = options;
     this.#toleratedMs = options.toleratedMs ?? 15_000;
     this.#dueMs = this.#toleratedMs;
+    const { ask, use, intervalMs = 10_000 } = options;
+    // One that is busy does not answer, and one that has ended can't: neither says that the connection is broken.
+    const look = () => ask(use.program, use.status).catch(() => undefined);
+    this.#poller = new Poller(intervalMs, look, (state) => this.#judge(state));
   }
 
   /** Whether the program has not reached the database for a while. */
@@ -89,20 +93,16 @@ export class DatabaseLink {
   }
 
   start(): void {
-    void this.#look();
+    this.#poller.start();
   }
 
   stop(): void {
-    this.#stopped = true;
-    clearTimeout(this.#timer);
+    this.#poller.stop();
   }
 
-  async #look(): Promise<void> {
-    const { ask, use, intervalMs = 10_000, onChange, log } = this.#options;
+  async #judge(state: string | undefined): Promise<void> {
+    const { use, onChange, log } = this.#options;
     const { program, database } = use;
-    // One that is busy does not answer, and one that has ended can't: neither says that the connection is broken.
-    const state = await ask(program, use.status).catch(() => undefined);
-    if (this.#stopped) return;
     const now = performance.now();
     if (state === 'not connected') this.#since ??= now;
     else {
@@ -112,15 +112,12 @@ export class DatabaseLink {
     const lastedMs = this.#since === undefined ? 0 : now - this.#since;
     const wasBroken = this.#isBroken;
     this.#isBroken = lastedMs >= this.#toleratedMs;
-    if (lastedMs >= this.#dueMs) {
-      this.#dueMs = lastedMs + Math.min(lastedMs, longestPauseMs);
-      await this.#reset(Math.round(lastedMs / 1000));
-    }
     if (wasBroken && state === 'connected')
       log.info('a program of OVN reaches its database again', { program, database });
-    if (this.#stopped) return;
-    this.#timer = setTimeout(() => this.start(), intervalMs).unref();
     if (wasBroken !== this.#isBroken) onChange?.(this.#isBroken);
+    if (lastedMs < this.#dueMs) return;
+    this.#dueMs = lastedMs + Math.min(lastedMs, longestPauseMs);
+    await this.#reset(Math.round(lastedMs / 1000));
   }
 
   async #reset(seconds: number): Promise<void> {

@@ -5,6 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { readdir, readlink } from 'node:fs/promises';
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import { Poller } from './poller.ts';
 
 /** How a {@link NodeProgram} is set up. */
 export type NodeProgramOptions = {
@@ -28,16 +29,20 @@ const namesPerTurn = 200;
 export class NodeProgram {
   readonly #options: NodeProgramOptions;
   readonly #processes: string;
-  #timer: NodeJS.Timeout | undefined;
+  readonly #poller: Poller<boolean>;
   /** Its last process; `undefined` before the first was seen. */
   #pid: string | undefined;
   #missingSince: number | undefined;
   #isMissing = false;
-  #stopped = false;
 
   constructor(options: NodeProgramOptions) {
     this.#options = options;
     this.#processes = options.processes ?? '/proc';
+    this.#poller = new Poller(
+      options.intervalMs ?? 5_000,
+      () => this.#runs(),
+      (runs) => this.#judge(runs),
+    );
   }
 
   /** Whether it does not run, and has not for a while. */
@@ -47,24 +52,21 @@ export class NodeProgram {
 
   /** Begins to look. */
   start(): void {
-    void this.#look();
+    this.#poller.start();
   }
 
   /** Looks no more. */
   stop(): void {
-    this.#stopped = true;
-    clearTimeout(this.#timer);
+    this.#poller.stop();
   }
 
-  async #look(): Promise<void> {
-    const { onChange, intervalMs = 5_000, toleratedMs = 15_000 } = this.#options;
-    if (await this.#runs()) this.#missingSince = undefined;
+  #judge(runs: boolean): void {
+    const { onChange, toleratedMs = 15_000 } = this.#options;
+    if (runs) this.#missingSince = undefined;
     else this.#missingSince ??= performance.now();
-    if (this.#stopped) return;
     const isMissing = this.#missingSince !== undefined && performance.now() - this.#missingSince >= toleratedMs;
     const isNews = isMissing !== this.#isMissing;
     this.#isMissing = isMissing;
-    this.#timer = setTimeout(() => this.start(), intervalMs).unref();
     if (isNews) onChange();
   }
 
