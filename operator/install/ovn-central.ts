@@ -13,11 +13,24 @@ import {
   unprivileged,
   writesNodeFolders,
 } from './ovn-workloads.ts';
-import { apiServerEnvironment } from './programs.ts';
+import { apiServerEnvironment, componentLabel } from './programs.ts';
 import type { BundledOvnSettings } from './settings.ts';
 
 /** `spec.database` of NetworkConfig `default` for the bundled databases. The keeper adds the endpoints. */
 export const bundledDatabase = { tlsSecret: 'ovn' satisfies IdentityName } as const;
+
+/**
+ * With `maxSurge`, Kubernetes deletes a Ready pod only when its successor serves, and with this rule the successor can't start before. So a rollout
+ * stands still until operator/ovn/upgrader.ts deletes the pod. `OnDelete` would do the same, but `kubectl rollout status` and Helm don't wait for it.
+ */
+const oneOnEachNode = {
+  requiredDuringSchedulingIgnoredDuringExecution: [
+    {
+      labelSelector: { matchLabels: { [componentLabel]: ovnPrograms.central } },
+      topologyKey: 'kubernetes.io/hostname',
+    },
+  ],
+} as const;
 
 /** The databases and ovn-northd, side by side on the chosen nodes. One pod after the other is replaced, so that a majority always serves. */
 export function central(settings: BundledOvnSettings): NodeProgram {
@@ -43,10 +56,11 @@ export function central(settings: BundledOvnSettings): NodeProgram {
   return {
     name: ovnPrograms.central,
     minReadySeconds: 5,
+    rollingUpdate: { maxUnavailable: 0, maxSurge: 1 },
     pod: {
       serviceAccountName: ovnPrograms.central,
       automountServiceAccountToken: true,
-      affinity: onDatabaseNodes(settings),
+      affinity: { ...onDatabaseNodes(settings), podAntiAffinity: oneOnEachNode },
       securityContext: writesNodeFolders,
       containers: [member('northbound'), member('southbound'), member('northd'), relayContainer(settings)],
       volumes: [

@@ -4,16 +4,14 @@ import { defaultName, group, systemNamespace } from '../../src/api/group.ts';
 import { databaseLabel } from '../ovn/databases/plan.ts';
 import { recordRef } from '../ovn/databases/record.ts';
 import type { Manifest } from './manifest.ts';
-import { granted, rule } from './ovn-certificates.ts';
-import { besideDatabases, onEligibleNodes } from './ovn-placement.ts';
-import { metadataOf, ovnPrograms, priorityClassName, unprivileged } from './ovn-workloads.ts';
-import { inNodeNetwork, linuxNodes, programContainer, pullSecrets } from './programs.ts';
+import { onEligibleNodes } from './ovn-placement.ts';
+import { deployment, granted, metadataOf, ovnPrograms, read, rule } from './ovn-workloads.ts';
+import { programContainer } from './programs.ts';
 import type { BundledOvnSettings, InstallSettings } from './settings.ts';
 
 /** On loopback. */
 export const keeperHealthPort = 9464;
 
-const read = ['get', 'list', 'watch'];
 const onRecord = (verbs: readonly string[]) => ({
   ...rule('', ['configmaps'], verbs),
   resourceNames: [recordRef.name],
@@ -27,13 +25,6 @@ export function keeper(settings: BundledOvnSettings, install: InstallSettings): 
   const container = {
     ...programContainer(name, install),
     args: [`--nodes=${databaseNodes.map((node) => node.name).join(',')}`, `--selector=${databaseSelector}`],
-    readinessProbe: {
-      httpGet: { host: '127.0.0.1', port: keeperHealthPort, path: '/readyz' },
-      periodSeconds: 2,
-      timeoutSeconds: 5,
-    },
-    resources: { requests: { cpu: '5m', memory: '60Mi' } },
-    securityContext: unprivileged,
   };
   return [
     { apiVersion: 'v1', kind: 'ServiceAccount', metadata: metadataOf(ovnPrograms.central) },
@@ -49,31 +40,7 @@ export function keeper(settings: BundledOvnSettings, install: InstallSettings): 
       { ...rule(group, [kinds.NetworkConfig.plural], [...read, 'patch']), resourceNames: [defaultName] },
     ]),
     ...ownLabelOnly(),
-    {
-      apiVersion: 'apps/v1',
-      kind: 'Deployment',
-      metadata,
-      spec: {
-        replicas: 1,
-        selector: { matchLabels: metadata.labels },
-        // A second one could not listen on the same node.
-        strategy: { type: 'Recreate' },
-        template: {
-          metadata: { labels: metadata.labels },
-          spec: {
-            serviceAccountName: name,
-            ...pullSecrets(install),
-            ...inNodeNetwork,
-            priorityClassName,
-            nodeSelector: linuxNodes,
-            affinity: onEligibleNodes(settings),
-            tolerations: besideDatabases,
-            securityContext: { runAsNonRoot: true, runAsUser: 65532, seccompProfile: { type: 'RuntimeDefault' } },
-            containers: [container],
-          },
-        },
-      },
-    },
+    deployment({ name, affinity: onEligibleNodes(settings), container, healthPort: keeperHealthPort }, install),
   ];
 }
 

@@ -1,9 +1,10 @@
-/** What the workloads of the bundled OVN share: names, folders, containers, and the frame of a DaemonSet. */
+/** What the workloads of the bundled OVN share: names, folders, containers, roles, and the frames of a DaemonSet and of a Deployment. */
 import packageFile from '../../package.json' with { type: 'json' };
 import { systemNamespace } from '../../src/api/group.ts';
 import { certificatesComponent, type IdentityName, type trustSecret } from '../ovn/identities.ts';
 import { installationLabels, type Manifest } from './manifest.ts';
-import { componentLabel, containerBasics, inNodeNetwork, onEveryNode, pullSecrets } from './programs.ts';
+import { besideDatabases } from './ovn-placement.ts';
+import { componentLabel, containerBasics, inNodeNetwork, linuxNodes, onEveryNode, pullSecrets } from './programs.ts';
 import type { BundledOvnSettings, InstallSettings } from './settings.ts';
 
 /** The image when the settings name none. */
@@ -37,7 +38,7 @@ export const metadataOf = (name: string) => ({
   labels: { ...installationLabels, [componentLabel]: name },
 });
 
-export const priorityClassName = 'system-node-critical';
+const priorityClassName = 'system-node-critical';
 
 /** For unprivileged containers that write into folders of the node, which SELinux forbids to the usual type. Nodes without SELinux ignore it. */
 export const writesNodeFolders = { seLinuxOptions: { type: 'spc_t' } } as const;
@@ -101,10 +102,12 @@ export const folderVolume = (name: keyof typeof mountPaths, path: string) => ({
 export interface NodeProgram {
   readonly name: string;
   readonly minReadySeconds?: number;
+  readonly rollingUpdate?: { readonly maxUnavailable: number; readonly maxSurge?: number };
   readonly pod: { readonly containers: readonly object[]; readonly [field: string]: unknown };
 }
 
-export function daemonSet({ name, pod, minReadySeconds = 0 }: NodeProgram, install: InstallSettings): Manifest {
+export function daemonSet(program: NodeProgram, install: InstallSettings): Manifest {
+  const { name, pod, minReadySeconds = 0, rollingUpdate = { maxUnavailable: 1 } } = program;
   const metadata = metadataOf(name);
   return {
     apiVersion: 'apps/v1',
@@ -113,11 +116,7 @@ export function daemonSet({ name, pod, minReadySeconds = 0 }: NodeProgram, insta
     spec: {
       selector: { matchLabels: metadata.labels },
       minReadySeconds,
-      // operator/ovn/upgrader.ts replaces the pods of ovn-central, after those of the nodes.
-      updateStrategy:
-        name === ovnPrograms.central
-          ? { type: 'OnDelete' }
-          : { type: 'RollingUpdate', rollingUpdate: { maxUnavailable: 1 } },
+      updateStrategy: { type: 'RollingUpdate', rollingUpdate },
       template: {
         metadata: { labels: metadata.labels },
         spec: {
@@ -132,4 +131,81 @@ export function daemonSet({ name, pod, minReadySeconds = 0 }: NodeProgram, insta
       },
     },
   };
+}
+
+/** What differs between the Deployments. */
+export interface SingleProgram {
+  readonly name: string;
+  readonly affinity: object;
+  readonly container: object;
+  /** On loopback. */
+  readonly healthPort: number;
+}
+
+/** One pod, with the ServiceAccount of its name. */
+export function deployment(
+  { name, affinity, container, healthPort }: SingleProgram,
+  install: InstallSettings,
+): Manifest {
+  const metadata = metadataOf(name);
+  return {
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    metadata,
+    spec: {
+      replicas: 1,
+      selector: { matchLabels: metadata.labels },
+      // A second one could not listen on the same node, and two issuers would replace each other's certificates.
+      strategy: { type: 'Recreate' },
+      template: {
+        metadata: { labels: metadata.labels },
+        spec: {
+          serviceAccountName: name,
+          ...pullSecrets(install),
+          ...inNodeNetwork,
+          priorityClassName,
+          nodeSelector: linuxNodes,
+          affinity,
+          tolerations: besideDatabases,
+          securityContext: { runAsNonRoot: true, runAsUser: 65532, seccompProfile: { type: 'RuntimeDefault' } },
+          containers: [
+            {
+              ...container,
+              readinessProbe: {
+                httpGet: { host: '127.0.0.1', port: healthPort, path: '/readyz' },
+                periodSeconds: 2,
+                timeoutSeconds: 5,
+              },
+              resources: { requests: { cpu: '5m', memory: '60Mi' } },
+              securityContext: unprivileged,
+            },
+          ],
+        },
+      },
+    },
+  };
+}
+
+const rbac = 'rbac.authorization.k8s.io';
+export const rule = (group: string, resources: readonly string[], verbs: readonly string[]) => ({
+  apiGroups: [group],
+  resources,
+  verbs,
+});
+export const read = ['get', 'list', 'watch'];
+
+/** A role of a ServiceAccount, and its binding. */
+export function granted(account: string, kind: 'Role' | 'ClusterRole', rules: readonly object[]): readonly Manifest[] {
+  const own = metadataOf(account);
+  const metadata = kind === 'Role' ? own : { name: `subnetes-${account}`, labels: own.labels };
+  return [
+    { apiVersion: `${rbac}/v1`, kind, metadata, rules },
+    {
+      apiVersion: `${rbac}/v1`,
+      kind: `${kind}Binding`,
+      metadata,
+      roleRef: { apiGroup: rbac, kind, name: metadata.name },
+      subjects: [{ kind: 'ServiceAccount', name: account, namespace: systemNamespace }],
+    },
+  ];
 }

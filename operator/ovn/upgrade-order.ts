@@ -1,6 +1,6 @@
 /**
  * OVN's order of an upgrade: ovn-controller on all nodes first, then the databases and ovn-northd, whose flows an older ovn-controller may not
- * understand. Kubernetes can't order DaemonSets, so ovn-central has the strategy OnDelete, and this decides which of its pods goes. Pure.
+ * understand. Kubernetes can't order DaemonSets, so a rollout of ovn-central replaces no Ready pod by itself, and this decides which goes. Pure.
  */
 
 /** A pod of a DaemonSet. */
@@ -11,7 +11,7 @@ export interface Member {
   readonly isCurrent: boolean;
   readonly isReady: boolean;
   readonly isTerminating: boolean;
-  /** For how long it has been ready, or not ready. */
+  /** For how long it has been ready. */
   readonly seconds: number;
 }
 
@@ -28,18 +28,12 @@ export interface Workload {
 /** The pod to delete, or why none may go yet; `undefined` when all are current. */
 export type Move = { readonly replace: string } | { readonly waitsFor: string } | undefined;
 
-/** A member that is not ready for less may only be electing a leader, or joining. */
-const brokenSeconds = 30;
-
 /** @param first the workloads that go before ovn-central @param down the nodes that are down */
 export function nextMove(central: Workload, first: readonly Workload[], down: ReadonlySet<string>): Move {
   const outdated = central.pods
     .filter(({ isCurrent, isTerminating }) => !isCurrent && !isTerminating)
     .sort((a, b) => a.name.localeCompare(b.name));
   if (outdated[0] === undefined) return undefined;
-  // It serves nobody, and the others may wait for it: the new template may be its cure.
-  const broken = outdated.find(({ isReady, seconds, node }) => !isReady && seconds >= brokenSeconds && !down.has(node));
-  if (broken) return { replace: broken.name };
   for (const set of first) {
     // Helm and kubectl change one DaemonSet after the other.
     if (set.image !== central.image) return { waitsFor: `${set.name} to get the image ${central.image}` };

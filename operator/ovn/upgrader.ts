@@ -14,6 +14,7 @@ import {
   pods,
   podsOf,
   readinessOf,
+  withoutSuccessors,
 } from './workloads.ts';
 
 /** On the userspace datapath, a member is cut off while the Open vSwitch of its node is replaced. */
@@ -62,7 +63,8 @@ export class Upgrader {
   async #move(): Promise<void> {
     const { client, nodes, log } = this.#options;
     const [set] = this.#central.objects();
-    if (set?.spec.updateStrategy?.type !== 'OnDelete') return;
+    // Kubernetes replaces the pods of an earlier release's DaemonSet by itself.
+    if (set?.spec.updateStrategy?.rollingUpdate?.maxUnavailable !== 0) return;
     const { updatedNumberScheduled = 0, desiredNumberScheduled = 0 } = set.status ?? {};
     if (updatedNumberScheduled >= desiredNumberScheduled) return;
     // Pods become available by time, and without a change of this DaemonSet.
@@ -91,7 +93,7 @@ export class Upgrader {
     const hash = await currentHash(client, metadata);
     if (hash === undefined || status?.observedGeneration !== metadata.generation) return undefined;
     const { desiredNumberScheduled: wanted = 0, updatedNumberScheduled: updated = 0 } = status ?? {};
-    const listed = wanted - updated > excused ? [] : await podsOf(client, name);
+    const listed = wanted - updated > excused ? [] : withoutSuccessors(await podsOf(client, name));
     const { minReadySeconds = 0, template } = spec;
     const image = template.spec.containers[0]?.image ?? '';
     return { name, image, wanted, minReadySeconds, pods: listed.map((pod) => memberOf(pod, hash)) };

@@ -16,8 +16,21 @@ interface Conditions {
   }[];
 }
 
-interface PodSpec {
+/** Where a pod of a DaemonSet is, or the one node on which it may be. */
+export interface Placement {
   readonly nodeName?: string;
+  readonly affinity?: {
+    readonly nodeAffinity?: {
+      readonly requiredDuringSchedulingIgnoredDuringExecution?: {
+        readonly nodeSelectorTerms: readonly {
+          readonly matchFields?: readonly { readonly values: readonly string[] }[];
+        }[];
+      };
+    };
+  };
+}
+
+interface PodSpec extends Placement {
   readonly containers: readonly { readonly name: string; readonly image: string }[];
 }
 
@@ -33,7 +46,7 @@ export interface Node extends KubeObject {
 export interface DaemonSet extends KubeObject {
   readonly spec: {
     readonly minReadySeconds?: number;
-    readonly updateStrategy?: { readonly type: string };
+    readonly updateStrategy?: { readonly rollingUpdate?: { readonly maxUnavailable?: number | string } };
     readonly template: { readonly spec: PodSpec };
   };
   readonly status?: {
@@ -49,6 +62,15 @@ const ofComponent = (name: string) => ({ namespace: systemNamespace, labelSelect
 
 export const podsOf = async (client: KubeClient, name: string): Promise<readonly Pod[]> =>
   (await client.list<Pod>(pods, ofComponent(name))).items;
+
+/** The pods of one DaemonSet, without those that wait for the place of another, as the new pods of ovn-central do in a rollout. */
+export function withoutSuccessors<T extends { readonly spec: Placement }>(all: readonly T[]): readonly T[] {
+  const taken = new Set(all.flatMap(({ spec }) => spec.nodeName ?? []));
+  return all.filter(({ spec: { nodeName, affinity } }) => {
+    const [term] = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
+    return nodeName !== undefined || !taken.has(term?.matchFields?.[0]?.values[0] ?? '');
+  });
+}
 
 /** The label of a pod that names the template from which its DaemonSet made it. */
 export const hashLabel = 'controller-revision-hash';

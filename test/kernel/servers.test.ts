@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { run } from '../../tools/command.ts';
 import type { Bed } from '../bed/bed.ts';
 import { systemNamespace } from '../bed/bed-kubernetes.ts';
-import { bundledImages, rolledOut } from '../bed/bundled.ts';
+import { bundledImages } from '../bed/bundled.ts';
 import { distribution } from '../bed/distribution.ts';
 import { builtRelease } from '../bed/release.ts';
 import { runSubnetes } from '../bed/subnetes.ts';
@@ -134,9 +134,7 @@ describe('Subnetes on servers', function () {
       for (const name of (await bed.kubectl('-n', systemNamespace, 'get', 'daemonset,deployment', '-o', 'name'))
         .trim()
         .split('\n'))
-        if (!name.endsWith('/ovn-central'))
-          await bed.kubectl('-n', systemNamespace, 'rollout', 'status', name, '--timeout=140s');
-      await eventually('the databases are replaced', 140, () => rolledOut(bed, 'ovn-central'));
+        await bed.kubectl('-n', systemNamespace, 'rollout', 'status', name, '--timeout=140s');
       await works(30);
     });
     assert.deepEqual(lost, []);

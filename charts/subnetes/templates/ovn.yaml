@@ -628,7 +628,10 @@ spec:
       app.kubernetes.io/component: ovn-central
   minReadySeconds: 5
   updateStrategy:
-    type: OnDelete
+    type: RollingUpdate
+    rollingUpdate:
+      maxUnavailable: 0
+      maxSurge: 1
   template:
     metadata:
       labels:
@@ -663,6 +666,12 @@ spec:
               - matchExpressions:
                   - key: subnetes.io.node-restriction.kubernetes.io/databases
                     operator: Exists
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: ovn-central
+              topologyKey: kubernetes.io/hostname
       securityContext:
         seLinuxOptions:
           type: spc_t
@@ -1767,7 +1776,10 @@ spec:
       app.kubernetes.io/component: ovn-central
   minReadySeconds: 5
   updateStrategy:
-    type: OnDelete
+    type: RollingUpdate
+    rollingUpdate:
+      maxUnavailable: 0
+      maxSurge: 1
   template:
     metadata:
       labels:
@@ -1802,6 +1814,12 @@ spec:
               - matchExpressions:
                   - key: subnetes.io.node-restriction.kubernetes.io/databases
                     operator: Exists
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: ovn-central
+              topologyKey: kubernetes.io/hostname
       securityContext:
         seLinuxOptions:
           type: spc_t

@@ -5,7 +5,7 @@ import type { Manifest } from '../../install/manifest.ts';
 import { ovnPrograms } from '../../install/ovn.ts';
 import { componentLabel } from '../../install/programs.ts';
 import { readRecord } from '../../ovn/databases/record.ts';
-import { currentHash, hashLabel } from '../../ovn/workloads.ts';
+import { currentHash, hashLabel, withoutSuccessors } from '../../ovn/workloads.ts';
 import { type Api, resourceOf, unlessMissing } from '../cluster/api.ts';
 import { activitiesOf, databaseRecord } from '../cluster/bundled-databases.ts';
 import { type NodeObject, nodes } from '../cluster/cluster-facts.ts';
@@ -101,7 +101,8 @@ export class Rollouts {
     const down = new Set(nodeList.filter(isDown).map(({ metadata }) => metadata.name));
     const isOnDownNode = ({ spec }: PodState): boolean => down.has(spec.nodeName ?? '');
     const isExcused = (pod: PodState): boolean => isOnDownNode(pod) && this.#excused.has(pod.spec.nodeName ?? '');
-    const podsOf = (program: string) => all.filter(({ metadata }) => metadata.labels?.[componentLabel] === program);
+    const podsOf = (program: string) =>
+      withoutSuccessors(all.filter(({ metadata }) => metadata.labels?.[componentLabel] === program));
     const stranded = podsOf(name).filter(isExcused);
     const others = podsOf(name).filter((pod) => !isExcused(pod));
     if (workload.kind === 'Deployment') await releaseStranded(api, workload, stranded);

@@ -1,6 +1,7 @@
 // Which pod of ovn-central may be replaced, and when.
 import assert from 'node:assert/strict';
 import { type Member, nextMove, type Workload } from '../../../operator/ovn/upgrade-order.ts';
+import { type Placement, withoutSuccessors } from '../../../operator/ovn/workloads.ts';
 
 const old = { isCurrent: false };
 
@@ -53,10 +54,18 @@ describe('the order of an upgrade of the bundled OVN', () => {
     assert.deepEqual(move([old, old, lost], done, 'n3'), { waitsFor: 'the pod of central on node n3' });
   });
 
-  it('replaces an outdated member that is broken at once, but not one that elects a leader', () => {
-    const stuck = set('nodes', old);
-    assert.deepEqual(move([old, { ...old, isReady: false }], stuck), { replace: 'central-n2' });
-    const electing = { ...old, isReady: false, seconds: 8 };
-    assert.deepEqual(move([old, electing]), { waitsFor: 'the pod of central on node n2' });
+  it('replaces no member while another one elects a leader', () => {
+    assert.deepEqual(move([old, { ...old, isReady: false }]), { waitsFor: 'the pod of central on node n2' });
+  });
+
+  it('does not count a new pod that waits for the place of an old one, but one that waits for a free node', () => {
+    const waitsFor = (node: string): { readonly spec: Placement } => {
+      const nodeSelectorTerms = [{ matchFields: [{ values: [node] }] }];
+      return {
+        spec: { affinity: { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms } } } },
+      };
+    };
+    const running = { spec: { ...waitsFor('n1').spec, nodeName: 'n1' } };
+    assert.deepEqual(withoutSuccessors([waitsFor('n1'), running, waitsFor('n2')]), [running, waitsFor('n2')]);
   });
 });
