@@ -64,6 +64,7 @@ conformance: setup build ## run upstream's tests of sig-network and ClusterNetwo
 
 endurance: setup build ## what a real cluster survives under traffic, an upgrade and the way back included, and that scaling leaves nothing; SURVIVAL_SECONDS=600 ROUNDS=20 PODS=100 is the whole proof
 	@FUZZ_RUNS=20000 node_modules/.bin/mocha 'test/endurance/*.test.ts' 'test/fuzz/*.test.ts'
+	@OVN_ROLE=1 node_modules/.bin/mocha $(patsubst %,test/e2e/%.test.ts,gateway gateway-move mirror multicast physical-pods virtual-ips virtual-machines)
 
 demo: ## bring up a Kubernetes cluster of three nodes, apply the examples, show what reaches what; it stays up until make demo-down
 	@sh tools/demo/needs.sh

@@ -6,6 +6,7 @@ import { run } from '../../tools/command.ts';
 import type { OvnRoot } from '../../tools/ovn-root.ts';
 import type { BedLedger } from './bed-ledger.ts';
 import type { CertificateAuthority, CertificateFiles } from './certificates.ts';
+import { hasRole, roleFlag } from './chassis-role.ts';
 import { Daemon } from './processes.ts';
 
 /** Where one of the two databases is served. Endpoints are written as OVSDB clients take them. */
@@ -188,14 +189,15 @@ export class Central {
       certificate === undefined
         ? []
         : [`--private-key=${certificate.key}`, `--certificate=${certificate.cert}`, `--ca-cert=${certificate.ca}`];
-    return [
-      ...['ovsdb-server', database, `--remote=punix:${join(this.#directory, `${stem}.sock`)}`],
-      ...[
-        `--remote=${scheme}:${port}:${centralAddress.ipv4}`,
-        `--remote=${scheme}:${port}:[${centralAddress.ipv6}]`,
-        ...tls,
-      ],
-      ...[`--unixctl=${join(this.#directory, `${stem}.ctl`)}`],
+    const remotes = [
+      `punix:${join(this.#directory, `${stem}.sock`)}`,
+      `${scheme}:${port}:${centralAddress.ipv4}`,
+      `${scheme}:${port}:[${centralAddress.ipv6}]`,
     ];
+    const served =
+      hasRole && name === 'southbound'
+        ? [await roleFlag(database, remotes)]
+        : [database, ...remotes.map((remote) => `--remote=${remote}`)];
+    return ['ovsdb-server', ...served, ...tls, `--unixctl=${join(this.#directory, `${stem}.ctl`)}`];
   }
 }

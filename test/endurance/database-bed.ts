@@ -3,9 +3,10 @@ import assert from 'node:assert/strict';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Status } from '../../operator/cli/commands/status.ts';
-import { both, databases, isSettled } from '../../operator/ovn/databases/plan.ts';
+import { controlOf, listeners } from '../../operator/ovn/databases/listeners.ts';
+import { type Both, both, type Database, databases, isSettled } from '../../operator/ovn/databases/plan.ts';
 import { type DatabaseRecord, readRecord, recordRef } from '../../operator/ovn/databases/record.ts';
-import { bundledImages } from '../bed/bundled.ts';
+import { bundledImages, inOvn } from '../bed/bundled.ts';
 import { Cluster, type RunningPod } from '../bed/cluster.ts';
 import { kernelDatapath } from '../bed/datapath.ts';
 import { removePlugins } from '../bed/installed.ts';
@@ -59,11 +60,17 @@ export class DatabaseBed {
     return both((database) => plans?.[database].cluster);
   }
 
+  /** The ids of the clusters that a node's servers are in. */
+  async clusterIdsOn(node: string): Promise<Both<string>> {
+    const ask = async (database: Database): Promise<string> => {
+      const command = ['ovs-appctl', '-t', controlOf(database), 'cluster/cid', listeners[database].name];
+      return (await inOvn(this.cluster.bed, 'ovn-central', node, database, ...command)).trim();
+    };
+    return { northbound: await ask('northbound'), southbound: await ask('southbound') };
+  }
+
   /** Waits until the keeper says something of both databases. */
-  async until(
-    what: string,
-    holds: (record: DatabaseRecord, database: (typeof databases)[number]) => boolean | undefined,
-  ): Promise<void> {
+  async until(what: string, holds: (record: DatabaseRecord, database: Database) => boolean | undefined): Promise<void> {
     await eventually(what, 150, async () => {
       const record = await this.record();
       return databases.every((database) => holds(record, database));
@@ -87,6 +94,9 @@ export class DatabaseBed {
 
   /** `subnetes status` is content, and names these members. */
   async assertStatus(...names: readonly string[]): Promise<void> {
+    // If it takes long, this says why.
+    const first = await runSubnetes(this.cluster.bed.kube.kubeconfig, ['status']);
+    if (first.code !== 0) console.log(first.stdout + first.stderr);
     const { database } = JSON.parse(await this.subnetes('status', '--wait', '--timeout', '4m', '-o', 'json')) as Status;
     for (const name of databases) assert.deepEqual(database.clusters?.[name].members, names);
   }
@@ -112,10 +122,10 @@ export class DatabaseBed {
     return longestGap;
   }
 
-  /** A new pod on n1 gets a network, and reaches the one on n2. */
-  async assertNewPod(seconds: number): Promise<void> {
+  /** A new pod gets a network, and reaches the one on n2. */
+  async assertNewPod(seconds: number, node = 'n1'): Promise<void> {
     const name = `new-${++this.#pods}`;
-    await this.cluster.createPod(name, { node: 'n1' });
+    await this.cluster.createPod(name, { node });
     const pod = await this.cluster.pod(name, 'default', seconds);
     const address = (await this.cluster.pod('b', 'default', seconds)).ipv4!;
     await assertReaches(pod.from, address, address, 60);
@@ -127,6 +137,14 @@ export class DatabaseBed {
     await Promise.all(nodes.map((node) => node.powerOff()));
     for (const { directory } of nodes) await rm(join(directory, 'disk/var/lib/subnetes'), { recursive: true });
     await this.cluster.kubectl('delete', 'nodes', ...names);
+  }
+
+  /** A machine with a new name joins the node group. */
+  async addNode(): Promise<string> {
+    const { name, binDirectory } = await this.cluster.bed.addNode();
+    await rm(join(binDirectory, 'subnetes'), { force: true });
+    await this.cluster.kubectl('label', `node/${name}`, 'pool=system');
+    return name;
   }
 
   /** Switches machines on, each with a new address. */

@@ -1,15 +1,10 @@
 // The bundled databases follow real nodes. docs/operations.md has the times that this prints.
 import assert from 'node:assert/strict';
-import { rm } from 'node:fs/promises';
-import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { controlOf, listeners } from '../../operator/ovn/databases/listeners.ts';
-import { both, type Database, databases } from '../../operator/ovn/databases/plan.ts';
-import { run } from '../../tools/command.ts';
-import { bundledImages, inOvn } from '../bed/bundled.ts';
-import { Cluster } from '../bed/cluster.ts';
-import { builtRelease } from '../bed/release.ts';
-import { DatabaseBed, datapathFlags, secondsSince } from './database-bed.ts';
+import { inOvn } from '../bed/bundled.ts';
+import { eventually } from '../packets/traffic.ts';
+import { DatabaseBed, secondsSince } from './database-bed.ts';
+import { installLastRelease, nodesForUpgrade } from './last-release.ts';
 
 /** Tests that share a cluster. */
 function scenario(title: string, up: () => Promise<DatabaseBed>, tests: (bed: () => DatabaseBed) => void): void {
@@ -26,38 +21,9 @@ function scenario(title: string, up: () => Promise<DatabaseBed>, tests: (bed: ()
   });
 }
 
-/** The id of the cluster that a node's server is in. */
-const clusterOf = async ({ cluster }: DatabaseBed, node: string, database: Database): Promise<string> =>
-  (
-    await inOvn(
-      cluster.bed,
-      'ovn-central',
-      node,
-      database,
-      'ovs-appctl',
-      '-t',
-      controlOf(database),
-      'cluster/cid',
-      listeners[database].name,
-    )
-  ).trim();
-
 async function lastRelease(): Promise<DatabaseBed> {
-  const dist = join(await builtRelease(2, console.log), 'dist');
-  const earlier = ['subnetes', 'subnetes-ovn'].map((name) => async () => ({
-    name: `${name}:0.1.0`,
-    archive: join(dist, `${name}-image.tar`),
-  }));
-  const cluster = await Cluster.bare({
-    kubelets: true,
-    openVSwitch: false,
-    nodes: 3,
-    preloaded: [...earlier, ...bundledImages],
-  });
-  // That release needs the plugin loopback, which stays.
-  for (const { binDirectory } of cluster.bed.nodes) await rm(join(binDirectory, 'subnetes'), { force: true });
-  const env = { KUBECONFIG: cluster.bed.kube.kubeconfig };
-  await run(process.execPath, [join(dist, 'cli/subnetes.js'), 'install', ...datapathFlags], { env, timeout: 600_000 });
+  const cluster = await nodesForUpgrade(3);
+  await installLastRelease(cluster);
   return new DatabaseBed(cluster);
 }
 
@@ -66,13 +32,10 @@ scenario('of commit 08fcdc4', lastRelease, (the) => {
 
   it('are taken over in place', async () => {
     const bed = the();
-    const ids = await Promise.all(databases.map((database) => clusterOf(bed, 'n1', database)));
+    const ids = await bed.clusterIdsOn('n1');
     await bed.subnetes('install');
     await bed.assertStatus(...all);
-    assert.deepEqual(
-      await bed.clusterIds(),
-      both((database) => ids[databases.indexOf(database)]),
-    );
+    assert.deepEqual(await bed.clusterIds(), ids);
     await bed.assertStillTalking();
   });
 
@@ -96,6 +59,21 @@ scenario(
   'in a node group',
   () => DatabaseBed.install(5),
   (the) => {
+    for (const database of ['southbound', 'northbound'] as const)
+      it(`serve new pods when the ${database} leader falls silent and its Node stays`, async () => {
+        const bed = the();
+        await bed.membersAre(...pool);
+        await bed.until('there are leaders', ({ summaries }, each) => summaries?.[each].leader !== undefined);
+        const node = bed.cluster.bed.node((await bed.record()).summaries![database].leader!);
+        const started = performance.now();
+        await node.setUnderlay('down');
+        await bed.assertNewPod(45);
+        console.log(`      a new pod has a network after ${secondsSince(started)} s`);
+        await node.setUnderlay('up');
+        await bed.assertStatus(...pool);
+        console.log(`      whole after ${secondsSince(started)} s; longest pause ${await bed.assertStillTalking()} ms`);
+      });
+
     for (const name of pool)
       it(`stay one cluster when ${name} is replaced`, async () => {
         const bed = the();
@@ -142,6 +120,67 @@ scenario(
 );
 
 scenario(
+  'in a node group whose new machines have new names',
+  () => DatabaseBed.install(5),
+  (the) => {
+    const members = [...pool];
+
+    /** As Cluster API does it: the new machine joins, then the old one is drained and goes, without a look at the databases. */
+    async function roll(bed: DatabaseBed, old: string): Promise<string> {
+      const name = await bed.addNode();
+      await bed.cluster.wait(`node/${name}`, 'condition=Ready', 120);
+      await bed.cluster.kubectl(
+        'drain',
+        old,
+        '--ignore-daemonsets',
+        '--delete-emptydir-data',
+        '--force',
+        '--timeout=90s',
+      );
+      await bed.destroy(old);
+      return name;
+    }
+
+    /** As a group without spare machines does it, and without a warning. */
+    async function swap(bed: DatabaseBed, old: string): Promise<string> {
+      await bed.destroy(old);
+      return bed.addNode();
+    }
+
+    for (const [old, how, replace] of [
+      ['n3', 'after its successor has come', roll],
+      ['n4', 'before its successor comes', swap],
+      ['n5', 'after its successor has come', roll],
+    ] as const)
+      it(`stay one cluster when ${old} goes ${how}`, async () => {
+        const bed = the();
+        const ids = await bed.clusterIds();
+        members.shift();
+        members.push(await replace(bed, old));
+        const started = performance.now();
+        await bed.assertNewPod(60);
+        console.log(`      a new pod has a network after ${secondsSince(started)} s`);
+        await bed.membersAre(...members);
+        console.log(
+          `      three members after ${secondsSince(started)} s; longest pause ${await bed.assertStillTalking()} ms`,
+        );
+        assert.deepEqual(await bed.clusterIds(), ids);
+      });
+
+    it('serve pods on the new nodes, and forget the old ones', async () => {
+      const bed = the();
+      await bed.assertNewPod(60, members.at(-1));
+      const started = performance.now();
+      await bed.assertStatus(...members);
+      console.log(`      the status is content after ${secondsSince(started)} s`);
+      const list = ['ovn-sbctl', '--no-leader-only', '--bare', '--columns=name', 'list', 'Chassis'];
+      const chassis = () => inOvn(bed.cluster.bed, 'ovn-central', members[0]!, 'southbound', ...list);
+      await eventually('the old chassis are gone', 120, async () => !/n[345]/.test(await chassis()));
+    });
+  },
+);
+
+scenario(
   'with a member cut off',
   () => DatabaseBed.install(3),
   (the) => {
@@ -159,7 +198,7 @@ scenario(
         `      a member again after ${secondsSince(started)} s; longest pause ${await bed.assertStillTalking()} ms`,
       );
       assert.deepEqual(await bed.clusterIds(), ids);
-      for (const database of databases) assert.equal(await clusterOf(bed, 'n3', database), ids[database]);
+      assert.deepEqual(await bed.clusterIdsOn('n3'), ids);
     });
   },
 );

@@ -79,9 +79,14 @@ describe('subnetes install in trouble', function () {
     const said = await install(0, { image: { pullPolicy: 'Never' } }, '--timeout', '2m');
     assert.match(said, /test pods ran on node n1, and reached each other/);
     assert.match(said, /not waited for, because down: node n2/);
+    const programs = 'agent controller openvswitch ovn-central ovn-certificates ovn-controller ovn-keeper'.split(' ');
     const policies = 'jsonpath={.items[*].spec.containers[0].imagePullPolicy}';
     const onNode = ['-n', 'subnetes-system', '--field-selector', 'spec.nodeName=n1'];
-    assert.equal(await cluster.kubectl('get', 'pods', ...onNode, '-o', policies), Array(6).fill('Never').join(' '));
+    const found = await cluster.kubectl('get', 'pods', ...onNode, '-o', policies);
+    assert.deepEqual(
+      found.split(' '),
+      programs.map(() => 'Never'),
+    );
     await cluster.kubectl('drain', 'n1', '--ignore-daemonsets', '--delete-emptydir-data', '--timeout=60s');
   });
 });

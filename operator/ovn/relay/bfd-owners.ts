@@ -2,8 +2,10 @@
  * The role `ovn-controller` lets only the chassis in `BFD.chassis_name` report a session's status. ovn-northd (24.03 to 26.03) leaves that column
  * empty for the port of a Gateway, so no next hop would ever be up. This names the chassis that has claimed the port.
  */
-import type { Operation } from '../../../src/ovsdb/index.ts';
-import type { BFDRow } from '../../../src/southbound/tables.ts';
+import { KeyedQueue } from '../../../src/kube/keyed-queue.ts';
+import type { Log } from '../../../src/log.ts';
+import type { Operation, OvsdbClient } from '../../../src/ovsdb/index.ts';
+import type { BFDRow, SouthboundTables } from '../../../src/southbound/tables.ts';
 
 /** A row of `BFD`, as far as it is read. */
 export type Session = Pick<BFDRow, '_uuid' | 'logical_port' | 'chassis_name' | 'status' | 'src_port'>;
@@ -34,4 +36,31 @@ export function ownerOperations(
     while (taken.has(free)) free--;
     return [{ op: 'update', table: 'BFD', where, row: { chassis_name: owner, src_port: free-- } }];
   });
+}
+
+/** What {@link keepBfdOwners} reads. */
+export const ownerTables = {
+  BFD: ['logical_port', 'chassis_name', 'status', 'src_port'],
+  Chassis: ['name'],
+  Port_Binding: {
+    columns: ['logical_port', 'chassis'],
+    indexes: ['logical_port'],
+    where: [['type', '==', 'chassisredirect']],
+  },
+} as const;
+
+/** Names the owners through a client without the role, for as long as that runs. */
+export function keepBfdOwners(member: OvsdbClient<SouthboundTables>, log: Log): void {
+  const { replica } = member;
+  const claimant = (port: string): string | undefined => {
+    const [binding] = replica.table('Port_Binding').find('logical_port', `cr-${port}`);
+    return binding?.chassis === undefined ? undefined : replica.table('Chassis').get(binding.chassis)?.name;
+  };
+  const work = async (): Promise<void> => {
+    const operations = member.connected ? ownerOperations([...replica.table('BFD').rows()], claimant) : [];
+    if (operations.length > 0) await member.transact(operations);
+  };
+  const queue = new KeyedQueue({ name: 'owners of BFD sessions', work, log });
+  replica.on('changes', () => queue.add(''));
+  member.on('synced', () => queue.add(''));
 }

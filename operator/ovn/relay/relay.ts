@@ -5,13 +5,12 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { KeyedQueue } from '../../../src/kube/keyed-queue.ts';
 import type { Log } from '../../../src/log.ts';
 import { hostPort } from '../../../src/net/text.ts';
 import { OvsdbClient } from '../../../src/ovsdb/index.ts';
 import { type SouthboundTables, southboundDatabase } from '../../../src/southbound/tables.ts';
 import { southboundPorts } from '../identities.ts';
-import { ownerOperations } from './bfd-owners.ts';
+import { keepBfdOwners, ownerTables } from './bfd-owners.ts';
 
 const certificates = '/etc/ovn-certificates';
 /** The container's own folder; the readiness probe asks at `relay.sock`. */
@@ -74,32 +73,9 @@ function memberClient(address: string, log: Log): OvsdbClient<SouthboundTables> 
     database: southboundDatabase,
     endpoints: [`ssl:${hostPort(address, southboundPorts.member)}`],
     tls: async () => ({ ca: await read('ca.crt'), cert: await read('tls.crt'), key: await read('tls.key') }),
-    tables: {
-      BFD: ['logical_port', 'chassis_name', 'status', 'src_port'],
-      Chassis: ['name'],
-      Port_Binding: {
-        columns: ['logical_port', 'chassis'],
-        indexes: ['logical_port'],
-        where: [['type', '==', 'chassisredirect']],
-      },
-    },
+    tables: ownerTables,
     leaderOnly: false,
     backoff: { minMs: 100, maxMs: 1_000 },
     log,
   });
-}
-
-function keepBfdOwners(member: OvsdbClient<SouthboundTables>, log: Log): void {
-  const { replica } = member;
-  const claimant = (port: string): string | undefined => {
-    const [binding] = replica.table('Port_Binding').find('logical_port', `cr-${port}`);
-    return binding?.chassis === undefined ? undefined : replica.table('Chassis').get(binding.chassis)?.name;
-  };
-  const work = async (): Promise<void> => {
-    const operations = member.connected ? ownerOperations([...replica.table('BFD').rows()], claimant) : [];
-    if (operations.length > 0) await member.transact(operations);
-  };
-  const queue = new KeyedQueue({ name: 'owners of BFD sessions', work, log });
-  replica.on('changes', () => queue.add(''));
-  member.on('synced', () => queue.add(''));
 }

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { createAuthorities } from '../../../operator/ovn/issue.ts';
 import { run } from '../../../tools/command.ts';
 import { chassisPair, OvnImageNode } from '../../bed/ovn-image-node.ts';
 import type { Daemon } from '../../bed/processes.ts';
@@ -142,6 +143,51 @@ describe("a node's certificate at the bundled databases", function () {
       { op: 'insert', table: 'FDB', row: { mac: '02:00:00:00:00:03', dp_key: 1, port_key: 1, timestamp: 1 } },
     ])
       assert.equal(await write('n1', operation), 'ok', JSON.stringify(operation));
+  });
+
+  it('refreshes and deletes what it has learnt, and changes only its own multicast groups', async () => {
+    const group = { address: '239.0.0.2' };
+    const ports = ['uuid', await column('_uuid', 'Port_Binding', 'logical_port=pod')];
+    const datapath = ['uuid', await column('datapath', 'Port_Binding', 'logical_port=pod')];
+    const chassis = ['uuid', await column('_uuid', 'Chassis', 'name=n1')];
+    const key = Number(await column('tunnel_key', 'Datapath_Binding'));
+    // ovn-northd deletes rows that it finds stale, so each lives for one transaction.
+    for (const [table, where, more, change] of [
+      [
+        'MAC_Binding',
+        { ip: '10.1.0.2' },
+        { logical_port: 'pod', datapath },
+        { mac: '02:00:00:00:00:04', timestamp: 2 },
+      ],
+      ['FDB', { mac: '02:00:00:00:00:05' }, { dp_key: key, port_key: 1 }, { port_key: 2, timestamp: 2 }],
+      ['IGMP_Group', group, { chassis, chassis_name: 'n1', datapath }, { ports, protocol: 'IGMPv3' }],
+    ] as const) {
+      const changing = update(table, where, change);
+      const life = [
+        { op: 'insert', table, row: { ...where, ...more } },
+        changing,
+        { op: 'delete', table, where: changing.where },
+      ];
+      assert.equal(await write('n1', ...life), 'ok', table);
+      assert.equal(await write('n2', ...life), table === 'IGMP_Group' ? 'permission error' : 'ok', table);
+    }
+  });
+
+  it('changes the address and the kind of its tunnels, as encryption and the NetworkConfig may ask', async () => {
+    const encap = { type: 'vxlan', ip: 'fd00::1', chassis_name: long };
+    const change = { encaps: ['named-uuid', 'e'], other_config: ['map', [['ovn-bridge-mappings', 'a:br-a']]] };
+    const insertion = { op: 'insert', table: 'Encap', 'uuid-name': 'e', row: encap };
+    assert.equal(await write(long, insertion, update('Chassis', { name: long }, change)), 'ok');
+  });
+
+  it('stays good when its chassis is deleted, and not when it is of other authorities', async () => {
+    await words(`ovn-sbctl chassis-del ${long}`);
+    assert.equal(await write(long, ...registration(long, '10.0.0.3')), 'ok');
+    const { certificate, key } = await chassisPair(await createAuthorities(), 'n1');
+    await writeFile(join(node.root, 'tmp/replaced.pem'), certificate + key);
+    const change = update('Chassis_Private', { name: 'n1' }, { nb_cfg: 9 });
+    await assert.rejects(write('replaced', change), /ovsdb-client/);
+    assert.equal(await column('nb_cfg', 'Chassis_Private', 'name=n1'), '7');
   });
 
   it("reports a Gateway's BFD session only while its chassis carries the Gateway", async () => {
