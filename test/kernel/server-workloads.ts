@@ -19,9 +19,9 @@ const pods = [
   { name: 'tenant', namespace: 'private', node: 'n1' },
 ] as const;
 
-/** Cluster DNS, pods on both nodes, a Service with a NodePort, a policy, and a private Vpc. */
-export function workloads({ images }: Bed): readonly unknown[] {
-  const sets = pods.map(({ name, namespace, node }) => ({
+/** The StatefulSets of some of these pods. */
+export function statefulSets({ images }: Bed, count: number = pods.length): readonly unknown[] {
+  return pods.slice(0, count).map(({ name, namespace, node }) => ({
     apiVersion: 'apps/v1',
     kind: 'StatefulSet',
     metadata: { name, namespace },
@@ -37,11 +37,15 @@ export function workloads({ images }: Bed): readonly unknown[] {
       },
     },
   }));
+}
+
+/** Cluster DNS, pods on both nodes, a Service with a NodePort, a policy, and a private Vpc. */
+export function workloads(bed: Bed): readonly unknown[] {
   return [
     { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'private' } },
     vpc('private'),
     subnet('private', 'private', ['10.7.0.0/24'], namespaceNamed('private')),
-    ...clusterDns(images.agnhost),
+    ...clusterDns(bed.images.agnhost),
     service('web', 'default', [{ port: 80, targetPort: 8080, nodePort }], {
       type: 'NodePort',
       selector: { app: 'web' },
@@ -50,7 +54,7 @@ export function workloads({ images }: Bed): readonly unknown[] {
       podSelector: { matchLabels: { app: 'guarded' } },
       ingress: [{ from: [{ podSelector: { matchLabels: { app: 'web' } } }] }],
     }),
-    ...sets,
+    ...statefulSets(bed),
   ];
 }
 

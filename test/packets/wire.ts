@@ -31,10 +31,11 @@ export class Wire {
     this.#lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
   }
 
-  /** When this resolves, no later frame is missed. */
-  static async start({ underlay, nodes }: Bed): Promise<Wire> {
+  /** When this resolves, no later frame is missed. @param servers the addresses of nodes that are guests */
+  static async start({ underlay, nodes }: Bed, servers: readonly string[] = []): Promise<Wire> {
     const program = ['/usr/bin/python3', '-S', fileURLToPath(new URL('wire.py', import.meta.url)), marker];
-    const [file, ...args] = inNetns(underlay, [...program, ...nodes.flatMap(({ address }) => Object.values(address))]);
+    const addresses = [...nodes.flatMap(({ address }) => Object.values(address)), ...servers];
+    const [file, ...args] = inNetns(underlay, [...program, ...addresses]);
     const wire = new Wire(spawn(file, args, { env: { PATH: searchPath }, stdio: ['pipe', 'pipe', 'inherit'] }));
     assert.equal((await wire.#lines.next()).value, 'ready');
     return wire;
