@@ -17,27 +17,43 @@ import { Watchers } from './watchers.ts';
 const here = (name: string): string => fileURLToPath(new URL(name, import.meta.url));
 
 /** This item. */
-export const encryption = async (): Promise<readonly Finding[]> => [await throughput(), ...(await keyChanges())];
+export const encryption = async (): Promise<readonly Finding[]> => [...(await throughput()), ...(await keyChanges())];
 
-async function throughput(): Promise<Finding> {
+type Baseline = 'plain' | 'geneve';
+
+async function throughput(): Promise<readonly Finding[]> {
   const node = [process.execPath, '--import', 'tsx'] as const;
   const args = [...node.slice(1), here('../guest/run.ts'), ...node, here('encryption-worker.ts')];
   const { stdout } = await run(node[0], args, { env: { PATIENCE: '3' }, timeout: 600_000 });
-  const rounds = JSON.parse(/^\[\{.*$/m.exec(stdout)?.[0] ?? '') as { ours: number; plain: number }[];
-  const { ours, plain } = rounds.toSorted((a, b) => a.ours / a.plain - b.ours / b.plain)[rounds.length >> 1]!;
+  const rounds = JSON.parse(/^\[\{.*$/m.exec(stdout)?.[0] ?? '') as Record<'ours' | Baseline, number>[];
   step(`Mbit/s of the rounds: ${JSON.stringify(rounds)}`);
-  const ratios = rounds.map((each) => (each.ours / each.plain).toFixed(2));
-  return {
-    item: 'encryption',
-    versions: { ...(await ovsdbVersions()), 'User-Mode Linux': (await guestKernel(console.log)).release },
-    sizes: { ENCRYPTION_ROUNDS: rounds.length, ENCRYPTION_SECONDS: size('ENCRYPTION_SECONDS', 3) },
-    what: 'TCP between pods of two nodes',
-    value: ours,
-    unit: 'Mbit/s',
-    ceiling: { what: 'plain WireGuard between the same nodes', value: plain },
-    goal: { of: 'ratio', atLeast: 0.85 },
-    note: `Ratios of the rounds: ${ratios.join(', ')}. Both nodes share the one core of a guest, whose cipher uses no vector instructions.`,
+  const versions = { ...(await ovsdbVersions()), 'User-Mode Linux': (await guestKernel(console.log)).release };
+  const beside = (baseline: Baseline, what: string, note: string) => {
+    const ratioOf = (round: (typeof rounds)[number]): number => round.ours / round[baseline];
+    const middle = rounds.toSorted((a, b) => ratioOf(a) - ratioOf(b))[rounds.length >> 1]!;
+    return {
+      item: 'encryption',
+      versions,
+      sizes: { ENCRYPTION_ROUNDS: rounds.length, ENCRYPTION_SECONDS: size('ENCRYPTION_SECONDS', 3) },
+      value: middle.ours,
+      unit: 'Mbit/s',
+      ceiling: { what, value: middle[baseline] },
+      note: `Ratios of the rounds: ${rounds.map((round) => ratioOf(round).toFixed(2)).join(', ')}. ${note}`,
+    } as const;
   };
+  const oneCore = 'Both nodes share the one core of a guest, whose cipher uses no vector instructions.';
+  const segments = 'Linux splits large tunnel packets before they reach WireGuard, with or without Subnetes.';
+  return [
+    {
+      ...beside('plain', 'plain WireGuard between the same nodes', oneCore),
+      what: 'TCP between pods of two nodes',
+      goal: { of: 'ratio', atLeast: 0.85 },
+    },
+    {
+      ...beside('geneve', 'a Geneve device over plain WireGuard, without Open vSwitch', segments),
+      what: 'TCP between pods of two nodes, beside a bare tunnel',
+    },
+  ];
 }
 
 /** The real controller passes the keys on. Stand-ins report them and watch. */
