@@ -562,6 +562,14 @@ spec:
                       type: integer
                       description: The largest packet of a pod that passes the encrypted tunnels without fragments.
                       minimum: 0
+                    earlierMtus:
+                      type: array
+                      description: The last other values of mtu, by which agents know the limits that they have set on routes.
+                      maxItems: 16
+                      items:
+                        type: integer
+                        minimum: 0
+                      x-kubernetes-list-type: atomic
                     pairs:
                       type: string
                       description: How many pairs of Ready nodes are encrypted, of how many.

@@ -291,6 +291,10 @@ spec:
                       type: integer
                       description: How many such nodes there are.
                       minimum: 0
+                    stalled:
+                      type: string
+                      description: The first Ready node whose new key has had no handshake for 20 seconds; only while keys are replaced.
+                      maxLength: 253
                     problem:
                       type: string
                       description: Why the node cannot encrypt, or what failed.

@@ -1,9 +1,8 @@
 /** Leads the nodes through the phases of encryption, and passes their public keys on. `src/topology/encryption` decides both. */
-import { Gauge, type Registry } from 'prom-client';
+import type { Registry } from 'prom-client';
 import {
   apiVersion,
   defaultName,
-  findCondition,
   kinds,
   labels,
   type NetworkConfig,
@@ -14,7 +13,8 @@ import { equal } from '../../src/store/equal.ts';
 import { encryptedPairs, type Pairs } from '../../src/topology/encryption/pairs.ts';
 import { nextState, type Situation } from '../../src/topology/encryption/phases.ts';
 import { type KeyWrite, keyWrites } from '../../src/topology/encryption/published-keys.ts';
-import { encryptionSituation, roomUnderEncryption } from '../../src/topology/encryption/situation.ts';
+import { earlierMtus, encryptionSituation, roomUnderEncryption } from '../../src/topology/encryption/situation.ts';
+import { encryptionMetrics } from './encryption-metrics.ts';
 import { patchAt, Stage, type StageContext } from './stage.ts';
 
 /** Least milliseconds between two writes of the status. Every agent receives each. */
@@ -56,7 +56,9 @@ export class Encryption {
       calls: (writes) => writes.length > 0,
       act: (_name, writes) => this.#writeKeys(writes.slice(0, BATCH)),
     });
-    this.#addMetrics(registry);
+    encryptionMetrics(registry, () =>
+      this.#phases.active ? (context.store.raw('NetworkConfig', defaultName) as NetworkConfig | undefined) : undefined,
+    );
   }
 
   /** Begins to write: this process leads. */
@@ -78,6 +80,7 @@ export class Encryption {
     const wanted = state && {
       ...state,
       mtu,
+      earlierMtus: earlierMtus(state, mtu),
       pairs: pairs && `${pairs.encrypted}/${pairs.total}`,
       failing: pairs?.failing.length ? pairs.failing : undefined,
     };
@@ -120,45 +123,5 @@ export class Encryption {
       });
       feed.remove('NodeKey', present);
     }
-  }
-
-  /** Only the leader has values, and only while encryption is wanted. */
-  #addMetrics(registry: Registry): void {
-    const read = () => {
-      const config = this.#context.store.raw('NetworkConfig', defaultName) as NetworkConfig | undefined;
-      return this.#phases.active && config?.spec.encryption === 'Enabled' ? config.status : undefined;
-    };
-    const gauge = (name: string, help: string, value: (status: NonNullable<NetworkConfig['status']>) => number) =>
-      new Gauge({
-        name,
-        help,
-        registers: [registry],
-        collect() {
-          const status = read();
-          if (status?.encryption?.pairs === undefined) this.remove();
-          else this.set(value(status));
-        },
-      });
-    const counts = ({ encryption }: NonNullable<NetworkConfig['status']>) => {
-      const [encrypted = 0, total = 0] = (encryption?.pairs ?? '').split('/').map(Number);
-      return { encrypted, total };
-    };
-    gauge('subnetes_encryption_enforced', '1 while every Ready node drops clear tunnel packets', (status) =>
-      Number(
-        status.encryption?.phase === 'Enforced' &&
-          findCondition(status.conditions, 'Ready')?.reason !== 'EncryptionPending',
-      ),
-    );
-    gauge('subnetes_encryption_pairs', 'Pairs of Ready nodes', (status) => counts(status).total);
-    gauge(
-      'subnetes_encryption_pairs_encrypted',
-      'Pairs of Ready nodes with a working encrypted path',
-      (status) => counts(status).encrypted,
-    );
-    gauge(
-      'subnetes_encryption_key_age_seconds',
-      'Time since the keys of all nodes were last replaced',
-      ({ encryption }) => (Date.now() - Date.parse(encryption?.rotatedAt ?? '')) / 1000,
-    );
   }
 }

@@ -141,7 +141,7 @@ export const alerts: readonly Alert[] = [
     summary: 'The keys of encryption were not replaced after 30 days',
     effect: 'Traffic stays encrypted with the old keys.',
     steps: [
-      '`kubectl get vconf -o wide` names the nodes for which the new keys wait, and their UDP port.',
+      '`kubectl get vconf -o wide` names the nodes for which the new keys wait, or a pair without a handshake, and the UDP port.',
       'Open that port between all nodes, and check that the agents of these nodes run.',
     ],
   },

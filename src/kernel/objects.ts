@@ -251,7 +251,9 @@ export interface RouteMtu extends Placed {
   /** As in {@link PodRoutes}. */
   readonly peer?: string;
   readonly mtu: number;
-  /** Whether the routes with this limit lose it again. Without such an object they keep it. */
+  /** Limits that it replaces. Any other lower one is not ours, and stays. */
+  readonly earlier: readonly number[];
+  /** Whether the routes with one of these limits lose it again. Without such an object they keep it. */
   readonly isLifted: boolean;
 }
 

@@ -6,7 +6,7 @@ import type { RouteMtu } from './objects.ts';
 
 /** @param routes what `ip -j route show table all` prints in the object's namespace */
 export function diffRouteMtu(object: RouteMtu, routes: readonly RouteJson[]): readonly IpStep[] {
-  const { device, mtu, isLifted } = object;
+  const { device, mtu, earlier, isLifted } = object;
   const slots = new Set<string>();
   return routes.flatMap((route) => {
     const { dst = 'default', pref, table = 'main', metric, gateway, protocol = 'boot', scope, prefsrc } = route;
@@ -16,7 +16,8 @@ export function diffRouteMtu(object: RouteMtu, routes: readonly RouteJson[]): re
     const isFirst = !slots.has(slot);
     slots.add(slot);
     const present = mtuOf(route);
-    const isRight = isLifted ? present !== mtu : present !== undefined && present <= mtu;
+    const isOutdated = present !== undefined && earlier.includes(present);
+    const isRight = !isOutdated && (isLifted ? present !== mtu : present !== undefined && present <= mtu);
     // In a pod, the agent's own routes have their MTU from the start.
     const isPodRoute = object.in !== undefined && String(protocol) === agentProtocol;
     if (route.dev !== device || !isFirst || isRight || isPodRoute || !isPlain(route)) return [];

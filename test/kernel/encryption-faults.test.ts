@@ -5,6 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { resultsOfTap } from '../../operator/cli/check/encryption.ts';
 import { embedded } from '../../operator/cli/embedded.ts';
+import { portOfGeneration } from '../../src/net/wireguard.ts';
 import { run } from '../../tools/command.ts';
 import { patient } from '../../tools/patience.ts';
 import { Cluster, type RunningPod } from '../bed/cluster.ts';
@@ -32,14 +33,14 @@ describe('encryption between three nodes', function () {
   });
 
   /** As a firewall between n1 and n3 would. */
-  const block = () =>
+  const block = (ports = '51880-51881') =>
     net.on(
       'n3',
       `nft 'add table inet between
       add chain inet between in { type filter hook prerouting priority -500; }
       add chain inet between out { type filter hook postrouting priority 500; }
-      add rule inet between in ip saddr 172.30.0.11 udp dport 51880-51881 drop
-      add rule inet between out ip daddr 172.30.0.11 udp dport 51880-51881 drop'`,
+      add rule inet between in ip saddr 172.30.0.11 udp dport ${ports} drop
+      add rule inet between out ip daddr 172.30.0.11 udp dport ${ports} drop'`,
     );
   const unblock = () => net.on('n3', 'nft delete table inet between');
   const device = async () => `subnetes-wg${(await net.status()).generations?.[0]}`;
@@ -164,6 +165,47 @@ describe('encryption between three nodes', function () {
     await net.enforced();
     await assertReaches(pods[0].from, pods[2].ipv4!);
     await net.wire.assertOnlyEncrypted();
+  });
+
+  it('names the pair that holds up new keys, and keeps its traffic going', async () => {
+    const port = portOfGeneration((await net.status()).generations![0]! + 1);
+    await block(`${port}`);
+    await net.withoutLoss(async () => {
+      await cluster.kubectl('annotate', '--overwrite', 'vconf', 'default', 'subnetes.io/rotate-keys=blocked');
+      await net.until('it is named', ({ message }) => message.includes(`UDP ${port} open between n1 and n3`), 60);
+      await assertReaches(pods[0].from, pods[2].ipv4!);
+      await unblock();
+      await net.enforced();
+    });
+    await net.wire.assertOnlyEncrypted();
+  });
+
+  it('sends nothing clear when the NetworkConfig is deleted and created again', async () => {
+    const { apiVersion, kind, spec } = JSON.parse(await cluster.kubectl('get', 'vconf/default', '-o', 'json'));
+    await cluster.kubectl('delete', 'vconf/default');
+    const resolved = 'jsonpath={.items[*].status.conditions[?(@.type=="ResolvedRefs")].status}';
+    await eventually(
+      'all agents miss it',
+      30,
+      async () => !/True/.test(await cluster.kubectl('get', 'vnode', '-o', resolved)),
+    );
+    await cluster.apply({ apiVersion, kind, metadata: { name: 'default' }, spec });
+    await net.enforced();
+    await assertReaches(pods[0].from, pods[1].ipv4!);
+    await net.wire.assertOnlyEncrypted();
+  });
+
+  it('lowers and raises the MTU of running pods with that of the network', async () => {
+    for (const [mtu, ofRoutes] of [
+      [1420, '1302'],
+      [null, '1382'],
+    ] as const) {
+      await cluster.kubectl('patch', 'vconf', 'default', '--type=merge', '-p', JSON.stringify({ spec: { mtu } }));
+      await eventually(`the routes have ${ofRoutes}`, 20, async () => {
+        const { stdout } = await pods[0].from('sh', ['-c', 'ip -4 route show default; ip -6 route show default']);
+        return stdout.split(`mtu ${ofRoutes}`).length === 3;
+      });
+    }
   });
 
   it('takes neither clear tunnel packets, nor anything else through WireGuard', async () => {

@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { rotateKeysAnnotation } from '../../src/api/group.ts';
 import { findCondition, type NetworkConfig } from '../../src/api/index.ts';
 import { sources } from '../../src/model/sources.ts';
+import { portOfGeneration } from '../../src/net/wireguard.ts';
 import { Cluster } from './cluster.ts';
 import { harmlessToPackets, Stage, Step, scripts } from './steps.ts';
 import { fateOfPacket } from './wireguard.ts';
@@ -22,6 +23,13 @@ function patch(
 }
 
 const set = (cluster: Cluster, encryption: string) => patch(cluster, { spec: { encryption } });
+
+function deleteConfig(cluster: Cluster): void {
+  const { type } = sources.NetworkConfig;
+  cluster.api.call('PATCH', type, { metadata: { name: 'default', finalizers: [] } });
+  cluster.api.call('DELETE', type, { metadata: { name: 'default' } });
+  assert.equal(configOf(cluster), undefined);
+}
 
 /** Whether a user who reads the NetworkConfig believes that nothing is clear. */
 function claimsEncryption(cluster: Cluster): boolean {
@@ -175,15 +183,89 @@ describe('encryption in a simulated cluster', function () {
         const { tables } = cluster.nodes[0]!.host;
         for (const program of cluster.programs)
           cluster.kill(program, program.name.startsWith('agent') ? 2_000 : 600_000);
-        const { type } = sources.NetworkConfig;
-        cluster.api.call('PATCH', type, { metadata: { name: 'default', finalizers: [] } });
-        cluster.api.call('DELETE', type, { metadata: { name: 'default' } });
-        assert.equal(configOf(cluster), undefined);
+        deleteConfig(cluster);
         tables.set('inet subnetes-left', 'table inet subnetes-left {}');
         await cluster.time.sleep(30_000);
         if (encryption === 'Enabled') assert.deepEqual(fates(cluster), ['encrypted', 'encrypted']);
         else assert.equal(tables.has('inet subnetes-left'), false);
       }));
+
+  for (const [meanwhile, act] of Object.entries<(cluster: Cluster) => void>({
+    'nothing else happens': () => {},
+    'all programs restart': (cluster) => {
+      for (const program of cluster.programs) cluster.kill(program, 2_000);
+    },
+    'the NodeKeys are deleted too': ({ api, nodes }) => {
+      for (const { name } of nodes) api.call('DELETE', sources.NodeKey.type, { metadata: { name } });
+    },
+  }))
+    it(`stays enforced when the NetworkConfig is deleted and created again, and ${meanwhile}`, () =>
+      simulate(1, async (cluster) => {
+        set(cluster, 'Enabled');
+        await settle(cluster);
+        const { spec } = configOf(cluster)!;
+        const seen = new Set<string>();
+        for (const { host } of cluster.nodes)
+          host.onCommand = () => {
+            for (const fate of fates(cluster)) seen.add(fate);
+          };
+        deleteConfig(cluster);
+        act(cluster);
+        await cluster.time.sleep(30_000);
+        cluster.api.call('POST', sources.NetworkConfig.type, { metadata: { name: 'default' }, spec });
+        await settle(cluster);
+        if (meanwhile.includes('NodeKeys')) seen.delete('dropped');
+        assert.deepEqual([...seen], ['encrypted']);
+      }));
+
+  it('ends a change of keys during which the NetworkConfig is created again', () =>
+    simulate(1, async (cluster) => {
+      set(cluster, 'Enabled');
+      await settle(cluster);
+      const { spec, status } = configOf(cluster)!;
+      const next = status!.encryption!.generations[0]! + 1;
+      const { wireGuard } = cluster.nodes[1]!.host;
+      wireGuard.closedPort = portOfGeneration(next);
+      patch(cluster, { annotations: { [rotateKeysAnnotation]: 'now' } });
+      await cluster.time.sleep(10_000);
+      deleteConfig(cluster);
+      await cluster.time.sleep(10_000);
+      cluster.api.call('POST', sources.NetworkConfig.type, { metadata: { name: 'default' }, spec });
+      await cluster.time.sleep(10_000);
+      assert.deepEqual(fates(cluster), ['encrypted', 'encrypted']);
+      wireGuard.closedPort = undefined;
+      await settle(cluster);
+      assert.deepEqual(configOf(cluster)?.status?.encryption?.generations, [next]);
+    }));
+
+  it('names the pair whose new keys have no handshake, and keeps the old ones meanwhile', () =>
+    simulate(1, async (cluster) => {
+      set(cluster, 'Enabled');
+      await settle(cluster);
+      const { wireGuard } = cluster.nodes[1]!.host;
+      wireGuard.closedPort = portOfGeneration(configOf(cluster)!.status!.encryption!.generations[0]! + 1);
+      patch(cluster, { annotations: { [rotateKeysAnnotation]: 'now' } });
+      await cluster.time.sleep(45_000);
+      assert.match(readyOf(cluster)!.message, RegExp(`is UDP ${wireGuard.closedPort} open between n1 and n2,`));
+      assert.deepEqual([readyOf(cluster)?.reason, ...fates(cluster)], ['Ready', 'encrypted', 'encrypted']);
+      wireGuard.closedPort = undefined;
+      await settle(cluster);
+      assert.equal(readyOf(cluster)?.message, '');
+    }));
+
+  it('raises the MTU of routes again, and leaves none behind', () =>
+    simulate(1, async (cluster) => {
+      const limitsAfter = async (spec: object) => {
+        patch(cluster, { spec });
+        await cluster.time.sleep(30_000);
+        const routes = cluster.nodes[0]!.host.root.routes.filter(({ device }) => device === 'ovn0');
+        return [...new Set(routes.map(({ mtu }) => mtu))];
+      };
+      assert.deepEqual(await limitsAfter({ encryption: 'Enabled' }), [1382]);
+      assert.deepEqual(await limitsAfter({ encapsulation: 'VXLAN' }), [1390]);
+      assert.deepEqual(await limitsAfter({ encapsulation: 'Geneve' }), [1382]);
+      assert.deepEqual(await limitsAfter({ encapsulation: 'VXLAN', encryption: 'Disabled' }), [undefined]);
+    }));
 
   it('waits for a node without the module, names it, and goes on when it has one', () =>
     simulate(1, async (cluster) => {

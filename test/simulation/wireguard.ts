@@ -14,6 +14,8 @@ interface Device {
 export class WireGuard {
   readonly devices = new Map<string, Device>();
   hasModule = true;
+  /** A UDP port that its firewall drops. */
+  closedPort: number | undefined;
   /** The nodes that its packets reach. */
   others: readonly Host[] = [];
   readonly #host: Host;
@@ -50,6 +52,7 @@ export class WireGuard {
     const other = this.others.find((host) => host.address === address);
     const [near, far] = [this.devices.get(name), other?.wireGuard.devices.get(name)];
     const areUp = [this.#host, other].every((host) => host?.root.links.get(name)?.up);
+    if (near && [this.closedPort, other?.wireGuard.closedPort].includes(near.port)) return false;
     return areUp && near?.port === far?.port && near!.peers.has(far!.key ?? '') && far!.peers.has(near!.key ?? '');
   }
 

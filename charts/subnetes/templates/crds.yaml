@@ -6906,6 +6906,10 @@ spec:
                       type: integer
                       description: How many such nodes there are.
                       minimum: 0
+                    stalled:
+                      type: string
+                      description: The first Ready node whose new key has had no handshake for 20 seconds; only while keys are replaced.
+                      maxLength: 253
                     problem:
                       type: string
                       description: Why the node cannot encrypt, or what failed.
@@ -8254,6 +8258,14 @@ spec:
                       type: integer
                       description: The largest packet of a pod that passes the encrypted tunnels without fragments.
                       minimum: 0
+                    earlierMtus:
+                      type: array
+                      description: The last other values of mtu, by which agents know the limits that they have set on routes.
+                      maxItems: 16
+                      items:
+                        type: integer
+                        minimum: 0
+                      x-kubernetes-list-type: atomic
                     pairs:
                       type: string
                       description: How many pairs of Ready nodes are encrypted, of how many.

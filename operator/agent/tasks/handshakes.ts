@@ -7,6 +7,7 @@ import type { EncryptionState } from '../../../src/model/encryption.ts';
 import { deviceOfGeneration, deviceOwner, routesOwner } from '../../../src/node/encryption/kernel.ts';
 import { handshakeKey, type WireGuardFacts } from '../../../src/node/facts.ts';
 import { equal } from '../../../src/store/equal.ts';
+import { newestGeneration } from '../../../src/topology/encryption/state.ts';
 import { CommandError } from '../host/command.ts';
 import { askSwitch } from '../host/control-socket.ts';
 import { gather, Retrigger } from '../host/retrigger.ts';
@@ -31,6 +32,9 @@ const RECENT_SECONDS = 200;
 /** Milliseconds for which a lost path is not reported while encryption is enforced. Otherwise each new key would make all agents write twice. */
 const GRACE_MS = 5_000;
 
+/** Milliseconds after which a new key without a handshake is reported. WireGuard tries every 5 s. */
+const STALLED_MS = 20_000;
+
 type Devices = ReadonlyMap<number, SeenWireGuard>;
 
 /** The readings of one node. */
@@ -47,6 +51,8 @@ export class Handshakes {
   #working: ReadonlySet<string> = new Set();
   /** When each path stopped working, in the time of `performance.now()`. */
   readonly #lostAt = new Map<string, number>();
+  /** Since when each new key waits for its first handshake, in the same time. */
+  #waitingSince: ReadonlyMap<string, number> = new Map();
 
   constructor(options: HandshakesOptions) {
     this.#options = options;
@@ -115,7 +121,8 @@ export class Handshakes {
       [...devices].flatMap(([generation, { publicKey }]) => (publicKey ? [[generation, publicKey]] : [])),
     );
     const reached = this.#withGrace(working, state.phase === 'Enforced');
-    onFacts({ revision: state.revision, keys, handshakes, routes, reached, isClosed });
+    const stalled = this.#stalled(state.generations.length > 1 ? devices.get(newestGeneration(state)) : undefined);
+    onFacts({ revision: state.revision, keys, handshakes, routes, reached, stalled, isClosed });
     const peers = [...devices.values()].reduce((sum, device) => sum + device.peers.size, 0);
     this.#schedule(handshakes.size < peers || isEnding);
     await this.#repair(devices, state);
@@ -143,6 +150,14 @@ export class Handshakes {
       if (!isEnforced || working.has(address) || now - since >= GRACE_MS) this.#lostAt.delete(address);
     this.#working = working;
     return new Set([...working, ...this.#lostAt.keys()]);
+  }
+
+  #stalled(device: SeenWireGuard | undefined): ReadonlySet<string> {
+    const now = performance.now();
+    const waiting = [...(device?.peers ?? [])].filter(([, { handshake }]) => handshake === 0);
+    this.#waitingSince = new Map(waiting.map(([key]) => [key, this.#waitingSince.get(key) ?? now]));
+    const overdue = waiting.filter(([key]) => now - this.#waitingSince.get(key)! >= STALLED_MS);
+    return new Set(overdue.map(([, { allowed }]) => allowed.replace(/\/.*/, '')));
   }
 
   #schedule(isWaiting: boolean): void {

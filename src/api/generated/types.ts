@@ -2222,6 +2222,10 @@ export interface NodeNetworkEncryption {
    */
   readonly unreachedCount?: number;
   /**
+   * The first Ready node whose new key has had no handshake for 20 seconds; only while keys are replaced.
+   */
+  readonly stalled?: string;
+  /**
    * Why the node cannot encrypt, or what failed.
    */
   readonly problem?: string;
@@ -2766,6 +2770,10 @@ export interface NetworkConfigEncryption {
    * The largest packet of a pod that passes the encrypted tunnels without fragments.
    */
   readonly mtu?: number;
+  /**
+   * The last other values of mtu, by which agents know the limits that they have set on routes.
+   */
+  readonly earlierMtus?: readonly number[];
   /**
    * How many pairs of Ready nodes are encrypted, of how many.
    */

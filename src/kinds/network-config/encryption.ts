@@ -30,13 +30,23 @@ export function encryptionVerdict(world: World<Inputs>): Verdict | undefined {
     ]);
   const port = portOfGeneration(newestGeneration(state));
   const notes = [
-    ...(state.generations.length > 1 ? [`Keys are being replaced, on UDP ${port}.`, ...waits(late)] : []),
+    ...(state.generations.length > 1
+      ? [`Keys are being replaced, on UDP ${port}.`, ...(stalledPair(late, port) ?? waits(late))]
+      : []),
     ...(open.length > 0 ? [`Not Ready, and not known to enforce encryption: ${named(open)}.`] : []),
     ...firstObstacle(open.filter(({ report }) => report)),
   ];
   if (!pairs || pairs.encrypted === pairs.total) return verdictOf('True', 'Ready', notes);
   const down = `${pairs.total - pairs.encrypted} of ${pairs.total} pairs of nodes have no encrypted path, and drop their traffic.`;
   return verdictOf('True', 'PairsDown', [down, ...failing, ...notes]);
+}
+
+/** One closed port makes all nodes wait, so their names would not lead to it. */
+function stalledPair(late: readonly Member[], port: number): readonly string[] | undefined {
+  const { name, report } = late.find((member) => member.report?.stalled !== undefined) ?? {};
+  if (name === undefined) return undefined;
+  const between = [name, report?.stalled].sort().join(' and ');
+  return [`The new keys have no handshake: is UDP ${port} open between ${between}, and do their agents run?`];
 }
 
 const verdictOf = (status: Verdict['status'], reason: Verdict['reason'], sentences: readonly string[]): Verdict => ({

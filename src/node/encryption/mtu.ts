@@ -12,19 +12,21 @@ export function encryptedMtuKernel(
   world: World<AgentInputs>,
   node: string,
 ): ReadonlyMap<string, readonly KernelObject[]> {
-  const { mtu, phase } = world.derive(encryptionState, '') ?? {};
+  const { mtu, earlierMtus: earlier = [], phase } = world.derive(encryptionState, '') ?? {};
   const groups = new Map<string, readonly RouteMtu[]>();
   if (mtu === undefined) return groups;
-  const limit = { kind: 'RouteMtu', mtu, isLifted: phase === 'Stopping' } as const;
+  const least = Math.min(mtu, ...earlier);
+  const limitOf = (ofLink: number) =>
+    ({ kind: 'RouteMtu', mtu, earlier, isLifted: phase === 'Stopping' || ofLink <= mtu }) as const;
   for (const { interface: device, mtu: ofLink } of world.derive(nodeAttachments, node) ?? [])
-    if (ofLink > mtu) groups.set(device, [{ ...limit, device }]);
+    if (ofLink > least) groups.set(device, [{ ...limitOf(ofLink), device }]);
   for (const key of world.all('Sandbox')) {
     const sandbox = world.get('Sandbox', key)!;
     const subnet = world.get('Subnet', world.get('IP', ipOfSandbox(sandbox))?.spec.subnet ?? '');
     // On a physical network only the agent's own routes lead into the tunnels.
-    if (!subnet || isPhysical(subnet) || sandbox.vhostSocket !== undefined || sandbox.mtu <= mtu) continue;
+    if (!subnet || isPhysical(subnet) || sandbox.vhostSocket !== undefined || sandbox.mtu <= least) continue;
     const peer = sandbox.virtualFunction === undefined ? { peer: sandbox.hostInterface } : {};
-    groups.set(key, [{ ...limit, in: sandbox.netns, device: sandbox.ifname, ...peer }]);
+    groups.set(key, [{ ...limitOf(sandbox.mtu), in: sandbox.netns, device: sandbox.ifname, ...peer }]);
   }
   return groups;
 }

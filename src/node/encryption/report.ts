@@ -14,7 +14,7 @@ import {
   newestGeneration,
 } from '../../topology/encryption/state.ts';
 import { type AgentInputs, handshakeKey, local, type WireGuardFacts } from '../facts.ts';
-import { bypassOf, guardOwner, isGuarded } from '../host/tunnel-guard.ts';
+import { bypassOf, guardOwner, isGuarded, keepsEncryption } from '../host/tunnel-guard.ts';
 import { guardedPortsKey } from '../ownership.ts';
 import { deviceOwner, routesOwner } from './kernel.ts';
 
@@ -36,8 +36,8 @@ export const encryptionReport: Derivation<AgentInputs, Partial<Report> | undefin
   compute(world, node) {
     const state = world.derive(encryptionState, '');
     const seen = world.get('WireGuard', local);
-    // Unknown is not absent: other nodes would drop this one's key.
-    if (!isEncryptionChecked(world)) return world.get('NodeNetwork', node)?.encryption;
+    // Unknown is not absent: other nodes would drop this one's key, and a NetworkConfig that is created again would begin with clear packets.
+    if (!isEncryptionChecked(world) || keepsEncryption(world)) return world.get('NodeNetwork', node)?.encryption;
     if (!state || !seen) return undefined;
     const bypass = bypassOf(world, node);
     const keys = (bypass === undefined ? state.generations : []).flatMap((generation) => {
@@ -53,6 +53,7 @@ export const encryptionReport: Derivation<AgentInputs, Partial<Report> | undefin
       confirmed: confirmation(world, node, state, seen),
       unreached: unreached.length === 0 ? undefined : unreached.slice(0, MOST_UNREACHED),
       unreachedCount: unreached.length || undefined,
+      stalled: stalledNode(world, seen),
       problem: (bypass ?? kernelProblem(world, state))?.slice(0, LONGEST_PROBLEM),
     } satisfies Report;
   },
@@ -80,6 +81,13 @@ function unreachedNodes(world: World<AgentInputs>, node: string, { reached }: Wi
     if (name === node || !ready || labels['kubernetes.io/os'] === 'windows') return false;
     return !isSteered || !reached.has(world.get('NodeKey', name)?.spec.address ?? '');
   });
+}
+
+function stalledNode(world: World<AgentInputs>, { stalled }: WireGuardFacts): string | undefined {
+  if (stalled.size === 0) return undefined;
+  return world
+    .all('NodeKey')
+    .find((name) => world.get('Node', name)?.ready && stalled.has(world.get('NodeKey', name)!.spec.address));
 }
 
 /** The digest of the newest keys, once the node sends to all Ready nodes with them. */

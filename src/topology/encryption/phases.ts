@@ -87,8 +87,11 @@ export function nextState(situation: Situation, now: number): EncryptionState | 
 
 function firstState({ members, edition }: Situation): Pick<EncryptionState, 'phase' | 'revision' | 'generations'> {
   // The status was lost, for example because the NetworkConfig was created again. Nodes that enforce must not fall back.
-  const enforcing = members.find(({ report, published }) => report?.phase === 'Enforced' && published.length > 0);
-  if (enforcing) return { phase: 'Enforced', revision: 1, generations: enforcing.published };
+  for (const { report, published, ready } of members.toSorted((a, b) => Number(b.ready) - Number(a.ready))) {
+    // A node that is not Ready can have missed new keys, or the end of an earlier time. After that it has no NodeKey.
+    const generations = ready ? (report?.keys ?? []).map(({ generation }) => generation) : published;
+    if (report?.phase === 'Enforced' && generations.length > 0) return { phase: 'Enforced', revision: 1, generations };
+  }
   // Not one of an earlier time: a slow node may be about to delete that key, even before it has reported it.
   const used = new Set(members.flatMap(({ report }) => report?.keys ?? []).map(({ generation }) => generation));
   let generation = generationAfter(edition - 1);

@@ -1,4 +1,5 @@
 /** What the controller knows of encryption on all nodes. */
+import type { EncryptionState } from '../../model/encryption.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { familyOf } from '../../net/address.ts';
 import { tunnelOverhead } from '../../net/tunnel.ts';
@@ -44,6 +45,15 @@ const memberOf: Derivation<Inputs, Member | undefined> = {
     };
   },
 };
+
+/** Entries of `status.encryption.earlierMtus`. */
+const MOST_EARLIER_MTUS = 16;
+
+/** That field once the MTU is `mtu`. */
+export function earlierMtus(state: EncryptionState, mtu: number | undefined): readonly number[] | undefined {
+  const all = [...(state.earlierMtus ?? []), state.mtu].flatMap((each) => (each === mtu ? [] : (each ?? [])));
+  return all.length === 0 ? undefined : all.slice(-MOST_EARLIER_MTUS);
+}
 
 /** IPv6 needs this much (RFC 8200). On smaller networks WireGuard sends fragments. */
 const LEAST_MTU = 1280;
