@@ -215,8 +215,9 @@ function decision(
     const peers = direction === 'Ingress' ? from : to;
     // "fail closed" of the API reference: a peer that can't be resolved matches no pod in an Accept rule and every pod in a Deny rule.
     if (peers.some(({ domainNames }) => domainNames)) {
-      if (action === 'Accept') continue;
-      return 'Deny';
+      if (action !== 'Accept') return 'Deny';
+      // A name has no named ports. Otherwise the rule's other peers count.
+      if (protocols.some(({ destinationNamedPort }) => destinationNamedPort !== undefined)) continue;
     }
     const matching =
       peers.some((peer) => isClusterPeer(peer, other)) &&
