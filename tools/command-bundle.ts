@@ -32,7 +32,7 @@ export async function bundleCommand(): Promise<readonly string[]> {
     },
   });
   const files = new Map<string, Uint8Array>(outputFiles.map(({ path, contents }) => [basename(path), contents]));
-  for (const name of ['page.html', 'page.css'])
+  for (const name of ['page.html', 'page.css', 'traffic.css'])
     files.set(name, await readFile(join(root, 'operator/cli/topology', name)));
   for (const name of Object.keys(embeddedPrograms) as (keyof typeof embeddedPrograms)[])
     files.set(name, Buffer.from(await embedded(name)));

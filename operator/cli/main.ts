@@ -20,6 +20,7 @@ import type { MigrateFlags, PluginName } from './manifests/migrate.ts';
 import type { PlanFlags } from './manifests/plan.ts';
 import { endWaiting, type Format, formats, print, printable, startWaiting } from './report.ts';
 import type { TopologyFlags } from './topology/topology.ts';
+import type { SuggestFlags } from './traffic/suggest.ts';
 
 const stopping = new AbortController();
 /** Whether the command removes what it made before it ends. */
@@ -64,6 +65,9 @@ function command(name: string, description: string): Command {
 
 const timeout = (standard: string) =>
   new Option('--timeout <time>', 'how long to wait').argParser(seconds).default(seconds(standard), standard);
+
+const flowsFile = () =>
+  new Option('--flows <file...>', 'observed connections, as subnetes flows -o json wrote them; - for standard input');
 
 /** Runs a command and turns its errors into a sentence and an exit code. */
 const run =
@@ -196,13 +200,33 @@ command('plan', 'show what kubectl apply would do to resources, pods and OVN; ex
       'forceConflicts',
     ]),
   )
+  .addOption(flowsFile())
+  .addOption(
+    new Option('--watch <time>', 'watch connections for this time, and show which of them the change would cut')
+      .argParser(seconds)
+      .conflicts(['flows', 'against', 'page']),
+  )
   .addOption(new Option('--page', 'show the changes on the map of the network in your browser').conflicts('delete'))
   .action(async (paths: readonly string[], flags: PlanFlags & ClusterFlags) =>
-    (flags.page ? runTidily : run)<PlanFlags & ClusterFlags>(async (all, signal) => {
-      if (!all.page) return (await import('./manifests/plan.ts')).planFiles(paths, all);
+    (flags.page || flags.watch !== undefined ? runTidily : run)<PlanFlags & ClusterFlags>(async (all, signal) => {
+      if (!all.page) return (await import('./manifests/plan.ts')).planFiles(paths, all, signal);
       const { showTopology } = await import('./topology/topology.ts');
-      return showTopology(all.against ?? [], { ...all, plan: paths, view: 'plan', port: 0 }, signal);
+      return showTopology(all.against ?? [], { ...all, watch: false, plan: paths, view: 'plan', port: 0 }, signal);
     })(flags),
+  );
+
+command('suggest', 'write NetworkPolicies that allow the connections that a namespace makes and gets')
+  .option('-n, --namespace <name>', 'namespace to write policies for (default: that of the context)')
+  .addOption(
+    new Option('--watch <time>', 'how long to watch; Ctrl+C ends that early').argParser(seconds).default(60, '1m'),
+  )
+  .addOption(flowsFile().conflicts('watch'))
+  .option('--include-dropped', 'also allow connections that were dropped because no rule allows them')
+  .option('--default-deny', 'add a policy that denies everything else, for all pods of the namespace')
+  .action(
+    runTidily<SuggestFlags>(async (flags, signal) =>
+      (await import('./traffic/suggest.ts')).suggestPolicies(flags, signal),
+    ),
   );
 
 program
@@ -247,6 +271,9 @@ command('topology', 'show a map of the network in your browser, with egress path
   .argument('[path...]', 'manifests to show instead of a cluster')
   .option('--plan <path...>', 'manifests whose changes the map shows')
   .option('--trace <file...>', 'output of subnetes trace -o json to show on the map; - for standard input')
+  .addOption(flowsFile())
+  .addOption(new Option('--watch', 'watch connections, and show who talks to whom').conflicts('flows'))
+  .option('-n, --namespace <name>', 'namespace whose connections --watch shows (default: all)')
   .option('--port <number>', 'port on 127.0.0.1; 0 chooses a free one', port, 0)
   .action(async (paths: readonly string[], flags: TopologyFlags) =>
     runTidily<TopologyFlags>(async (all, signal) =>

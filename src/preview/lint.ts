@@ -7,6 +7,7 @@ import { groupOf, nameOf, ownKind, sourceKind } from './complete.ts';
 import type { ManifestDocument, ManifestFile, ManifestObject } from './documents.ts';
 import { fieldFindings, type LintFinding } from './field-findings.ts';
 import { nearMisses } from './near-misses.ts';
+import { policySlips } from './policy-slips.ts';
 import { serviceRangeFindings } from './service-range-findings.ts';
 import { servingFindings } from './serving.ts';
 import { simulate } from './simulation.ts';
@@ -109,15 +110,17 @@ function conflicts(
   const told = new Set(reported.map(({ object }) => object.split('/').at(-1)));
   const causes = reported.filter(({ code, refersTo }) => code !== 'RefNotAccepted' || !told.has(refersTo));
   const served = eachDocument(({ object, place }) =>
-    [...servingFindings(simulation, object), ...serviceRangeFindings(simulation.world, object)].map(
-      ({ field, ...finding }) => ({
-        severity: 'warning' as const,
-        object: nameOf(object),
-        field,
-        ...finding,
-        place: place(field),
-      }),
-    ),
+    [
+      ...servingFindings(simulation, object),
+      ...serviceRangeFindings(simulation.world, object),
+      ...policySlips(simulation.world, object),
+    ].map(({ field, ...finding }) => ({
+      severity: 'warning' as const,
+      object: nameOf(object),
+      field,
+      ...finding,
+      place: place(field),
+    })),
   );
   // Their conditions are not among those of our kinds.
   const policies = eachDocument(({ object, place }) =>

@@ -1,4 +1,4 @@
-/** Why a pod can't resolve names: its Vpc has no cluster DNS, or a NetworkPolicy forgets it, which happens to most people once. */
+/** Why a pod can't resolve names: its Vpc has no cluster DNS, or a policy forgets it, which happens to most people once. */
 import type { Inputs } from '../model/facts.ts';
 import type { PolicyPeer, PolicyPort, PolicyRule } from '../model/kubernetes.ts';
 import { selects } from '../model/selector.ts';
@@ -8,14 +8,20 @@ import type { World } from '../store/store.ts';
 import { isolatedBy } from '../topology/policies/pod-set-members.ts';
 import { listedServices } from '../topology/services/cluster-services.ts';
 import { dnsService, isAroundDns } from '../topology/services/dns-service.ts';
-import { endpointsOfService } from '../topology/services/services.ts';
+import { endpointsOfService, serviceRoutes } from '../topology/services/services.ts';
+import { type PolicyVerdict, policyVerdict } from './traffic/policy-verdict.ts';
 
 /** The cause and its cure, without a subject; `undefined` if names should be resolved. */
-export function withoutNames(world: World<Inputs>, pod: string, vpc: string): string | undefined {
+export function withoutNames(world: World<Inputs>, pod: string, vpc: string, address: string): string | undefined {
   const service = dnsService(world);
   const listed = listedServices(world, vpc).some(({ namespace, name }) => `${namespace}/${name}` === service);
   if (!listed && !world.derive(isAroundDns, vpc))
     return `Vpc ${vpc} does not use Service ${service}. Add it to spec.clusterServices of the Vpc`;
+  const ruled = clusterRuleOnDns(world, pod, address, service);
+  if (ruled)
+    return ruled.isAllowed
+      ? undefined
+      : `${ruled.policies[0]} denies UDP 53 to Service ${service}. Accept that in an earlier egress rule`;
   const limiters = isolatedBy(world, pod, 'egress');
   const policies = limiters.flatMap(([kind, key]) => (kind === 'NetworkPolicy' ? [key] : []));
   if (policies.length === 0 || policies.length < limiters.length) return undefined;
@@ -24,6 +30,31 @@ export function withoutNames(world: World<Inputs>, pod: string, vpc: string): st
   const names = policies.map((key) => `NetworkPolicy ${key}`).join(' and ');
   return `${names} ${policies.length === 1 ? 'has' : 'have'} no egress rule for UDP 53 to Service ${service}. Add one`;
 }
+
+/** What a rule of a ClusterNetworkPolicy says about queries, if one decides. Without endpoints, the pod's own address stands for the server's. */
+function clusterRuleOnDns(
+  world: World<Inputs>,
+  key: string,
+  address: string,
+  service: string,
+): PolicyVerdict | undefined {
+  const pod = world.get('Pod', key);
+  if (!pod || world.all('ClusterNetworkPolicy').length === 0) return undefined;
+  const [namespace = ''] = service.split('/');
+  const routes = world.derive(serviceRoutes, service).filter(({ protocol, port }) => protocol === 'UDP' && port === 53);
+  const [backend = { address, port: 53, pod: { name: '' } }] = routes.flatMap(({ cluster }) => cluster);
+  const server = world.get('Pod', `${namespace}/${backend.pod?.name}`) ?? usualServer;
+  const verdict = policyVerdict(world, 'egress', {
+    from: { address, pod: { namespace: pod.meta.namespace, labels: pod.labels } },
+    to: { address: backend.address, ...(backend.pod ? { pod: { ...server, namespace } } : {}) },
+    protocol: 'UDP',
+    port: backend.port,
+  });
+  return verdict.policies[0]?.startsWith('ClusterNetworkPolicy ') && !verdict.isUnsure ? verdict : undefined;
+}
+
+/** What CoreDNS has in every usual cluster. */
+const usualServer = { labels: { 'k8s-app': 'kube-dns' } };
 
 const allowsDns = (world: World<Inputs>, { peers, ports }: PolicyRule, namespace: string, service: string): boolean =>
   (ports.length === 0 || ports.some(isDnsPort)) &&
@@ -45,7 +76,6 @@ function isDnsPeer(world: World<Inputs>, peer: PolicyPeer, namespace: string, se
   const labels = world.get('Namespace', home)?.labels ?? { 'kubernetes.io/metadata.name': home };
   if (namespaceSelector ? !selects(namespaceSelector, labels) : home !== namespace) return false;
   const pods = endpoints.flatMap(({ pod }) => world.get('Pod', `${pod?.namespace}/${pod?.name}`) ?? []);
-  // What CoreDNS has in every usual cluster.
-  const servers = pods.length > 0 ? pods.map((pod) => pod.labels) : [{ 'k8s-app': 'kube-dns' }];
+  const servers = pods.length > 0 ? pods.map((pod) => pod.labels) : [usualServer.labels];
   return !podSelector || servers.some((each) => selects(podSelector, each));
 }

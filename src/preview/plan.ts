@@ -6,6 +6,7 @@ import { candidates } from '../topology/addressing/subnet-selection.ts';
 import { type Action, type Comparison, compare, type PlanOptions, ready } from './comparison.ts';
 import type { ManifestObject } from './documents.ts';
 import { interfaceChanges } from './interface-changes.ts';
+import { peerChanges } from './peer-changes.ts';
 import { type ClusterPolicy, type PodNetwork, podNetwork } from './pod-network.ts';
 import { ruleChanges } from './rule-changes.ts';
 import type { SimulatedRow, Simulation } from './simulation.ts';
@@ -152,6 +153,7 @@ function laterEffects(before: Simulation, after: Simulation, key: string): reado
   return [
     ...effects(was, is),
     ...(was && is ? ruleChanges(before.world, after.world, was, is) : []),
+    ...(was && is ? peerChanges(before.world, after.world, key) : []),
     ...interfaceChanges(before.world, after.world, key),
   ];
 }

@@ -78,7 +78,7 @@ export function podNetwork(world: World<Inputs>, key: string): PodNetwork | unde
   const { vpc, name: subnet } = network;
   const addresses = addressesOf(ip, network);
   const egressPaths = world.derive(egressOfInterface, keyOf(ip.meta));
-  const unresolved = withoutNames(world, key, vpc);
+  const unresolved = withoutNames(world, key, vpc, addresses.map(formatAddress)[0] ?? '');
   return {
     vpc,
     subnet,

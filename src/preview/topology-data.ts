@@ -1,6 +1,8 @@
 /** What the topology page reads, and what `subnetes topology -o json` prints. */
+
 import type { Gateway, Subnet } from '../api/index.ts';
 import type { EgressPath } from '../topology/egress/egress-paths.ts';
+import type { TrafficMap } from './traffic/map-data.ts';
 
 /** The first condition of an object that is not as it should be. */
 export interface Problem {
@@ -193,4 +195,5 @@ export interface TraceOverlay {
 export interface Picture extends Topology {
   readonly plan?: PlanOverlay;
   readonly traces?: readonly TraceOverlay[];
+  readonly traffic?: TrafficMap;
 }

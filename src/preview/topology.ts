@@ -219,7 +219,8 @@ interface Owner {
   readonly name: string;
 }
 
-function ownerOf(pod: StoredObject | undefined, name: string): Owner {
+/** What created a pod. */
+export function ownerOf(pod: StoredObject | undefined, name: string): Owner {
   const [owner] = (pod?.metadata.ownerReferences ?? []) as readonly Owner[];
   if (!owner) return { kind: 'Pod', name: name.replace(/-\d+$/, '') };
   return owner.kind === 'ReplicaSet' ? { kind: 'Deployment', name: owner.name.replace(/-[^-]+$/, '') } : owner;

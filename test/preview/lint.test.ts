@@ -14,6 +14,10 @@ const vpc = 'apiVersion: subnetes.io/v1alpha1\nkind: Vpc\nmetadata: {name: shop}
 const subnet = (name: string, spec: string) =>
   `apiVersion: subnetes.io/v1alpha1\nkind: Subnet\nmetadata: {name: ${name}}\nspec:\n  vpc: shop\n${spec}\n`;
 
+const policy = 'apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: a}\nspec:\n  podSelector: {}\n';
+const podWithPort =
+  '---\n{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: a, image: a, ports: [{name: metrics, containerPort: 1}]}]}}';
+
 const wrong: Readonly<Record<string, readonly [yaml: string, findings: readonly string[]]>> = {
   'ranges that overlap': [
     `${vpc}${subnet('a', '  cidrs: [10.2.0.0/24]')}---\n${subnet('b', '  cidrs: [10.2.0.128/25]')}`,
@@ -32,6 +36,14 @@ const wrong: Readonly<Record<string, readonly [yaml: string, findings: readonly 
   'text that is not YAML, below a no-break space in a comment': [
     'x: 1 # prix\u00a0: 3\na: [1, 2\nb: 3\n',
     ['3 Unreadable'],
+  ],
+  'egress rules of a policy for ingress': [
+    `${policy}  policyTypes: [Ingress]\n  egress: [{ports: [{port: 53}]}]\n`,
+    ['7 UnlistedPolicyType'],
+  ],
+  'a name of a port that the selected pods lack, and one that is misspelt': [
+    `${policy}  ingress: [{ports: [{port: web}]}, {ports: [{port: metrics}]}]\n  egress:\n    - ports: [{port: metrcis}]\n    - ports: [{port: sql}]\n${podWithPort}`,
+    ['6 NoMatchingPort', '8 NoMatchingPort'],
   ],
   'no kind': ['metadata: {name: x}\n', ['1 Unreadable']],
 };

@@ -1,14 +1,27 @@
 /** `subnetes plan`: what `kubectl apply` of some manifests would do. Ends with 2 when it would change anything. */
-import { type ObjectChange, type Plan, type PodChange, plan, type RowChange } from '../../../src/preview/plan.ts';
+import type { FlowFilter } from '../../../src/model/flow.ts';
+import type { ManifestObject } from '../../../src/preview/documents.ts';
+import {
+  compare,
+  type ObjectChange,
+  type Plan,
+  type PodChange,
+  planOf,
+  type RowChange,
+} from '../../../src/preview/plan.ts';
+import { type FlowChanges, flowChanges, flowChangeText } from '../../../src/preview/traffic/flow-changes.ts';
+import { coverageText, gapsOf } from '../../../src/preview/traffic/observation.ts';
 import { Api } from '../cluster/api.ts';
 import { clusterObjects } from '../cluster/cluster-objects.ts';
 import { type ClusterFlags, connectionOf, NoKubeconfig, namespaceOf } from '../cluster/kubeconfig.ts';
+import { UsageError } from '../errors.ts';
 import { doing, type Format, marked, progress, result } from '../report.ts';
+import { type ObservationFlags, readFlows, watchFor } from '../traffic/observe.ts';
 import { readManifests } from './manifest-files.ts';
 import { type ApplyFlags, mannerOf, planInput, readAsCluster } from './plan-input.ts';
 
 /** Flags of the command. */
-export interface PlanFlags extends ApplyFlags {
+export interface PlanFlags extends ApplyFlags, ObservationFlags {
   readonly output: Format;
   /** A folder or file that stands for the cluster. */
   readonly against?: readonly string[];
@@ -17,19 +30,44 @@ export interface PlanFlags extends ApplyFlags {
 }
 
 /** Plans the manifests below some paths. */
-export async function planFiles(paths: readonly string[], flags: PlanFlags & ClusterFlags): Promise<number> {
-  const manner = mannerOf(flags);
+export async function planFiles(
+  paths: readonly string[],
+  flags: PlanFlags & ClusterFlags,
+  signal: AbortSignal,
+): Promise<number> {
+  if (paths.includes('-') && flags.flows?.includes('-'))
+    throw new UsageError('standard input can have the manifests or the flows, not both: name a file for one');
   const manifests = await readManifests(paths);
-  const api = flags.against ? undefined : await clusterToChange(flags);
+  let observation = flags.flows && (await readFlows(flags.flows));
+  const { watch } = flags;
+  const api = flags.against
+    ? undefined
+    : watch === undefined
+      ? await clusterToChange(flags)
+      : new Api(await connectionOf(flags));
   const namespace = api ? namespaceOf(flags) : (flags.namespace ?? 'default');
   const objects = () => (api ? clusterObjects(api) : readAsCluster(flags.against ?? [], namespace));
-  const { present, wanted, warnings } = await planInput(manifests, objects, { ...flags, api, namespace }).finally(() =>
-    api?.close(),
-  );
-  const planned = plan(present, wanted, flags.delete === true, { ...manner, tick: () => doing('planning') });
+  const { present, wanted, warnings } = await planInput(manifests, objects, { ...flags, api, namespace })
+    .then(async (input) => {
+      // After the manifests were checked, so that nobody waits for a mistake.
+      if (api && watch !== undefined) observation = await watchFor(api, filterFor(input.wanted), watch, signal);
+      return input;
+    })
+    .finally(() => api?.close());
+  const tick = () => doing('planning');
+  const comparison = compare(present, wanted, flags.delete === true, { ...mannerOf(flags), tick });
+  const planned = planOf(comparison, tick);
+  const flows = observation && flowChanges(comparison.before, comparison.after, observation, tick);
   for (const warning of [...warnings, ...(planned.notes ?? [])]) progress('warning', warning);
-  result(flags.output, planned, text(planned));
+  result(flags.output, flows ? { ...planned, flows } : planned, text(planned, flows));
   return planned.objects.length + planned.rows.length === 0 ? 0 : 2;
+}
+
+/** NetworkPolicies decide only about connections of their own namespace, and its tenant may watch those. */
+function filterFor(wanted: readonly ManifestObject[]): FlowFilter {
+  const namespace = wanted[0]?.metadata.namespace;
+  const isLocal = wanted.every(({ kind, metadata }) => kind === 'NetworkPolicy' && metadata.namespace === namespace);
+  return isLocal && namespace !== undefined ? { namespace } : {};
 }
 
 /** The cluster that a plan changes; `undefined`, with a warning, when there is no kubeconfig: a new cluster stands for it. */
@@ -48,11 +86,12 @@ export async function clusterToChange(flags: ClusterFlags): Promise<Api | undefi
 
 const signs = { create: '+', change: '~', delete: '-' } as const;
 
-function text({ objects, rows, pods }: Plan): string {
+function text({ objects, rows, pods }: Plan, flows: FlowChanges | undefined): string {
   if (objects.length + rows.length === 0) return marked('ok', 'Nothing changes.');
   const parts = [
     section('Objects', objects.map(objectLine)),
     section('Pods', pods.map(podLine)),
+    flows ? section(`Connections: saw ${coverageText(flows.watched)}`, flowLines(flows)) : [],
     section('OVN', rowLines(named(rows))),
   ];
   return [...parts.flat(), totals(rows)].join('\n');
@@ -74,6 +113,22 @@ function podLine({ namespace, pods, effect, loss }: PodChange): string {
   const names = pods.length <= mostNames ? ` (${pods.join(', ')})` : '';
   const count = `${pods.length} ${pods.length === 1 ? 'pod' : 'pods'}${names}`;
   return marked(loss ? 'warning' : 'ok', `namespace ${namespace}, ${count}: ${effect}`);
+}
+
+const levels = { cut: 'error', mayBeCut: 'warning', stillCut: 'warning', opened: 'ok' } as const;
+
+/** Lines about connections that the text has room for. */
+const mostFlowLines = 100;
+
+function flowLines({ watched, changes }: FlowChanges): readonly string[] {
+  const isHarmless = watched.flows > 0 && changes.every(({ effect }) => effect === 'opened');
+  const more = changes.length - mostFlowLines;
+  return [
+    ...(isHarmless ? [marked('ok', 'cuts none of them')] : []),
+    ...changes.slice(0, mostFlowLines).map((change) => marked(levels[change.effect], flowChangeText(change))),
+    ...(more > 0 ? [`and ${more} more, which -o json lists`] : []),
+    ...gapsOf(watched),
+  ];
 }
 
 /** Rows for the sets of pods that policies select have generated names. They are merged into one line for each table. */

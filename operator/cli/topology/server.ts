@@ -3,12 +3,17 @@ import { readFile } from 'node:fs/promises';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { gzipSync } from 'node:zlib';
+import type { ManifestObject } from '../../../src/preview/documents.ts';
 import { compare, type PlanOptions, planOf } from '../../../src/preview/plan.ts';
 import { observe, simulate } from '../../../src/preview/simulation.ts';
 import { planOverlay, type TraceAnswer, topology, traceOverlay } from '../../../src/preview/topology.ts';
 import type { Picture } from '../../../src/preview/topology-data.ts';
+import { flowChanges, flowChangeText } from '../../../src/preview/traffic/flow-changes.ts';
+import { trafficMap } from '../../../src/preview/traffic/map.ts';
+import type { TrafficMap } from '../../../src/preview/traffic/map-data.ts';
 import { embedded } from '../embedded.ts';
 import { UsageError } from '../errors.ts';
+import type { TrafficSource } from '../traffic/observe.ts';
 import type { ObjectSource } from './sources.ts';
 
 /** What the page shows. */
@@ -24,6 +29,8 @@ export interface TopologySource {
   readonly manner?: PlanOptions;
   /** Traces that are laid over the picture. */
   readonly traces?: readonly TraceAnswer[];
+  /** Observed connections, for the view Traffic. */
+  readonly traffic?: TrafficSource;
 }
 
 /** Milliseconds between two looks for changes while a page is open. */
@@ -43,8 +50,8 @@ export async function serveTopology(
   signal: AbortSignal,
 ): Promise<void> {
   const read = (name: string) => readFile(new URL(name, import.meta.url), 'utf8');
-  const [html, css, script] = await Promise.all([read('page.html'), read('page.css'), embedded('page.js')]);
-  const pages = new Map(Object.entries({ 'page.html': html, 'page.css': css, 'page.js': script }));
+  const pages = new Map([['page.js', await embedded('page.js')]]);
+  for (const name of ['page.html', 'page.css', 'traffic.css']) pages.set(name, await read(name));
   const data = new PageData(source);
   const server = createServer((request, response) => {
     answer(data, pages, request, response).catch((error: unknown) => {
@@ -78,8 +85,8 @@ async function answer(
   if (request.method !== 'GET') return refuse(response, 405, 'only GET is answered');
   const path = (request.url ?? '/').split('?')[0]!.slice(1) || 'page.html';
   if (path === 'changes') return tell(data, response);
-  if (path === 'topology.json') {
-    const body = await data.body();
+  if (path === 'topology.json' || path === 'traffic.json') {
+    const body = await (path === 'topology.json' ? data.body() : data.traffic());
     response.writeHead(200, { ...headers, 'content-type': 'application/json', 'content-encoding': 'gzip' });
     response.end(body);
     return;
@@ -122,22 +129,50 @@ class PageData {
     return this.#made.body;
   }
 
+  /** Another text whenever flows have come. They have their own request, because the picture takes long to make. */
+  get trafficVersion(): string {
+    const { observation, problem } = this.#source.traffic ?? {};
+    return JSON.stringify([observation?.coverage, problem]);
+  }
+
+  async traffic(): Promise<Buffer> {
+    const { traffic, present } = this.#source;
+    return gzipSync(JSON.stringify(traffic ? mapOf(traffic, await present.objects()) : null));
+  }
+
   async #make(): Promise<Buffer> {
     return gzipSync(JSON.stringify(await pictureOf(this.#source)));
   }
 }
 
+function mapOf({ observation, problem }: TrafficSource, objects: readonly ManifestObject[]): TrafficMap {
+  const map = trafficMap(observation, objects);
+  return problem === undefined ? map : { ...map, gaps: [problem, ...map.gaps] };
+}
+
 /** Everything that the page shows. */
-export async function pictureOf({ name, stored, present, planned, manner, traces }: TopologySource): Promise<Picture> {
+export async function pictureOf({
+  name,
+  stored,
+  present,
+  planned,
+  manner,
+  traces,
+  traffic,
+}: TopologySource): Promise<Picture> {
   const objects = await present.objects();
   const now = new Date();
   const picture = {
     ...topology(stored ? observe(objects) : simulate(objects), name, now),
     ...(traces ? { traces: traces.map(traceOverlay) } : {}),
+    ...(traffic ? { traffic: mapOf(traffic, objects) } : {}),
   };
   if (!planned) return picture;
   const comparison = compare(objects, await planned.objects(), false, manner);
-  return { ...picture, plan: planOverlay('the plan', planOf(comparison), topology(comparison.after, name, now)) };
+  const plan = planOverlay('the plan', planOf(comparison), topology(comparison.after, name, now));
+  const changes = traffic ? flowChanges(comparison.before, comparison.after, traffic.observation).changes : [];
+  const cuts = changes.filter(({ effect }) => effect !== 'opened').map(flowChangeText);
+  return { ...picture, plan: { ...plan, notes: [...cuts, ...plan.notes] } };
 }
 
 /** Sends an event whenever the data has changed, until the page closes. */
@@ -145,11 +180,15 @@ async function tell(data: PageData, response: ServerResponse): Promise<void> {
   response.writeHead(200, { ...headers, 'content-type': 'text/event-stream' });
   response.write(': open\n\n');
   let before = await data.version();
+  // The page may have read its data before it connected.
+  let traffic = JSON.stringify([undefined, undefined]);
   while (!response.destroyed) {
     await new Promise((resolve) => setTimeout(resolve, interval));
     // A manifest that is being saved may be missing for a moment.
     const now = await data.version().catch(() => before);
     if (now !== before) response.write('data: changed\n\n');
+    else if (traffic !== data.trafficVersion) response.write('data: traffic\n\n');
+    if (now === before) traffic = data.trafficVersion;
     before = now;
   }
 }

@@ -4,7 +4,7 @@ import { Reflector } from '../../../src/kube/index.ts';
 import type { KubeObject, ResourceType } from '../../../src/kube/resource.ts';
 import { isOptional, type SourceKind, sources } from '../../../src/model/sources.ts';
 import type { ManifestObject } from '../../../src/preview/documents.ts';
-import type { Api } from '../cluster/api.ts';
+import { type Api, unlessForbidden, unlessMissing } from '../cluster/api.ts';
 import { mayList } from '../cluster/cluster-objects.ts';
 import { readKinds } from '../cluster/reading.ts';
 import { readManifests, readObjects, versionOf } from '../manifests/manifest-files.ts';
@@ -58,15 +58,22 @@ export function planSources(
   };
 }
 
-/** Watches everything in a cluster that its network follows from, as far as the caller may read it. */
-export async function clusterSource(api: Api, signal: AbortSignal): Promise<ObjectSource> {
+/**
+ * Watches everything in a cluster that its network follows from, as far as the caller may read it.
+ * @param namespace where a tenant's own policies are, which the view Traffic shows
+ */
+export async function clusterSource(api: Api, signal: AbortSignal, namespace?: string): Promise<ObjectSource> {
   let changes = 0;
   const kinds = Object.entries(sources) as [SourceKind, { readonly type: ResourceType }][];
-  const permitted = await readKinds(kinds, async ([kind, { type }]) =>
-    (await mayList(api, type)) ? [{ kind, type }] : [],
-  );
-  const watched = permitted.flat().map(({ kind, type }) => {
+  const permitted = await readKinds(kinds, async ([kind, { type }]) => {
+    if (await mayList(api, type)) return [{ kind, type, scope: {} }];
+    if (namespace === undefined || (kind !== 'NetworkPolicy' && kind !== 'SecurityGroup')) return [];
+    const own = await unlessMissing(unlessForbidden(api.client.list(type, { namespace, limit: 1 })));
+    return own ? [{ kind, type, scope: { namespace } }] : [];
+  });
+  const watched = permitted.flat().map(({ kind, type, scope }) => {
     const reflector = new Reflector<KubeObject>(api.client, type, {
+      ...scope,
       optional: isOptional(kind),
       onEvent: () => {
         changes++;

@@ -1,6 +1,7 @@
 /** `subnetes topology`: the flags of the topology page's server. */
 import { readFile } from 'node:fs/promises';
 import { buffer } from 'node:stream/consumers';
+import { anySignal } from '../../../src/any-signal.ts';
 import type { TraceAnswer } from '../../../src/preview/topology.ts';
 import { Api } from '../cluster/api.ts';
 import { type ClusterFlags, connectionOf, NoKubeconfig, namespaceOf } from '../cluster/kubeconfig.ts';
@@ -8,6 +9,7 @@ import { UsageError } from '../errors.ts';
 import { clusterToChange } from '../manifests/plan.ts';
 import { type ApplyFlags, mannerOf, readAsCluster } from '../manifests/plan-input.ts';
 import { type Format, print, result } from '../report.ts';
+import { followFlows, type LiveTraffic, readFlows } from '../traffic/observe.ts';
 import { pictureOf, serveTopology } from './server.ts';
 import { clusterSource, manifestSource, planSources } from './sources.ts';
 
@@ -16,6 +18,8 @@ export interface TopologyFlags extends ClusterFlags, ApplyFlags {
   readonly output: Format;
   readonly plan?: readonly string[];
   readonly trace?: readonly string[];
+  readonly flows?: readonly string[];
+  readonly watch?: boolean;
   /** What the page shows first. */
   readonly view?: 'plan';
   readonly port: number;
@@ -24,19 +28,31 @@ export interface TopologyFlags extends ClusterFlags, ApplyFlags {
 /** Serves the page until the user interrupts it. */
 export async function showTopology(paths: readonly string[], flags: TopologyFlags, signal: AbortSignal): Promise<void> {
   const traces = flags.trace && (await Promise.all(flags.trace.map(readTrace)));
-  const view = flags.view ?? (flags.trace && 'trace');
-  const api = paths.length > 0 ? undefined : await (flags.plan ? clusterToChange(flags) : clusterToShow(flags));
+  if (flags.watch && (paths.length > 0 || flags.output === 'json'))
+    throw new UsageError('--watch needs a cluster and the page. Record with subnetes flows -o json, and give --flows');
+  const recorded = flags.flows && { observation: await readFlows(flags.flows) };
+  const view = flags.view ?? (flags.trace && 'trace') ?? (recorded || flags.watch ? 'traffic' : undefined);
+  const api =
+    paths.length > 0 ? undefined : await (flags.plan && !flags.watch ? clusterToChange(flags) : clusterToShow(flags));
   const namespace = api ? namespaceOf(flags) : (flags.namespace ?? 'default');
   const manifests = flags.plan ? manifestSource(paths, () => readAsCluster(paths, namespace)) : manifestSource(paths);
-  const present = api ? await clusterSource(api, signal) : manifests;
+  const present = api ? await clusterSource(api, signal, flags.plan ? undefined : flags.namespace) : manifests;
+  const filter = flags.namespace === undefined ? {} : { namespace: flags.namespace };
+  const watching = new AbortController();
+  let live: LiveTraffic | undefined;
   try {
+    live = api && flags.watch ? await followFlows(api, filter, anySignal(signal, watching.signal)) : undefined;
+    const traffic = live ?? recorded;
     const source = {
-      name: api ? (flags.context ?? new URL(api.server).host) : paths.join(', ') || 'a new cluster',
+      name: api
+        ? (flags.context ?? new URL(api.server).host)
+        : paths.join(', ') || (flags.plan ? 'a new cluster' : (flags.flows ?? []).join(', ')),
       stored: api !== undefined,
       present,
       ...(flags.plan ? planSources(flags.plan, present, { api, namespace }) : {}),
       manner: mannerOf(flags),
       ...(traces ? { traces } : {}),
+      ...(traffic ? { traffic } : {}),
     };
     if (flags.output === 'json') return result(flags.output, await pictureOf(source), '');
     // A mistake in a file is told here, not in the page.
@@ -49,16 +65,18 @@ export async function showTopology(paths: readonly string[], flags: TopologyFlag
       signal,
     );
   } finally {
-    await present.close();
+    watching.abort();
+    await Promise.all([present.close(), live?.ended]);
     api?.close();
   }
 }
 
-async function clusterToShow(flags: ClusterFlags): Promise<Api> {
+async function clusterToShow(flags: TopologyFlags): Promise<Api | undefined> {
   try {
     return new Api(await connectionOf(flags));
   } catch (error) {
     if (!(error instanceof NoKubeconfig)) throw error;
+    if (flags.flows) return undefined;
     throw new UsageError(`${error.message}\nOr show manifests: subnetes topology FOLDER`);
   }
 }

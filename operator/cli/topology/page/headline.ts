@@ -30,14 +30,16 @@ export function drawFilters({ model: { picture, vpcs }, state }: View): void {
     'All Vpcs',
     vpcs.map(({ name }) => name),
   );
-  options('ns', 'All namespaces', [...new Set(picture.workloads.map(({ namespace }) => namespace))].sort());
+  const placed = [...picture.workloads, ...(picture.traffic?.talkers ?? [])];
+  options('ns', 'All namespaces', [...new Set(placed.flatMap(({ namespace }) => namespace ?? []))].sort());
   options('health', 'Any health', ['with problems', 'nearly full']);
   element('#cluster').textContent = picture.cluster;
-  element('.views').hidden = !picture.plan && !picture.traces;
+  element('.views').hidden = !picture.plan && !picture.traces && !picture.traffic;
   for (const button of elements<HTMLButtonElement>('.views button'))
     button.setAttribute('aria-pressed', String(state.view === button.value));
   element('.views [value=plan]').hidden = !picture.plan;
   element('.views [value=trace]').hidden = !picture.traces;
+  element('.views [value=traffic]').hidden = !picture.traffic;
 }
 
 export function drawHeadline(view: View): void {
@@ -52,7 +54,7 @@ function headline(view: View): string {
   if (trace) return traceHeadline(view, trace);
   if (model.plan) return planHeadline(view, model.plan);
   if (state.view === '') return healthHeadline(view);
-  const flag = state.view === 'trace' ? 'trace' : 'plan';
+  const flag = state.view === 'trace' ? 'trace' : state.view === 'traffic' ? 'flows' : 'plan';
   return `<h1>No ${esc(state.view)} here</h1>${soft(`Start the server with --${flag} FILES to see one.`)}`;
 }
 

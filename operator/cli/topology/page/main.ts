@@ -1,5 +1,6 @@
 /** The topology page in the browser: clicks, keys, and new data. */
 import type { Picture } from '../../../../src/preview/topology-data.ts';
+import type { TrafficMap } from '../../../../src/preview/traffic/map-data.ts';
 import { drawDetails } from './details.ts';
 import { element, elements } from './format.ts';
 import { drawFilters, drawHeadline } from './headline.ts';
@@ -7,6 +8,7 @@ import { drawMap } from './map.ts';
 import { Model } from './model.ts';
 import { drawHits } from './search.ts';
 import { parameter, readState, type State, writeState } from './state.ts';
+import { drawTraffic } from './traffic.ts';
 import { viewOf } from './view.ts';
 
 const search = element<HTMLInputElement>('#q');
@@ -14,6 +16,7 @@ const help = element<HTMLDialogElement>('dialog');
 
 let picture: Picture | undefined;
 let model: Model | undefined;
+let traffic: TrafficMap | undefined;
 /** The key of the button in the map that had the focus last. */
 let focused: string | undefined;
 /** The place in the list of hits that Enter opens. */
@@ -28,9 +31,15 @@ function draw(): void {
   if (model?.picture !== picture || model.plan !== plan) model = new Model(picture, plan);
   const view = viewOf(model, state);
   drawFilters(view);
-  drawHeadline(view);
-  drawMap(view, focused);
-  drawDetails(view);
+  const shown = state.view === 'traffic' ? traffic : undefined;
+  element('.map').hidden = shown !== undefined;
+  element('.talks').hidden = shown === undefined;
+  if (shown) drawTraffic(shown, state);
+  else {
+    drawHeadline(view);
+    drawMap(view, focused);
+    drawDetails(view);
+  }
   const { length } = model.problems;
   document.title = `${length > 0 ? `(${length}) ` : ''}${picture.cluster} · Subnetes`;
 }
@@ -75,9 +84,11 @@ function onClick(target: HTMLElement): void {
   else if (target.id === 'help') help.showModal();
   else if (key) {
     focused = key;
-    if (target.closest('.hits')) endSearch();
+    const isHit = target.closest('.hits') !== null;
+    if (isHit) endSearch();
     if (open) toggleLane(open);
-    else go({ sel: key });
+    // The view Traffic has no pods and Subnets.
+    else go({ sel: key, ...(isHit && readState().view === 'traffic' ? { view: '' } : {}) });
     if (isInMap) focusMap();
   }
 }
@@ -131,6 +142,7 @@ async function refresh(): Promise<void> {
     const answer = await fetch('topology.json');
     if (!answer.ok) throw new Error(await answer.text());
     picture = (await answer.json()) as Picture;
+    traffic = picture.traffic;
     stale.hidden = true;
   } catch (error) {
     stale.hidden = false;
@@ -139,6 +151,15 @@ async function refresh(): Promise<void> {
       : (error as Error).message;
   }
   draw();
+}
+
+/** Reads new flows alone. A failure shows at the next change of the picture. */
+async function refreshTraffic(): Promise<void> {
+  const answer = await fetch('traffic.json').catch(() => undefined);
+  if (!answer?.ok || !traffic) return;
+  traffic = (await answer.json()) as TrafficMap;
+  const state = readState();
+  if (state.view === 'traffic') drawTraffic(traffic, state);
 }
 
 document.addEventListener('click', ({ target }) => {
@@ -159,7 +180,9 @@ search.addEventListener('keydown', (event) => {
 });
 addEventListener('popstate', draw);
 addEventListener('hashchange', draw);
-new EventSource('changes').addEventListener('message', refresh);
+new EventSource('changes').addEventListener('message', ({ data }) =>
+  data === 'traffic' ? refreshTraffic() : refresh(),
+);
 
 // A link can carry a search: #q=10.1.0.77
 const asked = parameter('q');

@@ -1,0 +1,110 @@
+/** Places talkers in columns, so that most connections run from left to right and few cross a box. */
+import type { Talk } from '../../../../src/preview/traffic/map-data.ts';
+
+/** In pixels. */
+export const box = { width: 168, height: 44, column: 276, row: 68, margin: 24 } as const;
+
+export interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+/** The top left corner of each talker, and the points through which each talk runs from left to right. */
+export interface Layout {
+  readonly corners: ReadonlyMap<string, Point>;
+  readonly ways: ReadonlyMap<string, readonly Point[]>;
+  readonly width: number;
+  readonly height: number;
+}
+
+type Edge = readonly [from: string, to: string];
+
+/** The column of each talker: one behind its last caller. Of a circle, the talk that closes it does not count. */
+function columnsOf(keys: readonly string[], edges: readonly Edge[]): ReadonlyMap<string, number> {
+  const finished: string[] = [];
+  const seen = new Set<string>();
+  const visit = (key: string): void => {
+    if (seen.size === seen.add(key).size) return;
+    for (const [from, to] of edges) if (from === key) visit(to);
+    finished.unshift(key);
+  };
+  const called = new Set(edges.map(([, to]) => to));
+  for (const key of [...keys.filter((each) => !called.has(each)), ...keys]) visit(key);
+  const columns = new Map<string, number>();
+  for (const key of finished) {
+    const callers = edges.flatMap(([from, to]) => (to === key ? (columns.get(from) ?? []) : []));
+    columns.set(key, Math.max(-1, ...callers) + 1);
+  }
+  return columns;
+}
+
+export function layOut(talks: readonly Talk[]): Layout {
+  const keys = [...new Set(talks.flatMap(({ from, to }) => [from, to]))];
+  const between = talks.filter(({ from, to }) => from !== to);
+  const columnOf = columnsOf(
+    keys,
+    between.map(({ from, to }) => [from, to]),
+  );
+  // A talk that passes a column gets a narrow place of its own there.
+  const columns: string[][] = [];
+  const before = new Map<string, string[]>();
+  const put = (key: string, column: number): void => {
+    columns[column] = [...(columns[column] ?? []), key];
+  };
+  for (const key of keys) put(key, columnOf.get(key)!);
+  const chains = between.map(({ key, from, to }) => {
+    const [left = '', right = ''] = [from, to].sort((a, b) => columnOf.get(a)! - columnOf.get(b)!);
+    const chain = [left];
+    for (let column = columnOf.get(left)! + 1; column < columnOf.get(right)!; column++) {
+      chain.push(`${key} ${column}`);
+      put(chain.at(-1)!, column);
+    }
+    chain.push(right);
+    for (const [index, each] of chain.slice(1).entries())
+      before.set(each, [...(before.get(each) ?? []), chain[index]!]);
+    return [key, chain] as const;
+  });
+  const heightOf = (key: string): number => (columnOf.has(key) ? box.row : box.row / 2);
+  const middles = new Map<string, Point>();
+  /** Puts each box of a column as near to the middle of its neighbours as those above it allow. */
+  const place = (index: number, neighbours: (key: string) => readonly string[]): void => {
+    const wishes = columns[index]!.map((key) => {
+      const heights = neighbours(key).flatMap((each) => middles.get(each)?.y ?? []);
+      const middle = heights.reduce((sum, each) => sum + each, 0) / heights.length;
+      return { key, wish: heights.length > 0 ? middle : (middles.get(key)?.y ?? 0) };
+    });
+    let top: number = box.margin;
+    for (const { key, wish } of wishes.sort((a, b) => a.wish - b.wish)) {
+      const y = Math.max(top + heightOf(key) / 2, wish);
+      middles.set(key, { x: box.margin + index * box.column, y });
+      top = y + heightOf(key) / 2;
+    }
+  };
+  const after = (key: string) => columns.flat().filter((each) => before.get(each)?.includes(key));
+  for (const index of columns.keys()) place(index, (key) => before.get(key) ?? []);
+  // The fullest column decides the heights, so those to the left of it follow it.
+  const heights = columns.map((column) => column.reduce((sum, key) => sum + heightOf(key), 0));
+  for (let index = heights.indexOf(Math.max(...heights)) - 1; index >= 0; index--) place(index, after);
+  /** The talks at one side of a box share its height, in the order of where they lead. */
+  const ends = (side: 0 | -1) => {
+    const next = (chain: readonly string[]): number => middles.get(chain.at(side === 0 ? 1 : -2)!)!.y;
+    return (key: string, chain: readonly string[]): Point => {
+      const all = chains.filter(([, each]) => each.at(side) === chain.at(side)).sort((a, b) => next(a[1]) - next(b[1]));
+      const { x, y } = middles.get(chain.at(side)!)!;
+      const share = (all.findIndex(([each]) => each === key) + 1) / (all.length + 1) - 0.5;
+      return { x: side === 0 ? x + box.width : x, y: y + share * box.height };
+    };
+  };
+  const [start, end] = [ends(0), ends(-1)];
+  const ways = chains.map(([key, chain]) => {
+    const passed = chain.slice(1, -1).map((each) => middles.get(each)!);
+    const through = passed.flatMap((point) => [point, { x: point.x + box.width, y: point.y }]);
+    return [key, [start(key, chain), ...through, end(key, chain)]] as const;
+  });
+  return {
+    corners: new Map(keys.map((key) => [key, { x: middles.get(key)!.x, y: middles.get(key)!.y - box.height / 2 }])),
+    ways: new Map(ways),
+    width: Math.max(0, columns.length - 1) * box.column + box.width + 2 * box.margin,
+    height: Math.max(0, ...[...middles.values()].map(({ y }) => y)) + box.row,
+  };
+}

@@ -1,0 +1,201 @@
+/** Draws the view Traffic: who talks to whom, the drops above it, and the details of a talk or a policy beside it. */
+import type { Talk, Talker, TalkPort, TrafficMap } from '../../../../src/preview/traffic/map-data.ts';
+import { count, element, esc, mark, plural, shortened, soft, sum } from './format.ts';
+import type { State } from './state.ts';
+import { box, layOut, type Point } from './traffic-layout.ts';
+
+/** More talks make no picture. Drops come first. */
+const mostTalks = 120;
+
+/** The prefixes of keys in this view. */
+const keys = { talk: 'talk/', talker: 'talker/', policy: 'policy/' } as const;
+
+interface Scene {
+  readonly traffic: TrafficMap;
+  readonly talkers: ReadonlyMap<string, Talker>;
+  /** Those that pass the filters: drops first, then the busiest. */
+  readonly talks: readonly Talk[];
+  readonly selected: string;
+}
+
+export function drawTraffic(traffic: TrafficMap, { vpc, ns, health, sel }: State): void {
+  const talkers = new Map(traffic.talkers.map((each) => [each.key, each]));
+  const passes = (key: string): boolean =>
+    (!vpc || talkers.get(key)?.vpc === vpc) && (!ns || talkers.get(key)?.namespace === ns);
+  const talks = traffic.talks
+    .filter(({ from, to, isDropped }) => (passes(from) || passes(to)) && (isDropped || health !== 'with problems'))
+    .sort((a, b) => Number(b.isDropped) - Number(a.isDropped) || b.count - a.count);
+  const scene = { traffic, talkers, talks, selected: sel };
+  const focused = document.activeElement instanceof HTMLElement ? document.activeElement.dataset.k : undefined;
+  const details = detailsOf(scene);
+  replace('.say', headline(scene));
+  replace('.talks', picture(scene));
+  replace('.side', details && `<button class="close" aria-label="Close" data-go="sel">×</button>${details}`);
+  element('.side').hidden = details === '';
+  if (focused !== undefined && document.activeElement === document.body)
+    document.querySelector<HTMLElement>(`.talks [data-k="${CSS.escape(focused)}"]`)?.focus({ preventScroll: true });
+}
+
+/** What each element got last, and its first child then: another view may have replaced that. */
+const drawn = new Map<string, readonly [html: string, child: Node | null]>();
+
+/** Leaves equal content alone, so that new flows don't end a selection of text. */
+function replace(selector: string, html: string): void {
+  const target = element(selector);
+  const [last, child] = drawn.get(selector) ?? [];
+  if (last === html && child === target.firstChild) return;
+  target.innerHTML = html;
+  drawn.set(selector, [html, target.firstChild]);
+}
+
+function nameOf({ talkers }: Scene, key: string): string {
+  const { namespace, name = '' } = talkers.get(key) ?? {};
+  return namespace === undefined ? name : `${namespace}/${name}`;
+}
+
+const titleOf = (scene: Scene, { from, to }: Talk): string => `${nameOf(scene, from)} → ${nameOf(scene, to)}`;
+
+const portsOf = ({ ports }: Talk): readonly string[] => [...new Set(ports.map(({ port }) => port))];
+
+function headline(scene: Scene): string {
+  const { traffic, talks, selected } = scene;
+  const drops = talks.filter(({ isDropped }) => isDropped);
+  const rows = drops.slice(0, 50).map((talk) => {
+    const { cause = 'dropped by', decidedBy = [] } = talk.ports[0] ?? {};
+    const fact = `${portsOf(talk).slice(0, 3).join(', ')}: ${cause} ${decidedBy.join(', ')}`;
+    const key = keys.talk + talk.key;
+    return `<li><button class="item" data-k="${esc(key)}" aria-current="${key === selected}">${mark('broken')}<span class="what"><b>${shortened(titleOf(scene, talk))}</b></span><span class="fact">${esc(fact)}</span><span class="age soft">${count(talk.count)}×</span></button></li>`;
+  });
+  const dropped = sum(drops, (each) => each.count);
+  const calm = talks.length === 0 ? 'No connection yet' : `${mark('good')} Nothing was dropped`;
+  return [
+    `<h1>${dropped > 0 ? `${mark('broken')} ${plural(dropped, 'connection was', 'connections were')} dropped` : calm}</h1> `,
+    soft(`${traffic.watched}; only new connections are seen`),
+    ...traffic.gaps.map((gap) => `<p>${mark('risk')} ${esc(gap)}</p>`),
+    `<ol class="list">${rows.join('')}</ol>`,
+  ].join('');
+}
+
+const isLit = ({ selected }: Scene, { key, from, to, ports }: Talk): boolean =>
+  [keys.talk + key, keys.talker + from, keys.talker + to].includes(selected) ||
+  ports.some(({ decidedBy }) => decidedBy.some((name) => keys.policy + name === selected));
+
+function curve(points: readonly Point[]): string {
+  const steps = points.slice(1).map(({ x, y }, index) => {
+    const last = points[index]!;
+    const middle = (last.x + x) / 2;
+    return `C${middle} ${last.y} ${middle} ${y} ${x} ${y}`;
+  });
+  return `M${points[0]!.x} ${points[0]!.y}${steps.join('')}`;
+}
+
+function picture(scene: Scene): string {
+  // In the order of the keys, so that boxes keep their places while the counts change.
+  const talks = scene.talks.slice(0, mostTalks).sort((a, b) => a.key.localeCompare(b.key));
+  const { corners, ways, width, height } = layOut(talks);
+  const hasLit = talks.some((talk) => isLit(scene, talk));
+  const taken: Point[] = [];
+  const lines = talks.map((talk) => {
+    const { key, from, to, isDropped } = talk;
+    const corner = corners.get(from)!;
+    const loop = { x: corner.x + box.width * (isDropped ? 0.75 : 0.25), y: corner.y };
+    const way = ways.get(key) ?? [];
+    const points = corner.x < corners.get(to)!.x ? way : way.toReversed();
+    const path = from === to ? `M${loop.x - 34} ${loop.y}c0 -18 68 -18 68 0` : curve(points);
+    const state = `${isDropped ? ' drop' : ''}${isLit(scene, talk) ? ' on' : hasLit ? ' dim' : ''}`;
+    const at = from === to ? { x: loop.x, y: loop.y - 13 } : placeOfLabel(way, taken);
+    const [first = '', ...more] = portsOf(talk);
+    const text = `${isDropped ? '✕ ' : ''}${first.replace('TCP ', '')}${more.length > 0 ? ` +${more.length + talk.morePorts}` : ''}`;
+    const label = `${titleOf(scene, talk)}, ${portsOf(talk).join(', ')}, ${isDropped ? 'dropped' : 'allowed'}`;
+    return {
+      line: `<path class="talk${state}" d="${path}" marker-end="url(#${isDropped ? 'stop' : 'tip'})"/>`,
+      label: `<button class="port${state}" data-k="${esc(keys.talk + key)}" aria-label="${esc(label)}" style="left:${at.x}px;top:${at.y}px">${esc(text)}</button>`,
+    };
+  });
+  const boxes = [...corners].map(([key, { x, y }]) => {
+    const { kind, name, namespace } = scene.talkers.get(key)!;
+    const below = namespace === undefined ? '' : `<small class="soft label">${esc(`${namespace} · ${kind}`)}</small>`;
+    return `<button class="talker${kind === '' ? ' other' : ''}" data-k="${esc(keys.talker + key)}" aria-current="${keys.talker + key === scene.selected}" style="left:${x}px;top:${y}px;width:${box.width}px;height:${box.height}px"><b class="label">${shortened(name)}</b>${below}</button>`;
+  });
+  const tip = (id: string): string =>
+    `<marker id="${id}" viewBox="0 0 8 8" refX="8" refY="4" markerWidth="8" markerHeight="8" markerUnits="userSpaceOnUse" orient="auto"><path d="M0 0 8 4 0 8Z"/></marker>`;
+  const hidden = scene.talks.length - talks.length;
+  return [
+    hidden > 0 ? `<p class="note">${plural(hidden, 'quieter line')} not shown. Choose a namespace.</p>` : '',
+    `<div class="sheet" style="width:${width}px;height:${height}px">`,
+    `<svg width="${width}" height="${height}" aria-hidden="true">${tip('tip')}${tip('stop')}${lines.map(({ line }) => line).join('')}</svg>`,
+    ...boxes,
+    ...lines.map(({ label }) => label),
+    '</div>',
+  ].join('');
+}
+
+/** A point of a line at which its label covers no other one, if there is such a point. */
+function placeOfLabel(way: readonly Point[], taken: Point[]): Point {
+  const candidates = [0.5, 0.25, 0.75].flatMap((t) =>
+    way.slice(1).map(({ x, y }, index) => {
+      const last = way[index]!;
+      const along = 1.5 * t * (1 - t) + t ** 3;
+      return { x: last.x + (x - last.x) * along, y: last.y + (y - last.y) * t * t * (3 - 2 * t) };
+    }),
+  );
+  const isFree = ({ x, y }: Point) => taken.every((each) => Math.abs(each.x - x) > 56 || Math.abs(each.y - y) > 19);
+  const point = candidates.find(isFree) ?? candidates[0]!;
+  taken.push(point);
+  return point;
+}
+
+const link = (key: string, text: string): string => `<button class="link" data-k="${esc(key)}">${esc(text)}</button>`;
+
+const command = (text: string): string =>
+  `<div class="cmd"><code>${esc(text)}</code> <button class="link" data-copy="${esc(text)}">Copy</button></div>`;
+
+function talkList(scene: Scene, title: string, talks: readonly Talk[]): string {
+  const rows = talks.slice(0, 60).map((talk) => {
+    const name = link(keys.talk + talk.key, titleOf(scene, talk));
+    return `<tr><td>${talk.isDropped ? mark('broken') : ''} ${name}</td><td>${count(talk.count)}</td></tr>`;
+  });
+  return rows.length === 0 ? '' : `<h3>${title}</h3><table class="table">${rows.join('')}</table>`;
+}
+
+function portSection({ port, count: number, last, decidedBy, cause, example, trace }: TalkPort, talk: Talk): string {
+  const names = decidedBy.map((name) => (name.includes(' ') ? link(keys.policy + name, name) : `a ${esc(name)}`));
+  const allowed = names.length === 0 ? 'Allowed: no policy is about it' : 'Allowed by';
+  const verdict = talk.isDropped ? (cause === undefined ? 'Dropped by' : `Dropped: ${esc(cause)}`) : allowed;
+  return [
+    `<h3>${esc(port)}, ${plural(number, 'connection')}</h3>`,
+    `<div class="box${talk.isDropped ? ' broken' : ''}"><p>${`${verdict} ${names.join(', ')}`.trim()}.</p></div>`,
+    `<p class="soft">Last at ${esc(last.slice(11, 19))} UTC: ${esc(example)}</p>`,
+    trace === undefined ? '' : command(trace),
+  ].join('');
+}
+
+function detailsOf(scene: Scene): string {
+  const { traffic, talkers, selected } = scene;
+  const { talks } = traffic;
+  const head = (kind: string, name: string): string => `<p class="soft">${esc(kind)}</p><h2>${esc(name)}</h2>`;
+  const talk = talks.find(({ key }) => keys.talk + key === selected);
+  if (talk)
+    return [
+      head(talk.isDropped ? 'Dropped connections' : 'Connections', titleOf(scene, talk)),
+      ...talk.ports.map((port) => portSection(port, talk)),
+      talk.morePorts > 0 ? `<p class="soft">and ${plural(talk.morePorts, 'more port')}</p>` : '',
+    ].join('');
+  const talker = selected.startsWith(keys.talker) ? talkers.get(selected.slice(keys.talker.length)) : undefined;
+  if (talker) {
+    const { key, kind, namespace = '' } = talker;
+    const [opened, received] = [talks.filter(({ from }) => from === key), talks.filter(({ to }) => to === key)];
+    const writing = /^[a-z0-9-]+$/.test(namespace) ? command(`subnetes suggest -n ${namespace}`) : '';
+    return `${head(kind, nameOf(scene, key))}${talkList(scene, 'Opens', opened)}${talkList(scene, 'Receives', received)}${writing && `<h3>Write policies from this</h3>${writing}`}`;
+  }
+  if (!selected.startsWith(keys.policy)) return '';
+  const policy = selected.slice(keys.policy.length);
+  const [kind = '', name = ''] = policy.split(' ');
+  const manifest = new Map(Object.entries(traffic.manifests)).get(policy);
+  const decided = talks.filter((each) => isLit(scene, each));
+  return [
+    head(kind, name),
+    manifest === undefined ? `<p class="soft">It is gone, or you may not read it.</p>` : `<pre>${esc(manifest)}</pre>`,
+    talkList(scene, 'It decided', decided),
+  ].join('');
+}
