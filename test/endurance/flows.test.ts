@@ -1,0 +1,66 @@
+// A reader of flows over time: across a peering, through restarts, and after it was killed.
+import assert from 'node:assert/strict';
+import { flowLine } from '../../src/preview/flows/text.ts';
+import { Cluster } from '../bed/cluster.ts';
+import { FlowWatch } from '../bed/flow-watch.ts';
+import { namespaceNamed, subnet, vpc } from '../expect/objects.ts';
+import { inForce, networkPolicy } from '../expect/policies.ts';
+import { eventually, fetchTcp } from '../packets/traffic.ts';
+
+describe('a reader of flows', function () {
+  this.timeout(400_000);
+  let cluster: Cluster;
+  const watches: FlowWatch[] = [];
+
+  before(async () => {
+    cluster = await Cluster.up();
+  });
+  after(async () => {
+    await Promise.all(watches.map((watch) => watch.stop()));
+    await cluster?.down();
+  });
+
+  it('outlives a controller, a switch and a reader that was killed', async () => {
+    await cluster.namespaces('mill', 'bakery');
+    await cluster.apply(
+      ...['mill', 'bakery'].flatMap((name, index) => [
+        vpc(name),
+        subnet(name, name, [`10.7${index}.0.0/24`], namespaceNamed(name)),
+      ]),
+      {
+        apiVersion: 'subnetes.io/v1alpha1',
+        kind: 'VpcPeering',
+        metadata: { name: 'mill' },
+        spec: { vpc: 'mill', peer: 'bakery' },
+      },
+      networkPolicy('bakery', 'closed', { podSelector: {}, policyTypes: ['Ingress'] }),
+    );
+    await cluster.wait('vpcpeerings/mill');
+    const [from, to] = await Promise.all([
+      cluster.runPod('a', { namespace: 'mill', node: 'n1' }),
+      cluster.runPod('b', { namespace: 'bakery', node: 'n2' }),
+    ]);
+    await inForce(cluster, 'bakery');
+    const start = () => FlowWatch.start(cluster.bed.kube.kubeconfig, '-n', 'mill');
+    watches.push(await start());
+    watches.push(await start());
+    const [watch, killed] = watches as [FlowWatch, FlowWatch];
+    const seesDrop = (port: number) => {
+      const line = `mill/a → bakery/b:${port} TCP dropped by NetworkPolicy bakery/closed`;
+      return watch.sees(
+        line,
+        () => fetchTcp(from.from, to.ipv4 ?? '', port, 1),
+        (flow) => flowLine(flow) === line,
+      );
+    };
+    await seesDrop(1);
+    await killed.stop('SIGKILL');
+    await cluster.restartController();
+    await cluster.bed.node('n2').restartSwitch();
+    const readers = async () => (await cluster.kubectl('get', 'inspections', '-A', '-o', 'name')).trim().split('\n');
+    await eventually('the Inspection of the killed reader is deleted', 150, async () => (await readers()).length === 1);
+    await seesDrop(2);
+    assert.equal(watch.notes.filter(({ type }) => type === 'watching').length, 1);
+    assert.equal(await watch.stop(), 0);
+  });
+});
