@@ -23,7 +23,9 @@
 //   agent-cost    VPCS=5 private Vpcs with two pods each;  IDLE_SECONDS=60
 //   first-packet  IN_PLACE=100,1000,10000 pods, beyond 1,000 copies;  FIRST_PACKETS=50 of each sort
 //   data-path     DATA_POLICIES=100;  DATA_SECONDS=1 of TCP for each path, in DATA_ROUNDS=3
+//   flows         FLOW_SECONDS=2 of new connections in FLOW_ROUNDS=5;  FLOOD=50000 connections a second
 //   encryption    ENCRYPTION_SECONDS=3 of TCP in ENCRYPTION_ROUNDS=5, in a guest;  KEY_CHANGES=10 beside AGENTS=200,2000 nodes
+
 import { fileURLToPath } from 'node:url';
 import { agentCost } from './agent-cost.ts';
 import { agents } from './agents.ts';
@@ -34,6 +36,7 @@ import { dataPath } from './data-path.ts';
 import { economy } from './economy.ts';
 import { encryption } from './encryption.ts';
 import { firstPacket } from './first-packet.ts';
+import { flows } from './flows.ts';
 import { latency } from './latency.ts';
 import { type Finding, type ItemName, itemNames, judged } from './measurement.ts';
 import { ovsdbClient } from './ovsdb-client.ts';
@@ -64,6 +67,7 @@ const items: Readonly<Record<ItemName, { readonly title: string; readonly measur
   'agent-cost': { title: 'What an agent costs its node', measure: agentCost },
   'first-packet': { title: 'From a bound pod to its first packet', measure: firstPacket },
   'data-path': { title: 'Packets between pods', measure: dataPath },
+  flows: { title: 'Watching flows', measure: flows },
   encryption: { title: 'Encryption between nodes', measure: encryption },
 };
 

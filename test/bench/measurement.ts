@@ -17,6 +17,7 @@ export const itemNames = [
   'agent-cost',
   'first-packet',
   'data-path',
+  'flows',
   'encryption',
 ] as const;
 
