@@ -51,3 +51,7 @@ export const answersOf = (
   family: Family,
 ): string =>
   `${ipOf(family)}.src == $${groupName(answeringPodsOf(context, gateway, protocol, port))}_${ipOf(family)} && ${protocol.toLowerCase()}.src == ${port}`;
+
+/** What to add to a match, so that it is about these destinations only; `undefined` means all. */
+export const towards = (family: Family, networks: readonly string[] | undefined): string =>
+  networks ? ` && ${ipOf(family)}.dst == {${networks.join(', ')}}` : '';

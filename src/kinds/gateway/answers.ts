@@ -3,9 +3,10 @@
  * a pod with a floating address, and what the endpoints of Services send from the port on which they serve.
  */
 
+import { partlyHidden } from '../../topology/services/hidden-endpoints.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { type Family, familyOf, formatAddress } from '../../net/address.ts';
-import { answersOf } from '../../northbound/egress-matches.ts';
+import { answersOf, towards } from '../../northbound/egress-matches.ts';
 import {
   answeringPodsOf,
   floatingPodsOf,
@@ -17,6 +18,7 @@ import {
   type Northbound,
   routerOf,
   row,
+  uuidOf,
 } from '../../northbound/rows.ts';
 import type { Uuid } from '../../ovsdb/index.ts';
 import type { Row } from '../../reconcile/output.ts';
@@ -48,7 +50,7 @@ export function answerRows(context: Northbound, world: World<Inputs>, way: Gatew
         ...back(context, way, `answers/${protocol}/${port}`, pods, routerPriority.answers, (family) =>
           answersOf(context, name, answer, family),
         ),
-        ...(matches ? questionRows(context, way, answer) : []),
+        ...(matches ? questionRows(context, world, way, answer) : []),
       ];
     }),
   ];
@@ -86,24 +88,39 @@ const sourceIs = (pods: Uuid, family: Family): string => `${ipOf(family)}.src ==
 
 /**
  * A server can also ask from the port on which it serves (DNS, NTP, SIP). Its question takes the way of the answers, so
- * it needs an address for which answers come back.
+ * it needs an address for which answers come back, unless the pod keeps its own.
  */
 function questionRows(
   context: Northbound,
+  world: World<Inputs>,
   { name, transit, addresses }: GatewayWay,
   answer: AnswerPort,
 ): readonly Row[] {
+  const owner = `Gateway/${name}`;
   return transit.flatMap(({ family }) => {
     const address = addresses.find((text) => familyOf(text) === family);
     if (address === undefined) return [];
-    const columns = {
-      type: 'snat',
-      external_ip: address,
-      logical_ip: everything[family],
-      match: answersOf(context, name, answer, family),
-      priority: natPriority.answers,
+    const port = `${answer.protocol}/${answer.port}/${family}`;
+    const nat = (key: string, match: string): Row => {
+      const columns = {
+        type: 'snat',
+        external_ip: address,
+        logical_ip: everything[family],
+        match,
+        priority: natPriority.answers,
+      };
+      return row(context, 'NAT', owner, key, columns, gatewayRouterOf(context, name));
     };
-    const key = `answers/${answer.protocol}/${answer.port}/${family}`;
-    return [row(context, 'NAT', `Gateway/${name}`, key, columns, gatewayRouterOf(context, name))];
+    const groups = world.derive(partlyHidden, name).get(port);
+    if (!groups) return [nat(`answers/${port}`, answersOf(context, name, answer, family))];
+    return groups.flatMap((group) => {
+      const key = `answers/${port}${group.key}`;
+      const set = groupName(uuidOf(context, 'Address_Set', owner, key));
+      const source = `${ipOf(family)}.src == $${set} && ${answer.protocol.toLowerCase()}.src == ${answer.port}`;
+      return [
+        row(context, 'Address_Set', owner, key, { name: set, addresses: new Set(group.addresses) }),
+        nat(key, `${source}${towards(family, group.from)}`),
+      ];
+    });
   });
 }

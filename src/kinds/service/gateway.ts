@@ -67,7 +67,7 @@ export function gatewayOutput(context: Northbound, world: World<Inputs>, key: st
       ...balancers,
       ...sourceRows(context, key, service, subnet, addresses),
       ...fragmentRows(context, key, gateway, addresses, routes),
-      ...(matches ? movedConnectionRows(context, key, gateway, addresses, routes) : []),
+      ...(matches ? movedConnectionRows(context, world, key, gateway, addresses, routes) : []),
     ],
     contributions: [
       ...balancers.map(({ uuid }) => ({

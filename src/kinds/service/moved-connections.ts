@@ -3,6 +3,10 @@
  * endpoint does, its packet would leave with the Gateway's address, and that translation would end or block the real connection. So such a
  * packet gets the address and port of its Service, and the same translation leads the client's packets back.
  */
+import type { Inputs } from '../../model/facts.ts';
+import type { World } from '../../store/store.ts';
+import { towards } from '../../northbound/egress-matches.ts';
+import { hiddenEndpoints } from '../../topology/services/hidden-endpoints.ts';
 import { familyOf } from '../../net/address.ts';
 import { gatewayRouterOf, groupName, ipOf, type Northbound, row, uuidOf } from '../../northbound/rows.ts';
 import type { Row } from '../../reconcile/output.ts';
@@ -16,6 +20,7 @@ const continues = 'tcp.flags == 0x010/0x010';
 /** The rows, for servers with `NAT.match`. The endpoints are in an `Address_Set`, so one more of them changes no router. */
 export function movedConnectionRows(
   context: Northbound,
+  world: World<Inputs>,
   key: string,
   gateway: string,
   addresses: readonly string[],
@@ -25,20 +30,23 @@ export function movedConnectionRows(
   return routes.flatMap(({ protocol, family, port, endpoints }) => {
     const address = addresses.find((each) => familyOf(each) === family);
     if (protocol !== 'TCP' || address === undefined) return [];
-    return [...new Set(endpoints.map((each) => each.port))].flatMap((target) => {
-      const name = `moved/${gateway}/${family}/${port}/${target}`;
+    const groups = [...new Set(endpoints.map((each) => each.port))].flatMap((target) => {
+      const own = endpoints.filter((each) => each.port === target);
+      return hiddenEndpoints(world, family, own).map((group) => ({ target, group }));
+    });
+    return groups.flatMap(({ target, group }) => {
+      const name = `moved/${gateway}/${family}/${port}/${target}${group.key}`;
       const set = groupName(uuidOf(context, 'Address_Set', owner, name));
-      const members = endpoints.filter((each) => each.port === target).map((each) => each.address);
       const columns = {
         type: 'snat',
         external_ip: address,
         external_port_range: String(port),
         logical_ip: everything[family],
-        match: `${ipOf(family)}.src == $${set} && tcp.src == ${target} && ${continues}`,
+        match: `${ipOf(family)}.src == $${set} && tcp.src == ${target} && ${continues}${towards(family, group.from)}`,
         priority: natPriority.moved,
       };
       return [
-        row(context, 'Address_Set', owner, name, { name: set, addresses: new Set(members) }),
+        row(context, 'Address_Set', owner, name, { name: set, addresses: new Set(group.addresses) }),
         row(context, 'NAT', owner, name, columns, gatewayRouterOf(context, gateway)),
       ];
     });

@@ -1,0 +1,75 @@
+/**
+ * Where a Gateway may replace the source address of what its Services' endpoints send. Where a pod keeps its own address (`snat: Disabled`,
+ * `snatExceptions`), clients connect to it directly. The Gateway can't tell such a connection from one that it should translate.
+ */
+import type { Inputs } from '../../model/facts.ts';
+import { nameHash } from '../../model/name-hash.ts';
+import { compare } from '../../model/precedence.ts';
+import type { Family } from '../../net/address.ts';
+import { type Cidr, everything, formatCidr, parseCidr, without } from '../../net/cidr.ts';
+import { getOrCreate } from '../../store/get-or-create.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { egressesOfIP } from '../egress/selected-pods.ts';
+import { type GatewayEndpoint, gatewayRoutes } from './gateway-endpoints.ts';
+import { servicesOfGateway } from './gateway-services.ts';
+
+/** Endpoints that are hidden from the same destinations. */
+export interface HiddenEndpoints {
+  /** Ends the keys of their rows; empty if they are hidden from all. */
+  readonly key: string;
+  readonly addresses: readonly string[];
+  /** Networks in text; `undefined`: all. */
+  readonly from: readonly string[] | undefined;
+}
+
+/** The networks from which the pod of an IP is hidden; `undefined`: all. */
+const hiddenFrom: Derivation<Inputs, readonly string[] | undefined, [ip: string, family: Family]> = {
+  name: 'hiddenFrom',
+  compute(world, ip, family) {
+    const all = [everything(family)];
+    const ranges = (texts: readonly string[]): readonly Cidr[] =>
+      texts.flatMap((text) => parseCidr(text) ?? []).filter((cidr) => cidr.family === family);
+    const own = world.get('Subnet', world.get('IP', ip)?.spec.subnet ?? '')?.spec.egress;
+    let kept = own?.snat === 'Disabled' ? all : ranges(own?.snatExceptions ?? []);
+    // The Egress that applies first has the last word.
+    for (const name of world.derive(egressesOfIP, ip).joined.toReversed()) {
+      const { snat, destinations } = world.get('Egress', name)!.spec;
+      const its = destinations ? ranges(destinations) : all;
+      kept = snat === 'Disabled' ? [...kept, ...its] : kept.flatMap((range) => without(range, its));
+    }
+    return kept.length === 0 ? undefined : without(everything(family), kept).map(formatCidr);
+  },
+};
+
+/** Sorts endpoints of one family into groups. Those that keep their address everywhere are in none. */
+export function hiddenEndpoints(
+  world: World<Inputs>,
+  family: Family,
+  endpoints: readonly GatewayEndpoint[],
+): readonly HiddenEndpoints[] {
+  const groups = new Map<string, HiddenEndpoints & { addresses: string[] }>();
+  for (const { ip, address } of endpoints) {
+    const from = world.derive(hiddenFrom, ip, family);
+    if (from?.length === 0) continue;
+    const key = from ? `/${nameHash(...from)}` : '';
+    getOrCreate(groups, key, () => ({ key, from, addresses: [] })).addresses.push(address);
+  }
+  return [...groups.values()].sort((a, b) => compare(a.key, b.key));
+}
+
+/** The groups of a Gateway by `protocol/port/family`, for the target ports at which some endpoint keeps its address. */
+export const partlyHidden: Derivation<Inputs, ReadonlyMap<string, readonly HiddenEndpoints[]>> = {
+  name: 'partlyHidden',
+  compute(world, gateway) {
+    const ports = new Map<string, { readonly family: Family; readonly all: GatewayEndpoint[] }>();
+    for (const key of world.derive(servicesOfGateway, gateway))
+      for (const { protocol, family, endpoints } of world.derive(gatewayRoutes, key))
+        for (const each of endpoints)
+          getOrCreate(ports, `${protocol}/${each.port}/${family}`, () => ({ family, all: [] })).all.push(each);
+    return new Map(
+      [...ports]
+        .filter(([, { family, all }]) => all.some(({ ip }) => world.derive(hiddenFrom, ip, family)))
+        .map(([key, { family, all }]) => [key, hiddenEndpoints(world, family, all)]),
+    );
+  },
+};
