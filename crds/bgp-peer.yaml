@@ -458,6 +458,15 @@ spec:
                         enum:
                           - Nodes
                           - Gateways
+                      gateways:
+                        type: array
+                        description: The routed Gateways that carry a Subnet of pods.
+                        maxItems: 8
+                        items:
+                          type: string
+                          description: A Gateway.
+                          maxLength: 63
+                        x-kubernetes-list-type: atomic
                       nextHops:
                         type: array
                         description: The addresses of the Gateways that routers are to send to; absent means the node itself.

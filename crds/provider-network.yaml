@@ -134,18 +134,31 @@ spec:
                         x-kubernetes-validations:
                           - rule: self.matches('^[A-Za-z0-9][A-Za-z0-9._-]{0,14}$') && self != 'lo'
                             message: "is not the name of a node's NIC: write at most 15 letters, digits, dots, dashes and underscores, for example eth1 or enp3s0"
+                      routed:
+                        type: boolean
+                        description: Gateways use the node's own routing instead of a NIC, and a BGPPeer announces their addresses.
+                        x-kubernetes-validations:
+                          - rule: self
+                            message: "can only be true: remove the field instead of writing false"
                       shared:
                         type: boolean
                         description: The node keeps this NIC with its addresses, and Gateways share it; without this field the NIC belongs to the ProviderNetwork alone.
                         x-kubernetes-validations:
                           - rule: self
                             message: "can only be true: remove the field instead of writing false"
-                    required:
-                      - interface
+                    x-kubernetes-validations:
+                      - rule: has(self.interface) != has(self.routed)
+                        message: "needs exactly one of interface and routed: write interface with the name of a NIC, or routed: true"
+                      - rule: "!has(self.routed) || !has(self.shared)"
+                        message: "is routed, so it has no NIC to share: remove shared"
                   x-kubernetes-list-type: atomic
                   x-kubernetes-validations:
                     - rule: self.all(u, has(u.nodeSelector) || u == self[self.size() - 1])
                       message: "has entries after one that selects every node, which are never used: write that one last, or give it a nodeSelector"
+                    - rule: self.all(u, has(u.routed) == has(self[0].routed))
+                      message: "mix NICs with routed: write routed: true in all entries or in none"
+                    - rule: self.size() == 0 || oldSelf.size() == 0 || has(self[0].routed) == has(oldSelf[0].routed)
+                      message: "cannot change between NICs and routed: create another ProviderNetwork"
                 mtu:
                   type: integer
                   description: The MTU of the network, in bytes; absent means the NIC's own MTU.

@@ -1,6 +1,6 @@
 /** What the agent knows of its node from the kernel. It is read again whenever the kernel reports a change. */
 
-import { isLinkDevice } from '../../src/kernel/marks.ts';
+import { isLinkDevice, isRoutedDevice } from '../../src/kernel/marks.ts';
 import type { Log } from '../../src/log.ts';
 import type { HostFacts } from '../../src/node/facts.ts';
 import { equal } from '../../src/store/equal.ts';
@@ -58,7 +58,8 @@ export class HostState {
   /** Reads addresses and routes now. */
   async read(): Promise<void> {
     const attachments = new Set(this.#options.attachments());
-    const isOwn = (name = '') => !isHostInterfaceName(name) && !isLinkDevice(name) && !attachments.has(name);
+    const isOwn = (name = '') =>
+      !isHostInterfaceName(name) && !isLinkDevice(name) && !isRoutedDevice(name) && !attachments.has(name);
     const { links, routes } = await readNetwork();
     this.set({
       addresses: [...links]

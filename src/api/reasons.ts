@@ -227,6 +227,15 @@ export const reasonEntries = [
     cure: "Create a Subnet whose namespaceSelector matches the pod's namespace, or one with default: true.",
   },
   {
+    reason: 'NotOnRoutedNetwork',
+    type: 'Accepted',
+    status: 'False',
+    kinds: ['Subnet', 'Gateway'],
+    endedBy: 'person',
+    meaning: 'A field needs a physical network, and the ProviderNetwork is routed.',
+    cure: 'Remove the field that the message names, or use a ProviderNetwork with NICs.',
+  },
+  {
     reason: 'NotAttached',
     type: 'Accepted',
     status: 'False',

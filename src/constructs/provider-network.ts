@@ -30,7 +30,11 @@ export interface ProviderNetworkUplinkProps {
   /**
    * The NIC.
    */
-  readonly interface: string;
+  readonly interface?: string;
+  /**
+   * Gateways use the node's own routing instead of a NIC, and a BGPPeer announces their addresses.
+   */
+  readonly routed?: true;
   /**
    * The node keeps this NIC with its addresses, and Gateways share it; without this field the NIC belongs to the ProviderNetwork alone.
    */

@@ -146,7 +146,8 @@ function routeSteps(route: Route, rivals: readonly SeenRoute[]): readonly (IpSte
   if (own ? matches(route, own) : foreign.length > 0) return [];
   const mark = table === undefined ? ['proto', agentProtocol] : ['table', String(table)];
   // Not `replace`: that would take the place of another program's route to the same network, also through another interface.
-  const commands = [...(own ? [deletionOf(own)] : []), ['route', 'add', to, 'via', via, 'dev', device, ...mark]];
+  const addition = ['route', 'add', to, 'via', via, 'dev', device, ...mark, ...(route.onlink ? ['onlink'] : [])];
+  const commands = [...(own ? [deletionOf(own)] : []), addition];
   return commands.map((ip) => ({ object: route, ip }));
 }
 

@@ -19,8 +19,11 @@ export const linkDevicePrefixes = { port: 'vpcport', cable: 'vpclink' } as const
 /** Whether an interface of the node is an end of one of the agent's veth pairs: those of node links. */
 export const isLinkDevice = (name: string): boolean => /^vpc(port|link)[0-9]+$/.test(name);
 
-/** Whether an interface is an end of a veth pair on a physical network: that of a shared NIC, or that for address checks. */
-export const isUplinkDevice = (name: string): boolean => /^s[ao][0-9a-f]{11}$/.test(name);
+/** Whether an interface is an end of a veth pair on a physical network: that of a shared NIC, that for address checks, or a routed one. */
+export const isUplinkDevice = (name: string): boolean => /^s[aor][0-9a-f]{11}$/.test(name);
+
+/** Whether it is one of the two ends of a routed uplink. */
+export const isRoutedDevice = (name: string): boolean => /^s[pr][0-9a-f]{11}$/.test(name);
 
 /** The handle of the agent's qdiscs. Those of other programs, such as the CNI bandwidth plugin, have other ones. */
 export const qdiscHandle = '5b4e:';

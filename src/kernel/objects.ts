@@ -80,6 +80,8 @@ export interface Route extends Placed {
   readonly to: string;
   readonly via: string;
   readonly device: string;
+  /** Present if no route leads to `via`. */
+  readonly onlink?: true;
   /** One of `ourRoutingTables`; absent: the main table. */
   readonly table?: number;
 }

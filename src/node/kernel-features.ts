@@ -16,6 +16,8 @@ import { tunnelsKernel } from './host/tunnels.ts';
 import { nodeLinksKernel } from './node-links/kernel.ts';
 import { fallbackKernel, probesKernel } from './node-links/probe-steering.ts';
 import { ceilingsKernel, ceilingsNote } from './pods/ceilings.ts';
+import { routedRoutesKernel } from './routed/routes.ts';
+import { routedUplinksKernel } from './routed/uplinks.ts';
 import { servicesKernel } from './services/kernel.ts';
 import { addressChecksKernel } from './uplinks/address-checks.ts';
 import { advertisementsKernel } from './uplinks/advertisements.ts';
@@ -57,6 +59,8 @@ export const kernelFeatures: readonly KernelFeature[] = [
   { name: 'mirrors', kernel: mirrorsKernel, reportsItself: true },
   { name: 'uplinks', kernel: uplinksKernel, reportsItself: true, isLocal: true },
   { name: 'uplink-shield', kernel: uplinkShieldKernel, note: String, isLocal: true },
+  { name: 'routed-uplinks', kernel: routedUplinksKernel, note: String },
+  { name: 'routed-gateways', kernel: routedRoutesKernel, note: String },
   { name: 'address-checks', kernel: addressChecksKernel, note: String },
   { name: 'advertisements', kernel: advertisementsKernel, note: String },
   { name: 'ceilings', kernel: ceilingsKernel, note: ceilingsNote },

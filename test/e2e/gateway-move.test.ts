@@ -167,10 +167,15 @@ describe('a Gateway with a Service', function () {
   });
 
   it('lets clients connect to endpoints that keep their own address [every OVN, test-all]', async () => {
-    const [first, second] = (await cluster.kubectl('get', 'vgw/door', '-o', 'jsonpath={.status.addresses[*]}')).split(' ');
+    const [first, second] = (await cluster.kubectl('get', 'vgw/door', '-o', 'jsonpath={.status.addresses[*]}')).split(
+      ' ',
+    );
     await host.route('10.71.1.0/24', first!);
     await host.route('fd00:71:1::/64', second!);
-    for (const egress of [{ snatExceptions: ['192.0.2.0/28', 'fd02::1/128'] }, { snat: 'Disabled', snatExceptions: null }]) {
+    for (const egress of [
+      { snatExceptions: ['192.0.2.0/28', 'fd02::1/128'] },
+      { snat: 'Disabled', snatExceptions: null },
+    ]) {
       await cluster.kubectl('patch', 'vsub/moving', '--type=merge', '-p', JSON.stringify({ spec: { egress } }));
       await cluster.wait('subnets.subnetes.io/moving', undefined, patience);
       await isOn('n1');

@@ -1,4 +1,5 @@
 /** While a BGPPeer selects the node: drives its speaker, and watches the passwords if a session has one. Otherwise it does nothing. */
+
 import { dirname } from 'node:path';
 import { systemNamespace } from '../../../src/api/index.ts';
 import { type KubeObject, Reflector } from '../../../src/kube/index.ts';
@@ -7,6 +8,7 @@ import { passwordsSecret } from '../../../src/node/bgp/sessions.ts';
 import { nodePrefixes, nodeSpeaker } from '../../../src/node/bgp/speaker.ts';
 import { type AgentInputs, local } from '../../../src/node/facts.ts';
 import { tablesProblem } from '../../../src/node/kernel-features.ts';
+import { routedPrefixes } from '../../../src/node/routed/routes.ts';
 import type { World } from '../../../src/store/store.ts';
 import { SpeakerDriver, type WantedSpeaker } from '../bgp/driver.ts';
 import { SpeakerFolder } from '../bgp/speaker-folder.ts';
@@ -66,7 +68,7 @@ function wantedOn(world: World<AgentInputs>, node: string): { readonly wanted?: 
   const speaker = world.derive(nodeSpeaker, node);
   if (!speaker) return {};
   const attachments = world.derive(nodeAttachments, node);
-  if (!attachments || !world.get('OpenVSwitch', local)) return undefined;
+  if (!attachments || !world.get('OpenVSwitch', local) || !world.derive(routedPrefixes, node)) return undefined;
   const isServing =
     world.get('Kernel', 'services') !== undefined &&
     tablesProblem(world) === undefined &&

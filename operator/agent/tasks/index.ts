@@ -10,6 +10,7 @@ import { gateways } from './gateways.ts';
 import { hostWatch, ovnPrograms } from './host.ts';
 import { pods } from './pods.ts';
 import { routeRescue } from './route-rescue.ts';
+import { routedGateways } from './routed-gateways.ts';
 import { services } from './services.ts';
 import { standIns } from './stand-ins.ts';
 import { tunnelProbes } from './tunnel-probes.ts';
@@ -22,6 +23,7 @@ export const tasks: readonly ((core: Core) => Task)[] = [
   databaseFacts,
   standIns,
   gateways,
+  routedGateways,
   services,
   bgp,
   domainNames,

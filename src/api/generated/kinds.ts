@@ -326,7 +326,7 @@ export const specFields: { readonly [K in KindName]: string } = {
     'direction erspan expiresAfterSeconds gre index key matchExpressions matchLabels name nodeInterface operator pod podSelector remote sink values',
   LoadBalancerIPPool:
     'cidrs key matchExpressions matchLabels namespaceSelector operator ranges serviceSelector subnet values',
-  ProviderNetwork: 'interface key matchExpressions matchLabels mtu nodeSelector operator shared uplinks values',
+  ProviderNetwork: 'interface key matchExpressions matchLabels mtu nodeSelector operator routed shared uplinks values',
   BGPPeer:
     'address announce asn bfd cidr communities defaultGateway holdSeconds hostRoutes interface key learn loadBalancerIPPool localASN localPreference matchExpressions matchLabels maxHops nodeSelector operator passwordKey prepend routers subnet values',
   FlowExport:

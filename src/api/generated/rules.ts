@@ -1014,13 +1014,32 @@ const tree101: RuleTree = {
     },
   ],
 };
-const tree102: RuleTree = { fields: { nodeSelector: tree37, interface: tree101, shared: tree9 } };
+const tree102: RuleTree = {
+  rules: [
+    {
+      rule: 'has(self.interface) != has(self.routed)',
+      message: 'needs exactly one of interface and routed: write interface with the name of a NIC, or routed: true',
+    },
+    { rule: '!has(self.routed) || !has(self.shared)', message: 'is routed, so it has no NIC to share: remove shared' },
+  ],
+  fields: { nodeSelector: tree37, interface: tree101, routed: tree9, shared: tree9 },
+};
 const tree103: RuleTree = {
   rules: [
     {
       rule: 'self.all(u, has(u.nodeSelector) || u == self[self.size() - 1])',
       message:
         'has entries after one that selects every node, which are never used: write that one last, or give it a nodeSelector',
+    },
+    {
+      rule: 'self.all(u, has(u.routed) == has(self[0].routed))',
+      message: 'mix NICs with routed: write routed: true in all entries or in none',
+    },
+  ],
+  changes: [
+    {
+      rule: 'self.size() == 0 || oldSelf.size() == 0 || has(self[0].routed) == has(oldSelf[0].routed)',
+      message: 'cannot change between NICs and routed: create another ProviderNetwork',
     },
   ],
   items: tree102,

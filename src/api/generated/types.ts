@@ -1718,7 +1718,11 @@ export interface ProviderNetworkUplink {
   /**
    * The NIC.
    */
-  readonly interface: string;
+  readonly interface?: string;
+  /**
+   * Gateways use the node's own routing instead of a NIC, and a BGPPeer announces their addresses.
+   */
+  readonly routed?: true;
   /**
    * The node keeps this NIC with its addresses, and Gateways share it; without this field the NIC belongs to the ProviderNetwork alone.
    */
@@ -1953,6 +1957,10 @@ export interface BGPAnnouncementStatus {
    * Nodes: the selected nodes announce it; Gateways: only a node on which a routed Gateway is active does.
    */
   readonly from: 'Nodes' | 'Gateways';
+  /**
+   * The routed Gateways that carry a Subnet of pods.
+   */
+  readonly gateways?: readonly string[];
   /**
    * The addresses of the Gateways that routers are to send to; absent means the node itself.
    */

@@ -20388,9 +20388,10 @@ const schema22 = {
                 additionalProperties: false,
               },
               interface: { type: 'string', maxLength: 64 },
+              routed: { type: 'boolean' },
               shared: { type: 'boolean' },
             },
-            required: ['interface'],
+            required: [],
             additionalProperties: false,
           },
         },
@@ -20565,24 +20566,9 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
             for (let i0 = 0; i0 < len0; i0++) {
               const data5 = data4[i0];
               if (data5 && typeof data5 == 'object' && !Array.isArray(data5)) {
-                if (data5.interface === undefined) {
-                  const err9 = {
-                    instancePath: instancePath + '/spec/uplinks/' + i0,
-                    schemaPath: '#/properties/spec/properties/uplinks/items/required',
-                    keyword: 'required',
-                    params: { missingProperty: 'interface' },
-                    message: "must have required property '" + 'interface' + "'",
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err9];
-                  } else {
-                    vErrors.push(err9);
-                  }
-                  errors++;
-                }
                 for (const key2 in data5) {
-                  if (!(key2 === 'nodeSelector' || key2 === 'interface' || key2 === 'shared')) {
-                    const err10 = {
+                  if (!(key2 === 'nodeSelector' || key2 === 'interface' || key2 === 'routed' || key2 === 'shared')) {
+                    const err9 = {
                       instancePath: instancePath + '/spec/uplinks/' + i0,
                       schemaPath: '#/properties/spec/properties/uplinks/items/additionalProperties',
                       keyword: 'additionalProperties',
@@ -20590,9 +20576,9 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
-                      vErrors = [err10];
+                      vErrors = [err9];
                     } else {
-                      vErrors.push(err10);
+                      vErrors.push(err9);
                     }
                     errors++;
                   }
@@ -20602,7 +20588,7 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                   if (data6 && typeof data6 == 'object' && !Array.isArray(data6)) {
                     for (const key3 in data6) {
                       if (!(key3 === 'matchLabels' || key3 === 'matchExpressions')) {
-                        const err11 = {
+                        const err10 = {
                           instancePath: instancePath + '/spec/uplinks/' + i0 + '/nodeSelector',
                           schemaPath:
                             '#/properties/spec/properties/uplinks/items/properties/nodeSelector/additionalProperties',
@@ -20611,9 +20597,9 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must NOT have additional properties',
                         };
                         if (vErrors === null) {
-                          vErrors = [err11];
+                          vErrors = [err10];
                         } else {
-                          vErrors.push(err11);
+                          vErrors.push(err10);
                         }
                         errors++;
                       }
@@ -20622,7 +20608,7 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                       const data7 = data6.matchLabels;
                       if (data7 && typeof data7 == 'object' && !Array.isArray(data7)) {
                         if (Object.keys(data7).length > 32) {
-                          const err12 = {
+                          const err11 = {
                             instancePath: instancePath + '/spec/uplinks/' + i0 + '/nodeSelector/matchLabels',
                             schemaPath:
                               '#/properties/spec/properties/uplinks/items/properties/nodeSelector/properties/matchLabels/maxProperties',
@@ -20631,9 +20617,9 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 32 properties',
                           };
                           if (vErrors === null) {
-                            vErrors = [err12];
+                            vErrors = [err11];
                           } else {
-                            vErrors.push(err12);
+                            vErrors.push(err11);
                           }
                           errors++;
                         }
@@ -20641,7 +20627,7 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                           const data8 = data7[key4];
                           if (typeof data8 === 'string') {
                             if (data8.length > 63) {
-                              const err13 = {
+                              const err12 = {
                                 instancePath:
                                   instancePath +
                                   '/spec/uplinks/' +
@@ -20655,14 +20641,14 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 63 characters',
                               };
                               if (vErrors === null) {
-                                vErrors = [err13];
+                                vErrors = [err12];
                               } else {
-                                vErrors.push(err13);
+                                vErrors.push(err12);
                               }
                               errors++;
                             }
                           } else {
-                            const err14 = {
+                            const err13 = {
                               instancePath:
                                 instancePath +
                                 '/spec/uplinks/' +
@@ -20676,15 +20662,15 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err14];
+                              vErrors = [err13];
                             } else {
-                              vErrors.push(err14);
+                              vErrors.push(err13);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err15 = {
+                        const err14 = {
                           instancePath: instancePath + '/spec/uplinks/' + i0 + '/nodeSelector/matchLabels',
                           schemaPath:
                             '#/properties/spec/properties/uplinks/items/properties/nodeSelector/properties/matchLabels/type',
@@ -20693,9 +20679,9 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be object',
                         };
                         if (vErrors === null) {
-                          vErrors = [err15];
+                          vErrors = [err14];
                         } else {
-                          vErrors.push(err15);
+                          vErrors.push(err14);
                         }
                         errors++;
                       }
@@ -20704,7 +20690,7 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                       const data9 = data6.matchExpressions;
                       if (Array.isArray(data9)) {
                         if (data9.length > 16) {
-                          const err16 = {
+                          const err15 = {
                             instancePath: instancePath + '/spec/uplinks/' + i0 + '/nodeSelector/matchExpressions',
                             schemaPath:
                               '#/properties/spec/properties/uplinks/items/properties/nodeSelector/properties/matchExpressions/maxItems',
@@ -20713,9 +20699,9 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 16 items',
                           };
                           if (vErrors === null) {
-                            vErrors = [err16];
+                            vErrors = [err15];
                           } else {
-                            vErrors.push(err16);
+                            vErrors.push(err15);
                           }
                           errors++;
                         }
@@ -20724,7 +20710,7 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                           const data10 = data9[i1];
                           if (data10 && typeof data10 == 'object' && !Array.isArray(data10)) {
                             if (data10.key === undefined) {
-                              const err17 = {
+                              const err16 = {
                                 instancePath:
                                   instancePath + '/spec/uplinks/' + i0 + '/nodeSelector/matchExpressions/' + i1,
                                 schemaPath:
@@ -20734,14 +20720,14 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: "must have required property '" + 'key' + "'",
                               };
                               if (vErrors === null) {
-                                vErrors = [err17];
+                                vErrors = [err16];
                               } else {
-                                vErrors.push(err17);
+                                vErrors.push(err16);
                               }
                               errors++;
                             }
                             if (data10.operator === undefined) {
-                              const err18 = {
+                              const err17 = {
                                 instancePath:
                                   instancePath + '/spec/uplinks/' + i0 + '/nodeSelector/matchExpressions/' + i1,
                                 schemaPath:
@@ -20751,15 +20737,15 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: "must have required property '" + 'operator' + "'",
                               };
                               if (vErrors === null) {
-                                vErrors = [err18];
+                                vErrors = [err17];
                               } else {
-                                vErrors.push(err18);
+                                vErrors.push(err17);
                               }
                               errors++;
                             }
                             for (const key5 in data10) {
                               if (!(key5 === 'key' || key5 === 'operator' || key5 === 'values')) {
-                                const err19 = {
+                                const err18 = {
                                   instancePath:
                                     instancePath + '/spec/uplinks/' + i0 + '/nodeSelector/matchExpressions/' + i1,
                                   schemaPath:
@@ -20769,9 +20755,9 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must NOT have additional properties',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err19];
+                                  vErrors = [err18];
                                 } else {
-                                  vErrors.push(err19);
+                                  vErrors.push(err18);
                                 }
                                 errors++;
                               }
@@ -20780,7 +20766,7 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                               const data11 = data10.key;
                               if (typeof data11 === 'string') {
                                 if (data11.length > 317) {
-                                  const err20 = {
+                                  const err19 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/uplinks/' +
@@ -20795,14 +20781,14 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 317 characters',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err20];
+                                    vErrors = [err19];
                                   } else {
-                                    vErrors.push(err20);
+                                    vErrors.push(err19);
                                   }
                                   errors++;
                                 }
                               } else {
-                                const err21 = {
+                                const err20 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/uplinks/' +
@@ -20817,9 +20803,9 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err21];
+                                  vErrors = [err20];
                                 } else {
-                                  vErrors.push(err21);
+                                  vErrors.push(err20);
                                 }
                                 errors++;
                               }
@@ -20827,7 +20813,7 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                             if (data10.operator !== undefined) {
                               const data12 = data10.operator;
                               if (typeof data12 !== 'string') {
-                                const err22 = {
+                                const err21 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/uplinks/' +
@@ -20842,9 +20828,9 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err22];
+                                  vErrors = [err21];
                                 } else {
-                                  vErrors.push(err22);
+                                  vErrors.push(err21);
                                 }
                                 errors++;
                               }
@@ -20856,7 +20842,7 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                                   data12 === 'DoesNotExist'
                                 )
                               ) {
-                                const err23 = {
+                                const err22 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/uplinks/' +
@@ -20875,9 +20861,9 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be equal to one of the allowed values',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err23];
+                                  vErrors = [err22];
                                 } else {
-                                  vErrors.push(err23);
+                                  vErrors.push(err22);
                                 }
                                 errors++;
                               }
@@ -20886,7 +20872,7 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                               const data13 = data10.values;
                               if (Array.isArray(data13)) {
                                 if (data13.length > 32) {
-                                  const err24 = {
+                                  const err23 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/uplinks/' +
@@ -20901,9 +20887,9 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 32 items',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err24];
+                                    vErrors = [err23];
                                   } else {
-                                    vErrors.push(err24);
+                                    vErrors.push(err23);
                                   }
                                   errors++;
                                 }
@@ -20912,7 +20898,7 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                                   const data14 = data13[i2];
                                   if (typeof data14 === 'string') {
                                     if (data14.length > 63) {
-                                      const err25 = {
+                                      const err24 = {
                                         instancePath:
                                           instancePath +
                                           '/spec/uplinks/' +
@@ -20928,14 +20914,14 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                                         message: 'must NOT have more than 63 characters',
                                       };
                                       if (vErrors === null) {
-                                        vErrors = [err25];
+                                        vErrors = [err24];
                                       } else {
-                                        vErrors.push(err25);
+                                        vErrors.push(err24);
                                       }
                                       errors++;
                                     }
                                   } else {
-                                    const err26 = {
+                                    const err25 = {
                                       instancePath:
                                         instancePath +
                                         '/spec/uplinks/' +
@@ -20951,15 +20937,15 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                                       message: 'must be string',
                                     };
                                     if (vErrors === null) {
-                                      vErrors = [err26];
+                                      vErrors = [err25];
                                     } else {
-                                      vErrors.push(err26);
+                                      vErrors.push(err25);
                                     }
                                     errors++;
                                   }
                                 }
                               } else {
-                                const err27 = {
+                                const err26 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/uplinks/' +
@@ -20974,15 +20960,15 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be array',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err27];
+                                  vErrors = [err26];
                                 } else {
-                                  vErrors.push(err27);
+                                  vErrors.push(err26);
                                 }
                                 errors++;
                               }
                             }
                           } else {
-                            const err28 = {
+                            const err27 = {
                               instancePath:
                                 instancePath + '/spec/uplinks/' + i0 + '/nodeSelector/matchExpressions/' + i1,
                               schemaPath:
@@ -20992,15 +20978,15 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be object',
                             };
                             if (vErrors === null) {
-                              vErrors = [err28];
+                              vErrors = [err27];
                             } else {
-                              vErrors.push(err28);
+                              vErrors.push(err27);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err29 = {
+                        const err28 = {
                           instancePath: instancePath + '/spec/uplinks/' + i0 + '/nodeSelector/matchExpressions',
                           schemaPath:
                             '#/properties/spec/properties/uplinks/items/properties/nodeSelector/properties/matchExpressions/type',
@@ -21009,15 +20995,15 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be array',
                         };
                         if (vErrors === null) {
-                          vErrors = [err29];
+                          vErrors = [err28];
                         } else {
-                          vErrors.push(err29);
+                          vErrors.push(err28);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err30 = {
+                    const err29 = {
                       instancePath: instancePath + '/spec/uplinks/' + i0 + '/nodeSelector',
                       schemaPath: '#/properties/spec/properties/uplinks/items/properties/nodeSelector/type',
                       keyword: 'type',
@@ -21025,9 +21011,9 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err30];
+                      vErrors = [err29];
                     } else {
-                      vErrors.push(err30);
+                      vErrors.push(err29);
                     }
                     errors++;
                   }
@@ -21036,7 +21022,7 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                   const data15 = data5.interface;
                   if (typeof data15 === 'string') {
                     if (data15.length > 64) {
-                      const err31 = {
+                      const err30 = {
                         instancePath: instancePath + '/spec/uplinks/' + i0 + '/interface',
                         schemaPath: '#/properties/spec/properties/uplinks/items/properties/interface/maxLength',
                         keyword: 'maxLength',
@@ -21044,19 +21030,36 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 64 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err31];
+                        vErrors = [err30];
                       } else {
-                        vErrors.push(err31);
+                        vErrors.push(err30);
                       }
                       errors++;
                     }
                   } else {
-                    const err32 = {
+                    const err31 = {
                       instancePath: instancePath + '/spec/uplinks/' + i0 + '/interface',
                       schemaPath: '#/properties/spec/properties/uplinks/items/properties/interface/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err31];
+                    } else {
+                      vErrors.push(err31);
+                    }
+                    errors++;
+                  }
+                }
+                if (data5.routed !== undefined) {
+                  if (typeof data5.routed !== 'boolean') {
+                    const err32 = {
+                      instancePath: instancePath + '/spec/uplinks/' + i0 + '/routed',
+                      schemaPath: '#/properties/spec/properties/uplinks/items/properties/routed/type',
+                      keyword: 'type',
+                      params: { type: 'boolean' },
+                      message: 'must be boolean',
                     };
                     if (vErrors === null) {
                       vErrors = [err32];
@@ -21116,8 +21119,8 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
           }
         }
         if (data3.mtu !== undefined) {
-          const data17 = data3.mtu;
-          if (!(typeof data17 == 'number' && !(data17 % 1) && !isNaN(data17) && isFinite(data17))) {
+          const data18 = data3.mtu;
+          if (!(typeof data18 == 'number' && !(data18 % 1) && !isNaN(data18) && isFinite(data18))) {
             const err36 = {
               instancePath: instancePath + '/spec/mtu',
               schemaPath: '#/properties/spec/properties/mtu/type',
@@ -21132,8 +21135,8 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
             }
             errors++;
           }
-          if (typeof data17 == 'number' && isFinite(data17)) {
-            if (data17 > 9216 || isNaN(data17)) {
+          if (typeof data18 == 'number' && isFinite(data18)) {
+            if (data18 > 9216 || isNaN(data18)) {
               const err37 = {
                 instancePath: instancePath + '/spec/mtu',
                 schemaPath: '#/properties/spec/properties/mtu/maximum',
@@ -21148,7 +21151,7 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data17 < 1280 || isNaN(data17)) {
+            if (data18 < 1280 || isNaN(data18)) {
               const err38 = {
                 instancePath: instancePath + '/spec/mtu',
                 schemaPath: '#/properties/spec/properties/mtu/minimum',
@@ -21182,8 +21185,8 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
       }
     }
     if (data.status !== undefined) {
-      const data18 = data.status;
-      if (!(data18 && typeof data18 == 'object' && !Array.isArray(data18))) {
+      const data19 = data.status;
+      if (!(data19 && typeof data19 == 'object' && !Array.isArray(data19))) {
         const err40 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',

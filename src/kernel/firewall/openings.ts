@@ -4,7 +4,7 @@
  * They only take the place of a chain's default: its policy, or a rule that denies whatever is left. They stand behind the rules that deny
  * certain traffic, so those stay in effect for pods too.
  */
-import { linkDevicePrefixes } from '../marks.ts';
+import { isRoutedDevice, linkDevicePrefixes } from '../marks.ts';
 import {
   type BaseChain,
   canDeny,
@@ -47,6 +47,21 @@ export const devicesOf = (interfaces: readonly string[]): readonly string[] => [
 
 /** What pods and Services need of a hook. New connections from outside to pods' own addresses are left to the administrator. */
 export function openingsOf(hook: Hook, interfaces: readonly string[]): readonly Opening[] {
+  // The node forwards for routed Gateways as a switch would. For the node itself they are hosts outside.
+  const routed = (hook === 'forward' ? interfaces.filter(isRoutedDevice) : []).flatMap((device) => [
+    { comment: `${prefix}from ${device}`, iif: device },
+    { comment: `${prefix}to ${device}`, oif: device },
+  ]);
+  return [
+    ...vpcOpenings(
+      hook,
+      interfaces.filter((each) => !isRoutedDevice(each)),
+    ),
+    ...routed,
+  ];
+}
+
+function vpcOpenings(hook: Hook, interfaces: readonly string[]): readonly Opening[] {
   if (interfaces.length === 0) return [];
   const devices = devicesOf(interfaces);
   const from = devices.map((iif): Opening => ({ comment: `${prefix}from ${iif}`, iif }));

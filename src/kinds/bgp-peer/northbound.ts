@@ -9,14 +9,16 @@ import { aclPlaces } from '../../northbound/priorities.ts';
 import { groupName, ipOf, joinSwitchOf, type Northbound, row, uuidOf } from '../../northbound/rows.ts';
 import type { Row, Translation } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
-import { joinCidrsOf } from '../../topology/addressing/join-network.ts';
+import { hasNodePorts, joinCidrsOf } from '../../topology/addressing/join-network.ts';
 import { decidedAnnouncements } from '../../topology/bgp/announcements.ts';
 import { egressOf } from '../../topology/egress/egress.ts';
 
 /** The rows of one BGPPeer. An entry that is not in effect holds up no other. */
 export function northbound(context: Northbound, world: World<Inputs>, name: string): Translation {
-  const subnets = world.derive(decidedAnnouncements, name).inForce.flatMap(({ subnet, ranges }) => {
-    if (subnet === undefined || world.derive(egressOf, subnet)?.mode !== 'Distributed') return [];
+  const subnets = world.derive(decidedAnnouncements, name).inForce.flatMap(({ subnet, ranges, gateways }) => {
+    // The node of a routed Gateway hands packets to an attached Vpc directly, and the answers leave through the Gateway.
+    if (subnet === undefined || (!gateways && world.derive(egressOf, subnet)?.mode !== 'Distributed')) return [];
+    if (!world.derive(hasNodePorts, world.get('Subnet', subnet)?.spec.vpc ?? '')) return [];
     return [{ vpc: world.get('Subnet', subnet)?.spec.vpc ?? '', ranges }];
   });
   const rows = [...new Set(subnets.map(({ vpc }) => vpc))].flatMap((vpc) => {

@@ -3,7 +3,6 @@
  * a pod with a floating address, and what the endpoints of Services send from the port on which they serve.
  */
 
-import { partlyHidden } from '../../topology/services/hidden-endpoints.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { type Family, familyOf, formatAddress } from '../../net/address.ts';
 import { answersOf, towards } from '../../northbound/egress-matches.ts';
@@ -29,6 +28,7 @@ import type { GatewayWay } from '../../topology/egress/gateways.ts';
 import { natPriority, routerPriority } from '../../topology/egress/priorities.ts';
 import { type AnswerPort, answerPorts } from '../../topology/services/gateway-endpoints.ts';
 import { servicesOfGateway } from '../../topology/services/gateway-services.ts';
+import { partlyHidden } from '../../topology/services/hidden-endpoints.ts';
 
 /**
  * The rows. Pods join the port groups, and Services the group of load balancers, so one more of them changes neither

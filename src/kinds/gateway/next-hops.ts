@@ -2,9 +2,12 @@
  * The default routes of a Gateway's router, one for each next hop: OVN shares the flows among them. With BFD, OVN leaves
  * out a route whose next hop does not answer (ovn-nb(5), Logical_Router_Static_Route).
  */
+
 import type { Inputs } from '../../model/facts.ts';
 import { gatewayExternalPortName } from '../../model/port-names.ts';
+import { isRoutedGateway } from '../../model/routed.ts';
 import { formatAddress } from '../../net/address.ts';
+import { formatCidr } from '../../net/cidr.ts';
 import { gatewayRouterOf, type Northbound, row, uuidOf } from '../../northbound/rows.ts';
 import type { Row } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
@@ -41,5 +44,31 @@ export function nextHopRows(
     if (!bfd) return [route];
     const timers = { min_tx: bfd.minTxMilliseconds, min_rx: bfd.minRxMilliseconds, detect_mult: bfd.multiplier };
     return [route, row(context, 'BFD', owner, address, { logical_port: port, dst_ip: address, ...timers })];
+  });
+}
+
+/**
+ * Other Gateways of a routed Subnet may be on other nodes, so packets for them go to the node too. The two halves of the Subnet take precedence
+ * over the network of the router's port.
+ */
+export function neighbourRows(
+  context: Northbound,
+  world: World<Inputs>,
+  name: string,
+  { families }: SubnetNetwork,
+): readonly Row[] {
+  if (!isRoutedGateway(world, name)) return [];
+  return families.flatMap(({ family, cidr, gateway }) => {
+    const middle = (cidr.first + cidr.last) / 2n;
+    const prefix = cidr.prefix + 1;
+    const halves = [
+      { family, prefix, first: cidr.first, last: middle },
+      { family, prefix, first: middle + 1n, last: cidr.last },
+    ];
+    return halves.map((half, index) => {
+      const columns = { ip_prefix: formatCidr(half), nexthop: formatAddress(gateway), policy: 'dst-ip' };
+      const [owner, key] = [`Gateway/${name}`, `half/${family}/${index}`];
+      return row(context, 'Logical_Router_Static_Route', owner, key, columns, gatewayRouterOf(context, name));
+    });
   });
 }

@@ -4,15 +4,15 @@
  * packet gets the address and port of its Service, and the same translation leads the client's packets back.
  */
 import type { Inputs } from '../../model/facts.ts';
-import type { World } from '../../store/store.ts';
-import { towards } from '../../northbound/egress-matches.ts';
-import { hiddenEndpoints } from '../../topology/services/hidden-endpoints.ts';
 import { familyOf } from '../../net/address.ts';
+import { towards } from '../../northbound/egress-matches.ts';
 import { gatewayRouterOf, groupName, ipOf, type Northbound, row, uuidOf } from '../../northbound/rows.ts';
 import type { Row } from '../../reconcile/output.ts';
+import type { World } from '../../store/store.ts';
 import { everything } from '../../topology/egress/egress.ts';
 import { natPriority } from '../../topology/egress/priorities.ts';
 import type { GatewayRoute } from '../../topology/services/gateway-endpoints.ts';
+import { hiddenEndpoints } from '../../topology/services/hidden-endpoints.ts';
 
 /** Packets with ACK: all but the first of a connection that a pod opens. The others of such a connection keep the translation of the first. */
 const continues = 'tcp.flags == 0x010/0x010';

@@ -1,4 +1,5 @@
 /** What BGP needs of a node's kernel. */
+
 import { learntRoutesTable, learntRulePriorities } from '../../kernel/marks.ts';
 import { chain, ipOf, quoted, set } from '../../kernel/nft.ts';
 import { type KernelObject, type Rule, table } from '../../kernel/objects.ts';
@@ -7,6 +8,7 @@ import type { World } from '../../store/store.ts';
 import { offersOf } from '../../topology/bgp/prefixes.ts';
 import { nodeAttachments } from '../attachments/node-attachments.ts';
 import type { AgentInputs } from '../facts.ts';
+import { routedDevices } from '../routed/uplinks.ts';
 import { entriesOfSpeaker, nodeSpeaker, type Speaker } from './speaker.ts';
 
 const families = ['ipv4', 'ipv6'] as const;
@@ -19,7 +21,12 @@ export function bgpKernel(
   const speaker = world.derive(nodeSpeaker, node);
   if (!speaker) return new Map<string, never>();
   const interfaces = world.derive(nodeAttachments, node)?.map((each) => each.interface);
-  return interfaces && [...loopGuard(world, speaker, interfaces), ...learntRules(speaker, interfaces)];
+  return (
+    interfaces && [
+      ...loopGuard(world, speaker, interfaces),
+      ...learntRules(speaker, [...interfaces, ...routedDevices(world, node)]),
+    ]
+  );
 }
 
 /** What no Service has translated would pass between node and router until its TTL ends. */

@@ -1,4 +1,5 @@
 /** What the speaker of a node is to do: its sessions, what it sends and accepts in each, and its prefixes. Passwords are not in it. */
+
 import { createHash } from 'node:crypto';
 import type { BGPRouter, NetworkConfigBfd } from '../../api/index.ts';
 import type { Finding } from '../../model/verdict.ts';
@@ -11,6 +12,7 @@ import { type PeerSession, peersOfNode, routerName, routerTaken } from '../../to
 import { prefixesFrom } from '../../topology/bgp/prefixes.ts';
 import { nodeAttachments } from '../attachments/node-attachments.ts';
 import { type AgentInputs, local } from '../facts.ts';
+import { routedPrefixesFor } from '../routed/routes.ts';
 
 /** The other end of a session: an address, a NIC (unnumbered), or a link-local address on a NIC. */
 export type Neighbour =
@@ -148,6 +150,10 @@ export const nodePrefixes: Derivation<AgentInputs, readonly string[]> = {
   compute(world, node) {
     const speaker = world.derive(nodeSpeaker, node);
     if (!speaker || world.get('OpenVSwitch', local)?.switchEnded) return [];
-    return [...new Set(entriesOfSpeaker(speaker).flatMap((entry) => prefixesFrom(world, node, entry)))].sort();
+    const all = entriesOfSpeaker(speaker).flatMap((entry) => [
+      ...prefixesFrom(world, node, entry),
+      ...routedPrefixesFor(world, node, entry),
+    ]);
+    return [...new Set(all)].sort();
   },
 };

@@ -14,6 +14,7 @@ import { encryptionState } from '../../topology/encryption/state.ts';
 import { nodeAttachments } from '../attachments/node-attachments.ts';
 import { type AgentInputs, local } from '../facts.ts';
 import { encapsulationOf, hasAddress, tunnelAddressOf } from '../host/chassis.ts';
+import { routedDevices } from '../routed/uplinks.ts';
 import { addressesOfNodes } from '../services/service-on-node.ts';
 
 /** OVN's usual ports for its two databases and their Raft clusters. */
@@ -30,7 +31,7 @@ export function firewallKernel(world: World<AgentInputs>, node: string): readonl
   const interfaces = world
     .derive(nodeAttachments, node)
     ?.map((each) => each.interface)
-    .concat(inner);
+    .concat(inner, routedDevices(world, node));
   const tunnels = tunnelNeeds(world, node);
   const ports = [...(isEncrypted ? tunnels.flatMap(encryptionNeeds) : tunnels), ...databaseNeeds(world, node)];
   return [{ kind: 'Firewall', ...(interfaces ? { interfaces } : {}), ports }];

@@ -6,8 +6,9 @@ import type { ServiceFacts } from '../../model/kubernetes.ts';
 import { keyOf } from '../../model/meta.ts';
 import { compare } from '../../model/precedence.ts';
 import { parseAddress } from '../../net/address.ts';
-import { contains, formatCidr, outermost, parseCidr } from '../../net/cidr.ts';
+import { contains, formatCidr, isInRanges, outermost, parseCidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
+import { routedClaims } from '../../topology/addressing/routed-subnets.ts';
 import { dnsService } from '../../topology/services/dns-service.ts';
 import { isOffered } from '../../topology/services/offers-in-status.ts';
 import { outerAddressesAt } from '../../topology/services/outer-ports.ts';
@@ -64,12 +65,19 @@ export const serviceOnNode: Derivation<Inputs, ServiceOnNode, [node: string, ser
     if (!service) return { forwards: [], guards: [] };
     const routes = world.derive(serviceRoutes, key);
     return {
-      forwards: routes.flatMap((route) => forwardsOf(world, node, service, route)),
+      forwards: routes.flatMap((route) => forwardsOf(world, node, service, route)).map((each) => passedOn(world, each)),
       guards: service.sourceRanges.length === 0 ? [] : routes.flatMap((route) => guardsOf(service, route)),
       ...healthCheckOf(node, service, world.derive(endpointsOfService, key)),
     };
   },
 };
+
+/** Clients outside reach a routed Gateway through its node, which must leave their packets alone. */
+function passedOn(world: World<Inputs>, forward: Forward): Forward {
+  const { outside: _outside, ...rest } = forward;
+  const ranges = world.derive(routedClaims, '').map(({ range }) => range);
+  return ranges.length > 0 && isInRanges(ranges, forward.address ?? '') ? rest : forward;
+}
 
 function forwardsOf(
   world: World<Inputs>,

@@ -1,5 +1,7 @@
 /** Why a NIC can't be the uplink of a ProviderNetwork now, in the words of `NodeNetwork.status.providerNetworks`. */
+
 import type { NodeNetworkProviderNetwork } from '../../api/index.ts';
+import { isRoutedDevice } from '../../kernel/marks.ts';
 import type { Card } from '../../kernel/nic.ts';
 import type { Uplink } from '../../topology/egress/provider-networks.ts';
 import type { UplinkMemory } from '../facts.ts';
@@ -10,11 +12,14 @@ export interface UplinkFinding {
   readonly message: string;
 }
 
-/** The NIC is not there. */
-export const notFound = (device: string): UplinkFinding => ({
-  state: 'InterfaceNotFound',
-  message: `The node has no NIC ${device}. Correct the name, for this node alone in spec.providerNetworks of its NodeNetwork.`,
-});
+/** The NIC is not there. That of a routed uplink is about to be created. */
+export const notFound = (device: string): UplinkFinding | { readonly state: undefined; readonly message: string } =>
+  isRoutedDevice(device)
+    ? { state: undefined, message: `Waits until the agent has created the veth pair ${device}.` }
+    : {
+        state: 'InterfaceNotFound',
+        message: `The node has no NIC ${device}. Correct the name, for this node alone in spec.providerNetworks of its NodeNetwork.`,
+      };
 
 /** The NIC has no link. */
 export const linkDown = (device: string): UplinkFinding => ({

@@ -2,6 +2,7 @@
  * The kernel's side of ProviderNetworks, apart from the steps of a move (operator/agent/uplinks). It follows from the local database alone:
  * after a reboot, the node may reach the API server only through such a bridge.
  */
+import { isRoutedDevice } from '../../kernel/marks.ts';
 import { chain } from '../../kernel/nft.ts';
 import { deviceTable, type KernelObject, link, sysctl, type Table } from '../../kernel/objects.ts';
 import type { World } from '../../store/store.ts';
@@ -21,7 +22,8 @@ export function uplinkObjects({ bridge, memory, isLeaving }: UplinkFacts): reado
   if (!memory || memory.step === 'returning' || memory.step === 'undone') return [];
   const { interface: nic, mac, mtu, links, addresses, routes, offloads } = memory;
   if (links) return sharedNicObjects(nic, mac, mtu, links);
-  if (memory.step !== 'moved' || isLeaving) return [];
+  // src/node/routed has the objects of a routed uplink.
+  if (memory.step !== 'moved' || isLeaving || isRoutedDevice(nic)) return [];
   const own: readonly KernelObject[] = [
     ...(offloads.length === 0 ? [] : [{ kind: 'Checksums', device: nic, offloads } as const]),
     link({ name: nic }),

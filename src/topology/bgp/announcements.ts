@@ -2,20 +2,25 @@
  * What the entries of `announce` stand for. The controller decides that for pools and Subnets, and writes it into the status. Agents read it
  * there, so they watch no pools.
  */
+
 import type { BGPAnnouncement, BGPAnnouncementStatus, BGPPeerSpec } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { isPhysical } from '../../model/physical.ts';
 import { byAge } from '../../model/precedence.ts';
+import { isRouted, isRoutedGateway } from '../../model/routed.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { type Cidr, cidrsOf, overlaps, parseRange } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { hostNetworkOverlap } from '../addressing/host-networks.ts';
+import { hasNodePorts } from '../addressing/join-network.ts';
+import { routedClaims } from '../addressing/routed-subnets.ts';
+import { subnetClaims } from '../claims/held.ts';
+import { clashAmong, describeClash, firstClash } from '../claims/ranges.ts';
 import { sourceAddress } from '../egress/carriers.ts';
 import { egressOf } from '../egress/egress.ts';
 import { rangesInForce } from '../services/load-balancer-pools.ts';
 
 /** An entry of `announce` that is in effect. */
-export interface Entry extends BGPAnnouncement, Pick<BGPAnnouncementStatus, 'from' | 'nextHops'> {
+export interface Entry extends BGPAnnouncement, Pick<BGPAnnouncementStatus, 'from' | 'nextHops' | 'gateways'> {
   /** The same in every BGPPeer that names the same thing. */
   readonly id: string;
   readonly networks: readonly Cidr[];
@@ -79,7 +84,12 @@ function decidePool(world: World<Inputs>, name: string): Decision {
       reason: 'RefNotFound',
       message: `LoadBalancerIPPool ${name} (announce) not found. Create it, or reference another one: kubectl get vlbp`,
     };
-  if (pool.spec.subnet !== undefined)
+  const { subnet } = pool.spec;
+  if (subnet !== undefined && isRouted(world, world.get('Subnet', subnet))) {
+    const decision = world.derive(decideSubnet, subnet);
+    return isInForce(decision) ? { loadBalancerIPPool: name, ranges: decision.ranges, from: 'Gateways' } : decision;
+  }
+  if (subnet !== undefined)
     return notAnnounceable(
       `LoadBalancerIPPool ${name} has addresses of Subnet ${pool.spec.subnet}, which routers reach on its physical network. Remove the entry.`,
     );
@@ -101,7 +111,7 @@ const decideSubnet: Derivation<Inputs, Decision> = {
         message: `Subnet ${name} (announce) not found. Create it, or reference another one: kubectl get vsub`,
       };
     const egress = world.derive(egressOf, name);
-    if (!egress || isPhysical(subnet))
+    if (!egress && !isRouted(world, subnet))
       return notAnnounceable(
         `Subnet ${name} is a physical network, which routers reach by themselves. Remove the entry.`,
       );
@@ -110,6 +120,7 @@ const decideSubnet: Derivation<Inputs, Decision> = {
         reason: 'RefNotAccepted',
         message: `Subnet ${name} (announce) is not accepted. See kubectl describe vsub ${name}`,
       };
+    if (!egress) return { subnet: name, ranges: subnet.spec.cidrs, from: 'Gateways' };
     if (egress.mode === 'None')
       return notAnnounceable(
         `Nothing leaves Subnet ${name}, so its pods could not answer. Write egress.mode Distributed or Centralized there, or remove the entry.`,
@@ -120,15 +131,32 @@ const decideSubnet: Derivation<Inputs, Decision> = {
       );
     const common = { subnet: name, ranges: subnet.spec.cidrs };
     if (egress.mode === 'Distributed') return { ...common, from: 'Nodes' };
+    const gateways = egress.carriers.map((way) => way.name);
+    if (gateways.length === 0) return { ...common, from: 'Gateways' };
+    const onVlans = egress.carriers.filter((way) => !isRoutedGateway(world, way.name));
+    if (onVlans.length === 0) return takenOnNodes(world, subnet) ?? { ...common, from: 'Gateways', gateways };
     // With an IPv6 next hop FRR also sends the node's link-local address, and routers prefer that.
     if (common.ranges.every((text) => text.includes(':')))
       return notAnnounceable(
         `Subnet ${name} has IPv6 only, and a Gateway on a VLAN is announced for IPv4 only. Remove the entry.`,
       );
-    const nextHops = egress.carriers.flatMap((way) => sourceAddress(way, 'ipv4', undefined) ?? []);
+    const nextHops = onVlans.flatMap((way) => sourceAddress(way, 'ipv4', undefined) ?? []);
     return nextHops.length > 0 ? { ...common, from: 'Nodes', nextHops } : { ...common, from: 'Gateways' };
   },
 };
+
+/** The node of a routed Gateway needs a route to the Subnet of a private Vpc. */
+function takenOnNodes(world: World<Inputs>, subnet: Inputs['Subnet']): Finding | undefined {
+  if (world.derive(hasNodePorts, subnet.spec.vpc ?? '')) return undefined;
+  const nodes = subnetClaims(subnet);
+  const clash = firstClash(world, { kind: 'Gateway', nodes }) ?? clashAmong(nodes, world.derive(routedClaims, ''));
+  return (
+    clash && {
+      reason: 'AnnouncementOverlaps',
+      message: `Subnet ${subnet.meta.name} is not announced: ${describeClash(clash)} Remove the entry, or use a Subnet with another range.`,
+    }
+  );
+}
 
 /** The Subnets that stay unannounced because the fabric can know a range only once. What some status lists is the incumbent. */
 const overlapFindings: Derivation<Inputs, ReadonlyMap<string, Finding>> = {
@@ -140,7 +168,10 @@ const overlapFindings: Derivation<Inputs, ReadonlyMap<string, Finding>> = {
     const taken = [...new Set(entries.flatMap(({ loadBalancerIPPool }) => loadBalancerIPPool ?? []))].flatMap(
       (name) => {
         const pool = decidePool(world, name);
-        return isInForce(pool) ? [{ holder: `LoadBalancerIPPool ${name}`, networks: networksOf(pool.ranges) }] : [];
+        // A routed Subnet and its pool are the same thing.
+        return isInForce(pool) && pool.from === 'Nodes'
+          ? [{ holder: `LoadBalancerIPPool ${name}`, networks: networksOf(pool.ranges) }]
+          : [];
       },
     );
     const subnets = [...new Set(entries.flatMap(({ subnet }) => subnet ?? []))].flatMap((name) => {

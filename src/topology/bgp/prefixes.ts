@@ -1,10 +1,12 @@
 /** Which node announces which prefix. */
+
 import type { Inputs } from '../../model/facts.ts';
-import { balancedServices, ipsOfSubnet } from '../../model/indexes.ts';
+import { balancedServices, gatewaysOfSubnet, ipsByGateway, ipsOfSubnet } from '../../model/indexes.ts';
 import { labelOf } from '../../model/selector.ts';
 import { parseAddress } from '../../net/address.ts';
 import { type Cidr, formatCidr, networkOfOne, overlaps, parseCidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
+import { gatewayWay } from '../egress/gateways.ts';
 import { endpointsOfService, isForwarded } from '../services/services.ts';
 import { decidedAnnouncements, type Entry, entriesInForce, entriesOf } from './announcements.ts';
 import { nodesOfPeer } from './peers.ts';
@@ -82,6 +84,32 @@ export function offersOf(world: World<Inputs>, entry: Entry): readonly Offer[] {
   ];
 }
 
+/** The addresses for which a Gateway answers: its own, floating ones, and those of Services. */
+const offersOfGateway: Derivation<Inputs, readonly Offer[]> = {
+  name: 'bgpOffersOfGateway',
+  compute(world, name) {
+    const own = world.derive(gatewayWay, name)?.addresses ?? [];
+    const others = world.list(ipsByGateway, name).flatMap((key) => Object.values(world.get('IP', key)?.held ?? {}));
+    return [...own, ...others]
+      .flatMap((text) => parseAddress(text ?? '') ?? [])
+      .map((each) => offer(networkOfOne(each)));
+  },
+};
+
+/** For the controller: what the active nodes of routed Gateways announce for an entry. Each agent finds out by itself whether its node is one. */
+function routedOffersOf(
+  world: World<Inputs>,
+  { from, subnet, loadBalancerIPPool, networks, gateways }: Entry,
+): readonly Offer[] {
+  if (from !== 'Gateways') return [];
+  if (gateways) {
+    const links = gateways.flatMap((name) => world.derive(gatewayWay, name)?.transit ?? []);
+    return networks.filter(({ family }) => links.some((link) => link.family === family)).map((each) => offer(each));
+  }
+  const external = subnet ?? world.get('LoadBalancerIPPool', loadBalancerIPPool ?? '')?.spec.subnet ?? '';
+  return world.list(gatewaysOfSubnet, external).flatMap((name) => world.derive(offersOfGateway, name));
+}
+
 /** Whether a node should get no traffic that other nodes can take. */
 const isDrained: Derivation<Inputs, boolean> = {
   name: 'isDrainedForBGP',
@@ -123,7 +151,7 @@ export const prefixesOfPeer: Derivation<Inputs, readonly string[]> = {
     const selected = new Set(world.derive(nodesOfPeer, name));
     if (!peer || selected.size === 0) return [];
     const offers = entriesOf(peer.spec, world.derive(decidedAnnouncements, name).inForce)
-      .flatMap((entry) => offersOf(world, entry))
+      .flatMap((entry) => [...offersOf(world, entry), ...routedOffersOf(world, entry)])
       .filter(({ nodes }) => nodes?.some((node) => selected.has(node)) ?? true)
       .sort((a, b) => byAddress(a.network, b.network));
     return [...new Set(offers.map(({ prefix }) => prefix))];

@@ -33,6 +33,19 @@ export function nextHopFinding({ spec }: Inputs['Gateway'], network: SubnetNetwo
   };
 }
 
+/** The only next hop of a routed Gateway is its node. */
+export function routedHopFinding({ spec: { external } }: Inputs['Gateway']): Finding | undefined {
+  const fields = [
+    ...(external.nextHops ? ['external.nextHops'] : []),
+    ...(external.bfd === 'Enabled' ? ['external.bfd'] : []),
+  ];
+  if (fields.length === 0) return undefined;
+  return {
+    reason: 'NotOnRoutedNetwork',
+    message: `Subnet ${external.subnet} is routed, so the node chooses the routers. Remove ${fields.join(' and ')}. A BGPPeer has learn and bfd.`,
+  };
+}
+
 /** The key of the fact about a BFD session (`BFD` in OVN_Northbound). */
 export const bfdSessionKey = (port: string, address: string): string => `${port} ${address}`;
 

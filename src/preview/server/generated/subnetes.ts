@@ -700,6 +700,7 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
               },
             },
             interface: { type: 'string' },
+            routed: { type: 'boolean' },
             shared: { type: 'boolean' },
           },
         },

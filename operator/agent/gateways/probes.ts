@@ -1,0 +1,128 @@
+/**
+ * Finds out which routed Gateways are active on this node. One `ping` for each asks ten times a second, through the uplink. Misses are counted in
+ * ticks of a timer and not by the clock, so an agent that stalls withdraws nothing.
+ */
+import { type ChildProcess, spawn } from 'node:child_process';
+import type { Log } from '../../../src/log.ts';
+import type { GatewayProbe } from '../../../src/node/routed/routes.ts';
+
+const TICK_MS = 100;
+
+const ticks = {
+  /** Without an answer, until a Gateway counts as gone: if its status says so too, otherwise, and while ping has not begun. */
+  moved: 3,
+  silent: 10,
+  starting: 100,
+  /** Until a ping that has exited is started again. */
+  restart: 10,
+} as const;
+
+/** How {@link GatewayProbes} are set up. */
+export type GatewayProbesOptions = {
+  readonly onFacts: (gateway: string, facts: { readonly isHere: boolean } | undefined) => void;
+  readonly log: Log;
+};
+
+interface Running {
+  probe: GatewayProbe;
+  child: ChildProcess | undefined;
+  hasBegun: boolean;
+  misses: number;
+  /** Ticks since its ping exited. */
+  idle: number;
+  isHere: boolean | undefined;
+}
+
+const argumentsOf = ({ device, address, source }: GatewayProbe): readonly string[] => [
+  ...['-n', '-O', '-i', String(TICK_MS / 1000), '-I', device],
+  ...(source === undefined ? [] : ['-I', source]),
+  address,
+];
+
+/** The probes of one node. */
+export class GatewayProbes {
+  readonly #options: GatewayProbesOptions;
+  readonly #running = new Map<string, Running>();
+  #timer: NodeJS.Timeout | undefined;
+  #isStopped = false;
+
+  constructor(options: GatewayProbesOptions) {
+    this.#options = options;
+  }
+
+  /** Sets the Gateways to ask. */
+  want(probes: readonly GatewayProbe[]): void {
+    if (this.#isStopped) return;
+    const wanted = new Set(probes.map(({ gateway }) => gateway));
+    for (const [gateway, running] of this.#running) {
+      if (wanted.has(gateway)) continue;
+      this.#end(running);
+      this.#running.delete(gateway);
+      this.#options.onFacts(gateway, undefined);
+    }
+    for (const probe of probes) {
+      const before = this.#running.get(probe.gateway);
+      const running = before ?? { probe, child: undefined, hasBegun: false, misses: 0, idle: 0, isHere: undefined };
+      const isSame = before && argumentsOf(before.probe).join() === argumentsOf(probe).join();
+      running.probe = probe;
+      this.#running.set(probe.gateway, running);
+      if (!isSame) this.#start(running);
+    }
+    if (probes.length > 0) this.#timer ??= setInterval(() => this.#tick(), TICK_MS).unref();
+    else {
+      clearInterval(this.#timer);
+      this.#timer = undefined;
+    }
+  }
+
+  /** Ends all pings. The facts stay. */
+  stop(): void {
+    this.#isStopped = true;
+    clearInterval(this.#timer);
+    for (const running of this.#running.values()) this.#end(running);
+  }
+
+  #end(running: Running): void {
+    running.child?.kill('SIGKILL');
+    running.child = undefined;
+  }
+
+  #start(running: Running): void {
+    this.#end(running);
+    // It must end with an agent that is killed.
+    const child = spawn('setpriv', ['--pdeathsig', 'KILL', 'ping', ...argumentsOf(running.probe)], {
+      stdio: ['ignore', 'pipe', 'ignore'],
+      env: { ...process.env, LC_ALL: 'C' },
+    });
+    Object.assign(running, { child, hasBegun: false, idle: 0 });
+    child.stdout.on('data', (chunk: Buffer) => {
+      if (running.child !== child) return;
+      const isAnswer = chunk.includes(' bytes from ');
+      if (isAnswer || !running.hasBegun) running.misses = 0;
+      running.hasBegun = true;
+      if (isAnswer) this.#tell(running, true);
+    });
+    // It exits while the uplink is missing.
+    for (const event of ['close', 'error'])
+      child.on(event, () => {
+        if (running.child === child) running.child = undefined;
+      });
+  }
+
+  #tick(): void {
+    for (const running of this.#running.values()) {
+      const limit = running.hasBegun ? (running.probe.isElsewhere ? ticks.moved : ticks.silent) : ticks.starting;
+      if (++running.misses > limit) this.#tell(running, false);
+      if (!running.child && ++running.idle > ticks.restart) this.#start(running);
+    }
+  }
+
+  #tell(running: Running, isHere: boolean): void {
+    if (running.isHere === isHere) return;
+    const { gateway } = running.probe;
+    if (isHere || running.isHere)
+      this.#options.log.info(`a routed Gateway ${isHere ? 'answers' : 'no longer answers'} on this node`, { gateway });
+    running.isHere = isHere;
+    this.#options.onFacts(gateway, { isHere });
+  }
+}

@@ -1,0 +1,23 @@
+/** Routed ProviderNetworks: their Gateways have no physical network, and use the routing of the node that carries them. */
+import type { World } from '../store/store.ts';
+import type { Inputs } from './facts.ts';
+import { subnetsOfProviderNetwork } from './indexes.ts';
+
+/** Whether a ProviderNetwork is routed. */
+export const isRoutedNetwork = (world: World<Inputs>, name: string): boolean =>
+  world.get('ProviderNetwork', name)?.spec.uplinks[0]?.routed === true;
+
+/** Whether a Subnet is on such a network. */
+export const isRouted = (world: World<Inputs>, subnet: Inputs['Subnet'] | undefined): boolean =>
+  subnet?.spec.physical !== undefined && isRoutedNetwork(world, subnet.spec.physical.providerNetwork);
+
+/** Whether a Gateway is. */
+export const isRoutedGateway = (world: World<Inputs>, name: string): boolean =>
+  isRouted(world, world.get('Subnet', world.get('Gateway', name)?.spec.external.subnet ?? ''));
+
+/** The names of the Subnets on all of them. */
+export const routedSubnets = (world: World<Inputs>): readonly string[] =>
+  world
+    .all('ProviderNetwork')
+    .filter((name) => isRoutedNetwork(world, name))
+    .flatMap((name) => world.list(subnetsOfProviderNetwork, name));

@@ -1,0 +1,134 @@
+/**
+ * Which routed Gateways a node carries, and the routes to them that it has and announces. The agent asks each Gateway through the uplink: only its
+ * active node gets an answer. So a failover needs neither the controller nor the API server.
+ */
+import { type KernelObject, route } from '../../kernel/objects.ts';
+import { ipsByGateway } from '../../model/indexes.ts';
+import { familyOf, parseAddress } from '../../net/address.ts';
+import { formatCidr, overlaps, parseCidr } from '../../net/cidr.ts';
+import { linkLocalOf, macOf } from '../../net/mac.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { hasNodePorts } from '../../topology/addressing/join-network.ts';
+import { type Entry, entriesInForce } from '../../topology/bgp/announcements.ts';
+import { type AgentInputs, type GatewayPlace, local } from '../facts.ts';
+import { cutBy, hostNetworks } from '../host/host-networks.ts';
+import { hostPrefix, routedUplinks } from './uplinks.ts';
+
+/** How the agent asks a Gateway whether it is on this node. */
+export interface GatewayProbe {
+  readonly gateway: string;
+  readonly device: string;
+  readonly address: string;
+  /** The node's own address, for IPv4. */
+  readonly source: string | undefined;
+  /** Whether the Gateway's status names another node as the active one. */
+  readonly isElsewhere: boolean;
+}
+
+/** The routed Gateways that can have an uplink on a node; `undefined` until they are known. */
+function placesOn(world: World<AgentInputs>, node: string) {
+  const uplinks = world.derive(routedUplinks, node);
+  const places = uplinks.length === 0 ? [] : world.get('Gateways', local)?.places;
+  return places?.flatMap((place) =>
+    uplinks.flatMap(({ device, subnets }) =>
+      subnets
+        .filter(({ name }) => name === place.subnet && place.addresses.length > 0)
+        .map(({ addresses: own }) => ({ place, device, own })),
+    ),
+  );
+}
+
+/** The Gateways that a node may have to carry. */
+export const gatewayProbes: Derivation<AgentInputs, readonly GatewayProbe[] | undefined> = {
+  name: 'gatewayProbes',
+  compute: (world, node) =>
+    placesOn(world, node)
+      ?.filter(({ place }) => place.nodes.includes(node))
+      .map(({ place: { name, addresses, activeNode }, device, own }) => {
+        const ipv4 = addresses.find((each) => familyOf(each) === 'ipv4');
+        return {
+          gateway: name,
+          device,
+          // Only a link-local IPv6 address is reached without a route.
+          address: ipv4 ?? linkLocalOf(macOf(parseAddress(addresses[0]!)!)),
+          source: own.find((each) => familyOf(each) === 'ipv4'),
+          isElsewhere: activeNode !== undefined && activeNode !== node,
+        };
+      }),
+};
+
+/** Until the Gateway has had its time, its status counts. So an agent that starts withdraws nothing. */
+const isActive = (world: World<AgentInputs>, node: string, { name, nodes, activeNode }: GatewayPlace): boolean =>
+  nodes.includes(node) && (world.get('ActiveGateway', name)?.isHere ?? activeNode === node);
+
+/** A prefix that is behind a Gateway on this node. */
+export interface RoutedPrefix {
+  readonly prefix: string;
+  /** The Subnet of pods that it is; absent for an address of an External Subnet. */
+  readonly subnet?: string;
+  /** Absent if the node has a route there anyway, into an attached Vpc. */
+  readonly via?: string;
+  readonly device: string;
+}
+
+/** All of them; `undefined` until the Gateways are known. */
+export const routedPrefixes: Derivation<AgentInputs, readonly RoutedPrefix[] | undefined> = {
+  name: 'routedPrefixes',
+  compute(world, node) {
+    const all = placesOn(world, node)?.flatMap(({ place, device }) => prefixesOf(world, node, place, device));
+    // Two Gateways on one node can carry the same Subnet.
+    const unique = all && [...new Map(all.map((each) => [each.prefix, each])).values()];
+    return unique?.filter(({ prefix, via }) => via === undefined || !cutBy(prefix, world.derive(hostNetworks, node)));
+  },
+};
+
+function prefixesOf(world: World<AgentInputs>, node: string, place: GatewayPlace, device: string) {
+  const isHere = isActive(world, node, place);
+  const behind = (prefix: string): readonly RoutedPrefix[] => {
+    const via = place.addresses.find((each) => familyOf(each) === parseCidr(prefix)?.family);
+    return isHere && via !== undefined ? [{ prefix, via, device }] : [];
+  };
+  const others = world.list(ipsByGateway, place.name).flatMap((key) => {
+    const { held, translatedOn } = world.get('IP', key)!;
+    return [held.ipv4, held.ipv6].flatMap((address): readonly RoutedPrefix[] => {
+      if (address === undefined) return [];
+      if (translatedOn === undefined) return behind(hostPrefix(address));
+      return translatedOn === node ? [{ prefix: hostPrefix(address), via: address, device }] : [];
+    });
+  });
+  const subnets = world
+    .all('BGPPeer')
+    .flatMap((peer) => world.derive(entriesInForce, peer))
+    .flatMap(({ subnet, gateways, networks }) =>
+      subnet === undefined || !gateways?.includes(place.name)
+        ? []
+        : networks
+            .flatMap((network) => behind(formatCidr(network)))
+            .map(
+              (each): RoutedPrefix =>
+                world.derive(hasNodePorts, place.vpc) ? { prefix: each.prefix, subnet, device } : { ...each, subnet },
+            ),
+    );
+  return [...place.addresses.map(hostPrefix).flatMap(behind), ...others, ...subnets];
+}
+
+/** What a node announces for an entry of a BGPPeer because of its routed Gateways. */
+export function routedPrefixesFor(world: World<AgentInputs>, node: string, entry: Entry): readonly string[] {
+  if (entry.from !== 'Gateways') return [];
+  const isPods = world.get('Subnet', entry.subnet ?? '')?.spec.vpc !== undefined;
+  return (world.derive(routedPrefixes, node) ?? [])
+    .filter(({ prefix, subnet }) =>
+      isPods
+        ? subnet === entry.subnet
+        : subnet === undefined && entry.networks.some((each) => overlaps(each, parseCidr(prefix)!)),
+    )
+    .map(({ prefix }) => prefix);
+}
+
+/** The routes. */
+export const routedRoutesKernel = (world: World<AgentInputs>, node: string): readonly KernelObject[] | undefined =>
+  world
+    .derive(routedPrefixes, node)
+    ?.flatMap(({ prefix, via, device }) =>
+      via === undefined ? [] : [route({ to: prefix, via, device, onlink: true })],
+    );

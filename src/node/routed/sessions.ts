@@ -1,0 +1,74 @@
+/** A routed Gateway on a node without a BGP session is unreachable. The node then reports its uplink as down, and the Gateway moves. */
+import type { NodeNetworkProviderNetwork } from '../../api/index.ts';
+import { parseAddress } from '../../net/address.ts';
+import { contains } from '../../net/cidr.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { entriesInForce } from '../../topology/bgp/announcements.ts';
+import { isSelected } from '../../topology/bgp/peers.ts';
+import { type AgentInputs, local } from '../facts.ts';
+import { type RoutedUplink, routedUplinks } from './uplinks.ts';
+
+/** A routed uplink whose Gateways no router hears of. */
+export interface Silence {
+  readonly network: string;
+  readonly message: string;
+  /** How long that may last, in milliseconds. */
+  readonly patienceMs: number;
+}
+
+/** Routers keep the routes of a speaker that restarts for a minute. */
+const patience = { session: 10_000, speaker: 60_000 } as const;
+
+/** Those of a node; `undefined` until the agent has looked at its speaker. Without a BGPPeer for them, routers may have static routes. */
+export const silences: Derivation<AgentInputs, readonly Silence[] | undefined> = {
+  name: 'silences',
+  compute(world, node) {
+    const uplinks = world.derive(routedUplinks, node);
+    if (uplinks.length === 0) return [];
+    const speaker = world.get('BGP', local);
+    if (!speaker) return undefined;
+    return uplinks.flatMap((uplink) => {
+      const { network } = uplink;
+      const peers = announcersOf(world, uplink);
+      const sessions = (speaker.status?.sessions ?? []).filter(({ peer }) => peers.includes(peer));
+      if (peers.length === 0 || sessions.some(({ state }) => state === 'Established')) return [];
+      const own = peers.find((peer) => world.derive(isSelected, peer, node));
+      if (own === undefined) {
+        const message = `No BGPPeer that announces its Subnets selects this node. Change the nodeSelector of BGPPeer ${peers[0]}, or leave the node out of spec.uplinks.`;
+        return [{ network, message, patienceMs: 0 }];
+      }
+      const message = `The node has no BGP session that announces its Subnets. See kubectl describe vbgp ${own}`;
+      const isRestarting = sessions.every(({ reason }) => reason === 'SpeakerMissing');
+      const wasDown = reported(world, node, network)?.state === 'LinkDown';
+      return [{ network, message, patienceMs: wasDown ? 0 : isRestarting ? patience.speaker : patience.session }];
+    });
+  },
+};
+
+const reported = (world: World<AgentInputs>, node: string, network: string) =>
+  world.get('NodeNetwork', node)?.providerNetworks.find(({ name }) => name === network);
+
+function announcersOf(world: World<AgentInputs>, { subnets }: RoutedUplink): readonly string[] {
+  const own = subnets.flatMap(({ addresses }) => addresses.flatMap((text) => parseAddress(text) ?? []));
+  return world.all('BGPPeer').filter((peer) =>
+    world
+      .derive(entriesInForce, peer)
+      .filter(({ from }) => from === 'Gateways')
+      .some(({ networks }) => networks.some((network) => own.some((address) => contains(network, address)))),
+  );
+}
+
+/** What to report of an uplink whose bridge is ready; `undefined` if nothing else is wrong. */
+export function routedState(
+  world: World<AgentInputs>,
+  node: string,
+  network: string,
+): Pick<NodeNetworkProviderNetwork, 'state' | 'message'> | undefined {
+  const uplink = world.derive(routedUplinks, node).find((each) => each.network === network);
+  if (!uplink) return undefined;
+  const message =
+    uplink.problem ??
+    world.get('Kernel', `routed-uplinks/${network}`)?.problem ??
+    world.get('Unannounced', network)?.message;
+  return message === undefined ? undefined : { state: 'LinkDown', message };
+}

@@ -1,0 +1,122 @@
+/**
+ * The uplink of a routed ProviderNetwork is a veth pair. The node's end is the router of its Subnets, with the same addresses on every node:
+ *
+ *   fabric ── node's routing ── own ══ port ── bridge ── OVN
+ */
+import { createHash } from 'node:crypto';
+import { cables, chain } from '../../kernel/nft.ts';
+import { forwarding, type KernelObject, link, sysctl, type Table, table } from '../../kernel/objects.ts';
+import { describeHostNetwork } from '../../model/host-networks.ts';
+import { subnetsOfProviderNetwork } from '../../model/indexes.ts';
+import { isRoutedNetwork } from '../../model/routed.ts';
+import { parseAddress } from '../../net/address.ts';
+import { formatCidr, networkOfOne } from '../../net/cidr.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { routedLinks, uplinksOfNode } from '../../topology/egress/provider-networks.ts';
+import { type AgentInputs, local } from '../facts.ts';
+import { cutBy, hostNetworks } from '../host/host-networks.ts';
+
+/** One routed uplink of a node. */
+export interface RoutedUplink {
+  readonly network: string;
+  /** The node's end. */
+  readonly device: string;
+  readonly mtu: number;
+  /** Its Subnets that are in effect, each with the node's addresses there. */
+  readonly subnets: readonly { readonly name: string; readonly addresses: readonly string[] }[];
+  /** Why a Subnet is left out. */
+  readonly problem: string | undefined;
+}
+
+/** The prefix of one address. */
+export const hostPrefix = (address: string): string => formatCidr(networkOfOne(parseAddress(address)!));
+
+/** The routed uplinks of a node. */
+export const routedUplinks: Derivation<AgentInputs, readonly RoutedUplink[]> = {
+  name: 'routedUplinks',
+  compute: (world, node) =>
+    (world.derive(uplinksOfNode, node) ?? [])
+      .filter(({ network }) => isRoutedNetwork(world, network))
+      .map(({ network, mtu = 1500 }) => {
+        const all = world
+          .list(subnetsOfProviderNetwork, network)
+          .map((name) => world.get('Subnet', name)!)
+          .filter(({ programmed, spec }) => programmed && spec.vpc === undefined)
+          .map(({ meta, spec }) => {
+            const addresses = (spec.gateways ?? []).filter((text) => parseAddress(text));
+            return { name: meta.name, addresses, problem: harmOf(world, node, meta.name, addresses) };
+          });
+        return {
+          network,
+          device: routedLinks(network).own,
+          mtu,
+          subnets: all.filter(({ problem }) => problem === undefined),
+          problem: all.find(({ problem }) => problem !== undefined)?.problem,
+        };
+      }),
+};
+
+/** A node that took the address of its own router would cut itself off. */
+function harmOf(world: World<AgentInputs>, node: string, subnet: string, addresses: readonly string[]) {
+  const [used] = addresses.flatMap((each) => cutBy(hostPrefix(each), world.derive(hostNetworks, node)) ?? []);
+  return (
+    used &&
+    `Subnet ${subnet} overlaps ${used.cidr}, ${describeHostNetwork(used, node)}. Use a Subnet with another range, or leave the node out of spec.uplinks.`
+  );
+}
+
+/** The node's ends of its routed uplinks. */
+export const routedDevices = (world: World<AgentInputs>, node: string): readonly string[] =>
+  world.derive(routedUplinks, node).map(({ device }) => device);
+
+/** The objects of all routed uplinks, by ProviderNetwork. */
+export function routedUplinksKernel(
+  world: World<AgentInputs>,
+  node: string,
+): ReadonlyMap<string, readonly KernelObject[]> | undefined {
+  if (!world.derive(uplinksOfNode, node)) return undefined;
+  const all = world.derive(routedUplinks, node);
+  if (all.length === 0) return new Map();
+  const host = world.get('Host', local);
+  return host?.routes && new Map(all.map((each) => [each.network, uplinkObjects(each, host.datapath === 'Userspace')]));
+}
+
+/** Milliseconds after which the kernel repeats an unanswered question: a Gateway that arrives is found that soon. */
+const REPEAT_MS = 100;
+
+function uplinkObjects({ network, mtu, subnets }: RoutedUplink, isUserspace: boolean): readonly KernelObject[] {
+  const { own, port } = routedLinks(network);
+  // OVN has one MAC address for a next hop, whichever node carries the Gateway.
+  const mac = `0a:5b:${createHash('sha256').update(network).digest('hex').slice(0, 8).match(/../g)!.join(':')}`;
+  return [
+    { kind: 'Veth', name: own, peer: port, mac },
+    guardOf(own),
+    ...forwarding,
+    // A Gateway answers before the node has a route to it.
+    sysctl(`net/ipv4/conf/${own}/rp_filter`, 2),
+    ...['ipv4', 'ipv6'].map((family) => sysctl(`net/${family}/neigh/${own}/retrans_time_ms`, REPEAT_MS)),
+    ...['accept_dad', 'accept_ra', 'disable_ipv6'].map((name) => sysctl(`net/ipv6/conf/${own}/${name}`, 0)),
+    sysctl(`net/ipv6/conf/${port}/disable_ipv6`, 1),
+    ...(isUserspace ? [{ kind: 'Checksums', device: own } as const] : []),
+    link({ name: own, mac, mtu, addresses: subnets.flatMap(({ addresses }) => addresses.map(hostPrefix)) }),
+    link({ name: port, flags: ['NOARP'] }),
+  ];
+}
+
+/** The uplink leads into the node's routing, which has routes into Vpcs. Pods behind a Gateway must use them only for Services. */
+function guardOf(device: string): Table {
+  const from = `iifname "${device}"`;
+  return table(`subnetes-${device}`, [
+    ...chain('forward', 'type filter hook forward priority filter; policy accept;', [
+      `${from} ct state { established, related } accept`,
+      `${from} ct status dnat accept`,
+      `${from} oifname "ovn*" drop`,
+      `${from} oifname ${cables} drop`,
+    ]),
+    // Two Gateways on one node talk through it. A redirect would reach their pods.
+    ...chain('output', 'type filter hook output priority filter; policy accept;', [
+      `oifname "${device}" icmp type redirect drop`,
+      `oifname "${device}" icmpv6 type nd-redirect drop`,
+    ]),
+  ]);
+}
