@@ -458,6 +458,11 @@ spec:
                         enum:
                           - Nodes
                           - Gateways
+                      vni:
+                        type: integer
+                        description: The VNI of a Subnet that is stretched by EVPN.
+                        minimum: 1
+                        maximum: 16777215
                       gateways:
                         type: array
                         description: The routed Gateways that carry a Subnet of pods.

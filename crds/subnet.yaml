@@ -940,6 +940,17 @@ spec:
                           - rule: "!isIP(self) || ip(self).isGlobalUnicast() || ip(self).isLinkLocalUnicast()"
                             message: "is a loopback, multicast, broadcast or unspecified address: write an address that packets can be sent to, for example 10.1.0.10 or fe80::1"
                       x-kubernetes-list-type: atomic
+                evpn:
+                  type: object
+                  description: Stretches the Subnet to hosts behind VTEPs of the fabric, through the BGPPeers that announce it; needs OVN 26.03.
+                  properties:
+                    vni:
+                      type: integer
+                      description: The VXLAN network identifier that the fabric has for this network.
+                      minimum: 1
+                      maximum: 16777215
+                  required:
+                    - vni
                 routerAdvertisements:
                   type: object
                   description: IPv6 router advertisements; addresses always come from an IP, never from SLAAC.
@@ -1002,6 +1013,12 @@ spec:
                   message: "contain an address outside cidrs: write addresses and ranges inside cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9 for 10.1.0.0/24"
                 - rule: "!has(self.default) || !has(self.namespaceSelector)"
                   message: "default: true and namespaceSelector exclude each other: a default Subnet serves the pods that no selector serves; remove one of them"
+                - rule: "!has(self.evpn) || self.type != 'External'"
+                  fieldPath: .evpn
+                  message: "is for type: Overlay, because an External Subnet is a physical network already: remove evpn"
+                - rule: "!has(self.evpn) || (has(self.excludes) && self.excludes.size() > 0)"
+                  fieldPath: .evpn
+                  message: "needs excludes: list the addresses of the fabric's hosts there"
                 - rule: "!has(self.podSelector) || has(self.namespaceSelector)"
                   message: "podSelector needs namespaceSelector: add namespaceSelector, {} for all namespaces, or remove podSelector"
                 - rule: self.routerAdvertisements.mode == 'Disabled' || self.cidrs.exists(c, isCIDR(c) && cidr(c).ip().family() == 6)
@@ -1065,6 +1082,11 @@ spec:
                   description: The metadata.generation that the status speaks of.
                   format: int64
                   minimum: 0
+                vni:
+                  type: integer
+                  description: The VNI of spec.evpn, while it is in effect.
+                  minimum: 1
+                  maximum: 16777215
                 logicalSwitch:
                   type: string
                   description: The name of the OVN logical switch.

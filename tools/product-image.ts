@@ -15,7 +15,7 @@ import { imageNodeVersion, nodeBinary } from './node-binary.ts';
 
 /** The programs that the agent calls (operator/agent/host/command.ts, netlink-monitor.ts), by the packages that have them. */
 export const agentPrograms = {
-  iproute2: ['ip', 'tc', 'genl'],
+  iproute2: ['ip', 'tc', 'genl', 'bridge'],
   conntrack: ['conntrack'],
   'iputils-ping': ['ping'],
   nftables: ['nft'],

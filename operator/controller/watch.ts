@@ -212,6 +212,8 @@ function databaseFacts(database: OvsdbClient): Inputs['Database'] {
       // OVN 24.09.
       ...(database.schema.tables.get('ACL')?.columns.has('sample_new') ? (['acl-samples'] as const) : []),
       ...(tiers ? (['acl-tiers'] as const) : []),
+      // OVN 26.03. EVPN has only options, so no column shows it.
+      ...(database.schema.version.localeCompare('7.18.0', 'en', { numeric: true }) >= 0 ? (['evpn'] as const) : []),
       // OVN 24.03.
       ...(database.schema.tables.get('NAT')?.columns.has('match') ? (['nat-match'] as const) : []),
     ],

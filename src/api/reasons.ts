@@ -1036,6 +1036,15 @@ export const reasonEntries = [
     cure: 'Open the tunnel port between the nodes, or correct the MTU, as the message says.',
   },
   {
+    reason: 'VNITaken',
+    type: 'Ready',
+    status: 'False',
+    kinds: ['Subnet'],
+    endedBy: 'person',
+    meaning: 'Another Subnet has the VNI. The pods work, but the Subnet is not stretched.',
+    cure: 'Choose another VNI, or remove evpn from one of the two.',
+  },
+  {
     reason: 'MTUTooSmall',
     type: 'Ready',
     status: 'False',

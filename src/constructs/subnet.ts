@@ -93,6 +93,10 @@ export interface SubnetSpecProps {
    */
   readonly dhcp?: SubnetDhcpProps;
   /**
+   * Stretches the Subnet to hosts behind VTEPs of the fabric, through the BGPPeers that announce it; needs OVN 26.03.
+   */
+  readonly evpn?: SubnetEVPNProps;
+  /**
    * IPv6 router advertisements; addresses always come from an IP, never from SLAAC. Default: {"mode":"Disabled"}.
    */
   readonly routerAdvertisements?: SubnetRouterAdvertisementsProps;
@@ -282,6 +286,16 @@ export interface SubnetDhcpProps {
    * The NTP servers in the answer, the preferred first; IPv4 only, because OVN has no DHCPv6 option for them.
    */
   readonly ntpServers?: readonly string[];
+}
+
+/**
+ * Stretches the Subnet to hosts behind VTEPs of the fabric, through the BGPPeers that announce it; needs OVN 26.03.
+ */
+export interface SubnetEVPNProps {
+  /**
+   * The VXLAN network identifier that the fabric has for this network.
+   */
+  readonly vni: number;
 }
 
 /**

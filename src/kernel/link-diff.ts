@@ -1,5 +1,7 @@
 /** Compares the wanted links and routes of one network namespace with what it has, and returns commands of `ip` in an order that works. */
+
 import { formatCidr, parseCidr } from '../net/cidr.ts';
+import { isEvpnDevice } from '../net/evpn.ts';
 import {
   agentProtocol,
   generationOfDevice,
@@ -71,6 +73,7 @@ export function diffLinks(wanted: readonly (Link | Route)[], seen: SeenNetwork):
         ([name, { peer }]) =>
           ((isLinkDevice(name) && peer !== undefined) ||
             isUplinkDevice(name) ||
+            isEvpnDevice(name) ||
             generationOfDevice(name) !== undefined) &&
           !names.has(name),
       )

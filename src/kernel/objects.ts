@@ -259,6 +259,18 @@ export interface RouteMtu extends Placed {
   readonly isLifted: boolean;
 }
 
+/** The bridge of one VNI with its ports (src/net/evpn.ts). Each of them needs a {@link Link}, too. */
+export interface EvpnBridge {
+  readonly kind: 'EvpnBridge';
+  readonly vni: number;
+  /** The node's address as a VTEP. */
+  readonly address: string;
+  /** The UDP port of the VXLAN device, which is not that of the traffic. */
+  readonly port: number;
+  readonly routerMac: string;
+  readonly in?: never;
+}
+
 /** Any of them. */
 export type KernelObject =
   | Firewall
@@ -282,6 +294,7 @@ export type KernelObject =
   | WireGuardPeers
   | TunnelRoutes
   | RouteMtu
+  | EvpnBridge
   | Redirect;
 
 /** What all features want. */
@@ -387,6 +400,8 @@ export function nameOf(object: KernelObject): string {
       return 'the routes through WireGuard';
     case 'RouteMtu':
       return `the MTU of the routes through ${object.device}`;
+    case 'EvpnBridge':
+      return `the bridge of VNI ${object.vni}`;
     case 'Firewall':
       return "the node's firewall";
     case 'UntrackedPorts':

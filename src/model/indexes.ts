@@ -13,6 +13,8 @@ export const subnetsOfGateway = indexName('Subnet by Gateway');
 export const egressesOfGateway = indexName('Egress by Gateway');
 /** External Subnets by the ProviderNetwork that they name. */
 export const subnetsOfProviderNetwork = indexName('Subnet by ProviderNetwork');
+/** Subnets by the VNI in their spec. */
+export const subnetsOfVni = indexName('Subnet by VNI');
 /** Gateways by the Vpc that they name. */
 export const gatewaysOfVpc = indexName('Gateway by Vpc');
 /** Gateways by the External Subnet that they name. */
@@ -108,6 +110,11 @@ export const indexes: readonly Index<Inputs>[] = [
     name: subnetsOfProviderNetwork,
     kind: 'Subnet',
     values: ({ spec }: Inputs['Subnet']) => (spec.physical ? [spec.physical.providerNetwork] : []),
+  },
+  {
+    name: subnetsOfVni,
+    kind: 'Subnet',
+    values: ({ spec }: Inputs['Subnet']) => (spec.evpn ? [String(spec.evpn.vni)] : []),
   },
   { name: gatewaysOfVpc, kind: 'Gateway', values: ({ spec }: Inputs['Gateway']) => [spec.vpc] },
   { name: gatewaysOfSubnet, kind: 'Gateway', values: ({ spec }: Inputs['Gateway']) => [spec.external.subnet] },

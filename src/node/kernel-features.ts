@@ -9,6 +9,7 @@ import { podRoutesKernel } from './egress/pod-routes-kernel.ts';
 import { encryptedRoutesKernel, guardKernel, routesOwner, wireGuardKernel } from './encryption/kernel.ts';
 import { encryptedMtuKernel } from './encryption/mtu.ts';
 import { encryptionNote } from './encryption/report.ts';
+import { evpnKernel } from './evpn/vteps.ts';
 import { type AgentInputs, leftovers, local } from './facts.ts';
 import { conntrackKernel, untrackedTunnelsKernel } from './firewall/conntrack.ts';
 import { firewallKernel, kubeProxyKernel } from './firewall/firewall.ts';
@@ -61,6 +62,7 @@ export const kernelFeatures: readonly KernelFeature[] = [
   { name: 'uplink-shield', kernel: uplinkShieldKernel, note: String, isLocal: true },
   { name: 'routed-uplinks', kernel: routedUplinksKernel, note: String },
   { name: 'routed-gateways', kernel: routedRoutesKernel, note: String },
+  { name: 'evpn', kernel: evpnKernel, note: String },
   { name: 'address-checks', kernel: addressChecksKernel, note: String },
   { name: 'advertisements', kernel: advertisementsKernel, note: String },
   { name: 'ceilings', kernel: ceilingsKernel, note: ceilingsNote },

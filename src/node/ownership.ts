@@ -22,6 +22,9 @@ export const chassisMacsKey = 'ovn-chassis-mac-mappings';
  */
 export const guardedPortsKey = 'subnetes-encrypted-ports';
 
+/** Keys of `Open_vSwitch.external_ids` that make the node a VTEP (ovn-controller(8)). */
+export const evpnKeys = { address: 'ovn-evpn-local-ip', ports: 'ovn-evpn-vxlan-ports' } as const;
+
 /** Keys of `Open_vSwitch.external_ids` that the agent owns (ovn-controller(8), "Configuration"; system-id: ovs-vswitchd.conf.db(5)). */
 export const chassisKeys = [
   'system-id',
@@ -111,6 +114,7 @@ export const vswitch: Ownership = {
       shared: {
         external_ids: [
           ...chassisKeys,
+          ...Object.values(evpnKeys),
           ...[bridgeMappingsKey, detectedDatapathKey, registrationKey, hardwareOffloadNoteKey],
         ],
         other_config: [hardwareOffloadKey],

@@ -104,7 +104,7 @@ class Run implements Simulation {
       connected: true,
       schema: '7.0.0',
       root: '00000000-0000-0000-0000-000000000000',
-      features: ['acl-samples', 'acl-tiers', 'nat-match'],
+      features: ['acl-samples', 'acl-tiers', 'evpn', 'nat-match'],
     });
     const all = [...manifests, ...manifests.flatMap(podsOf)].filter(isSource).map(complete);
     for (const object of all) this.#putFacts(object);

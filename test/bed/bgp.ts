@@ -44,8 +44,9 @@ async function inRoot(folder: string, command: readonly string[]): Promise<reado
 export async function startSpeaker(
   manifest: BedLedger,
   node: Pick<BedNode, 'name' | 'netns' | 'cniSocket'>,
+  program: readonly string[] = [speakerScript],
 ): Promise<Daemon> {
-  const command = await inRoot(join(dirname(node.cniSocket), speakerFolder), [speakerScript]);
+  const command = await inRoot(join(dirname(node.cniSocket), speakerFolder), program);
   return Daemon.start({ name: `speaker-${node.name}`, manifest, netns: node.netns, command });
 }
 

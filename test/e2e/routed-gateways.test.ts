@@ -1,10 +1,11 @@
 // Gateways without a physical network, with BIRD as the router. The cases follow each other. test/endurance/routed-gateways.test.ts measures
 // how long a failover takes.
-import { lastLines } from '../bed/program.ts';
+
 import assert from 'node:assert/strict';
 import { BGPScene, bgpPeer, nodes, only, open, reaches } from '../bed/bgp-scene.ts';
 import type { Cluster, RunningPod } from '../bed/cluster.ts';
 import { underlayHostAddress as outside } from '../bed/external.ts';
+import { lastLines } from '../bed/program.ts';
 import { addRoutedGateways, addresses, inside, routedGateway, routedSubnet } from '../bed/routed-scene.ts';
 import { endpointSlices, namespaceNamed, service, subnet } from '../expect/objects.ts';
 import { eventually } from '../packets/traffic.ts';
@@ -76,8 +77,10 @@ describe('routed Gateways', function () {
     );
     await scene.hears(['203.0.113.80/32'], ['n1']);
     await reaches(scene.client, '203.0.113.80', 80, outside.ipv4);
-    await eventually('the Gateway without IPv4 answers its node', 30, async () =>
-      lastLines(cluster.agents.get('n3')!, 1, /^(?=.*Gateway answers).*"six"/).length > 0,
+    await eventually(
+      'the Gateway without IPv4 answers its node',
+      30,
+      async () => lastLines(cluster.agents.get('n3')!, 1, /^(?=.*Gateway answers).*"six"/).length > 0,
     );
     await scene.hears(['fd03::10/128'], ['n3']);
   });

@@ -553,6 +553,16 @@ const tree57: RuleTree = {
         'default: true and namespaceSelector exclude each other: a default Subnet serves the pods that no selector serves; remove one of them',
     },
     {
+      rule: "!has(self.evpn) || self.type != 'External'",
+      fieldPath: '.evpn',
+      message: 'is for type: Overlay, because an External Subnet is a physical network already: remove evpn',
+    },
+    {
+      rule: '!has(self.evpn) || (has(self.excludes) && self.excludes.size() > 0)',
+      fieldPath: '.evpn',
+      message: "needs excludes: list the addresses of the fabric's hosts there",
+    },
+    {
       rule: '!has(self.podSelector) || has(self.namespaceSelector)',
       message:
         'podSelector needs namespaceSelector: add namespaceSelector, {} for all namespaces, or remove podSelector',
@@ -581,6 +591,7 @@ const tree57: RuleTree = {
     egress: tree49,
     isolation: tree52,
     dhcp: tree55,
+    evpn: tree43,
     routerAdvertisements: tree56,
   },
 };

@@ -350,6 +350,10 @@ export interface SubnetSpec {
    */
   readonly dhcp: SubnetDhcp;
   /**
+   * Stretches the Subnet to hosts behind VTEPs of the fabric, through the BGPPeers that announce it; needs OVN 26.03.
+   */
+  readonly evpn?: SubnetEVPN;
+  /**
    * IPv6 router advertisements; addresses always come from an IP, never from SLAAC. Default: {"mode":"Disabled"}.
    */
   readonly routerAdvertisements: SubnetRouterAdvertisements;
@@ -576,6 +580,16 @@ export interface SubnetDhcp {
 }
 
 /**
+ * Stretches the Subnet to hosts behind VTEPs of the fabric, through the BGPPeers that announce it; needs OVN 26.03.
+ */
+export interface SubnetEVPN {
+  /**
+   * The VXLAN network identifier that the fabric has for this network.
+   */
+  readonly vni: number;
+}
+
+/**
  * IPv6 router advertisements; addresses always come from an IP, never from SLAAC.
  */
 export interface SubnetRouterAdvertisements {
@@ -605,6 +619,10 @@ export interface SubnetStatus {
    * The metadata.generation that the status speaks of.
    */
   readonly observedGeneration?: number;
+  /**
+   * The VNI of spec.evpn, while it is in effect.
+   */
+  readonly vni?: number;
   /**
    * The name of the OVN logical switch.
    */
@@ -1957,6 +1975,10 @@ export interface BGPAnnouncementStatus {
    * Nodes: the selected nodes announce it; Gateways: only a node on which a routed Gateway is active does.
    */
   readonly from: 'Nodes' | 'Gateways';
+  /**
+   * The VNI of a Subnet that is stretched by EVPN.
+   */
+  readonly vni?: number;
   /**
    * The routed Gateways that carry a Subnet of pods.
    */

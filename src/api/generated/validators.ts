@@ -2817,6 +2817,12 @@ const schema13 = {
           required: ['mode', 'leaseSeconds'],
           additionalProperties: false,
         },
+        evpn: {
+          type: 'object',
+          properties: { vni: { type: 'integer', minimum: 1, maximum: 16777215 } },
+          required: ['vni'],
+          additionalProperties: false,
+        },
         routerAdvertisements: {
           type: 'object',
           properties: {
@@ -8008,16 +8014,16 @@ function validate12(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
-        if (data3.routerAdvertisements !== undefined) {
-          const data117 = data3.routerAdvertisements;
+        if (data3.evpn !== undefined) {
+          const data117 = data3.evpn;
           if (data117 && typeof data117 == 'object' && !Array.isArray(data117)) {
-            if (data117.mode === undefined) {
+            if (data117.vni === undefined) {
               const err281 = {
-                instancePath: instancePath + '/spec/routerAdvertisements',
-                schemaPath: '#/properties/spec/properties/routerAdvertisements/required',
+                instancePath: instancePath + '/spec/evpn',
+                schemaPath: '#/properties/spec/properties/evpn/required',
                 keyword: 'required',
-                params: { missingProperty: 'mode' },
-                message: "must have required property '" + 'mode' + "'",
+                params: { missingProperty: 'vni' },
+                message: "must have required property '" + 'vni' + "'",
               };
               if (vErrors === null) {
                 vErrors = [err281];
@@ -8027,10 +8033,10 @@ function validate12(data, { instancePath = '', parentData, parentDataProperty, r
               errors++;
             }
             for (const key32 in data117) {
-              if (!(key32 === 'mode' || key32 === 'minIntervalSeconds' || key32 === 'maxIntervalSeconds')) {
+              if (!(key32 === 'vni')) {
                 const err282 = {
-                  instancePath: instancePath + '/spec/routerAdvertisements',
-                  schemaPath: '#/properties/spec/properties/routerAdvertisements/additionalProperties',
+                  instancePath: instancePath + '/spec/evpn',
+                  schemaPath: '#/properties/spec/properties/evpn/additionalProperties',
                   keyword: 'additionalProperties',
                   params: { additionalProperty: key32 },
                   message: 'must NOT have additional properties',
@@ -8043,15 +8049,15 @@ function validate12(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data117.mode !== undefined) {
-              const data118 = data117.mode;
-              if (typeof data118 !== 'string') {
+            if (data117.vni !== undefined) {
+              const data118 = data117.vni;
+              if (!(typeof data118 == 'number' && !(data118 % 1) && !isNaN(data118) && isFinite(data118))) {
                 const err283 = {
-                  instancePath: instancePath + '/spec/routerAdvertisements/mode',
-                  schemaPath: '#/properties/spec/properties/routerAdvertisements/properties/mode/type',
+                  instancePath: instancePath + '/spec/evpn/vni',
+                  schemaPath: '#/properties/spec/properties/evpn/properties/vni/type',
                   keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
                 };
                 if (vErrors === null) {
                   vErrors = [err283];
@@ -8060,8 +8066,109 @@ function validate12(data, { instancePath = '', parentData, parentDataProperty, r
                 }
                 errors++;
               }
-              if (!(data118 === 'Disabled' || data118 === 'Stateful' || data118 === 'Stateless')) {
-                const err284 = {
+              if (typeof data118 == 'number' && isFinite(data118)) {
+                if (data118 > 16777215 || isNaN(data118)) {
+                  const err284 = {
+                    instancePath: instancePath + '/spec/evpn/vni',
+                    schemaPath: '#/properties/spec/properties/evpn/properties/vni/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 16777215 },
+                    message: 'must be <= 16777215',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err284];
+                  } else {
+                    vErrors.push(err284);
+                  }
+                  errors++;
+                }
+                if (data118 < 1 || isNaN(data118)) {
+                  const err285 = {
+                    instancePath: instancePath + '/spec/evpn/vni',
+                    schemaPath: '#/properties/spec/properties/evpn/properties/vni/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 1 },
+                    message: 'must be >= 1',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err285];
+                  } else {
+                    vErrors.push(err285);
+                  }
+                  errors++;
+                }
+              }
+            }
+          } else {
+            const err286 = {
+              instancePath: instancePath + '/spec/evpn',
+              schemaPath: '#/properties/spec/properties/evpn/type',
+              keyword: 'type',
+              params: { type: 'object' },
+              message: 'must be object',
+            };
+            if (vErrors === null) {
+              vErrors = [err286];
+            } else {
+              vErrors.push(err286);
+            }
+            errors++;
+          }
+        }
+        if (data3.routerAdvertisements !== undefined) {
+          const data119 = data3.routerAdvertisements;
+          if (data119 && typeof data119 == 'object' && !Array.isArray(data119)) {
+            if (data119.mode === undefined) {
+              const err287 = {
+                instancePath: instancePath + '/spec/routerAdvertisements',
+                schemaPath: '#/properties/spec/properties/routerAdvertisements/required',
+                keyword: 'required',
+                params: { missingProperty: 'mode' },
+                message: "must have required property '" + 'mode' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err287];
+              } else {
+                vErrors.push(err287);
+              }
+              errors++;
+            }
+            for (const key33 in data119) {
+              if (!(key33 === 'mode' || key33 === 'minIntervalSeconds' || key33 === 'maxIntervalSeconds')) {
+                const err288 = {
+                  instancePath: instancePath + '/spec/routerAdvertisements',
+                  schemaPath: '#/properties/spec/properties/routerAdvertisements/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key33 },
+                  message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err288];
+                } else {
+                  vErrors.push(err288);
+                }
+                errors++;
+              }
+            }
+            if (data119.mode !== undefined) {
+              const data120 = data119.mode;
+              if (typeof data120 !== 'string') {
+                const err289 = {
+                  instancePath: instancePath + '/spec/routerAdvertisements/mode',
+                  schemaPath: '#/properties/spec/properties/routerAdvertisements/properties/mode/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err289];
+                } else {
+                  vErrors.push(err289);
+                }
+                errors++;
+              }
+              if (!(data120 === 'Disabled' || data120 === 'Stateful' || data120 === 'Stateless')) {
+                const err290 = {
                   instancePath: instancePath + '/spec/routerAdvertisements/mode',
                   schemaPath: '#/properties/spec/properties/routerAdvertisements/properties/mode/enum',
                   keyword: 'enum',
@@ -8071,17 +8178,17 @@ function validate12(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
-                  vErrors = [err284];
+                  vErrors = [err290];
                 } else {
-                  vErrors.push(err284);
+                  vErrors.push(err290);
                 }
                 errors++;
               }
             }
-            if (data117.minIntervalSeconds !== undefined) {
-              const data119 = data117.minIntervalSeconds;
-              if (!(typeof data119 == 'number' && !(data119 % 1) && !isNaN(data119) && isFinite(data119))) {
-                const err285 = {
+            if (data119.minIntervalSeconds !== undefined) {
+              const data121 = data119.minIntervalSeconds;
+              if (!(typeof data121 == 'number' && !(data121 % 1) && !isNaN(data121) && isFinite(data121))) {
+                const err291 = {
                   instancePath: instancePath + '/spec/routerAdvertisements/minIntervalSeconds',
                   schemaPath: '#/properties/spec/properties/routerAdvertisements/properties/minIntervalSeconds/type',
                   keyword: 'type',
@@ -8089,15 +8196,15 @@ function validate12(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err285];
+                  vErrors = [err291];
                 } else {
-                  vErrors.push(err285);
+                  vErrors.push(err291);
                 }
                 errors++;
               }
-              if (typeof data119 == 'number' && isFinite(data119)) {
-                if (data119 > 1350 || isNaN(data119)) {
-                  const err286 = {
+              if (typeof data121 == 'number' && isFinite(data121)) {
+                if (data121 > 1350 || isNaN(data121)) {
+                  const err292 = {
                     instancePath: instancePath + '/spec/routerAdvertisements/minIntervalSeconds',
                     schemaPath:
                       '#/properties/spec/properties/routerAdvertisements/properties/minIntervalSeconds/maximum',
@@ -8106,14 +8213,14 @@ function validate12(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 1350',
                   };
                   if (vErrors === null) {
-                    vErrors = [err286];
+                    vErrors = [err292];
                   } else {
-                    vErrors.push(err286);
+                    vErrors.push(err292);
                   }
                   errors++;
                 }
-                if (data119 < 3 || isNaN(data119)) {
-                  const err287 = {
+                if (data121 < 3 || isNaN(data121)) {
+                  const err293 = {
                     instancePath: instancePath + '/spec/routerAdvertisements/minIntervalSeconds',
                     schemaPath:
                       '#/properties/spec/properties/routerAdvertisements/properties/minIntervalSeconds/minimum',
@@ -8122,18 +8229,18 @@ function validate12(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 3',
                   };
                   if (vErrors === null) {
-                    vErrors = [err287];
+                    vErrors = [err293];
                   } else {
-                    vErrors.push(err287);
+                    vErrors.push(err293);
                   }
                   errors++;
                 }
               }
             }
-            if (data117.maxIntervalSeconds !== undefined) {
-              const data120 = data117.maxIntervalSeconds;
-              if (!(typeof data120 == 'number' && !(data120 % 1) && !isNaN(data120) && isFinite(data120))) {
-                const err288 = {
+            if (data119.maxIntervalSeconds !== undefined) {
+              const data122 = data119.maxIntervalSeconds;
+              if (!(typeof data122 == 'number' && !(data122 % 1) && !isNaN(data122) && isFinite(data122))) {
+                const err294 = {
                   instancePath: instancePath + '/spec/routerAdvertisements/maxIntervalSeconds',
                   schemaPath: '#/properties/spec/properties/routerAdvertisements/properties/maxIntervalSeconds/type',
                   keyword: 'type',
@@ -8141,15 +8248,15 @@ function validate12(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err288];
+                  vErrors = [err294];
                 } else {
-                  vErrors.push(err288);
+                  vErrors.push(err294);
                 }
                 errors++;
               }
-              if (typeof data120 == 'number' && isFinite(data120)) {
-                if (data120 > 1800 || isNaN(data120)) {
-                  const err289 = {
+              if (typeof data122 == 'number' && isFinite(data122)) {
+                if (data122 > 1800 || isNaN(data122)) {
+                  const err295 = {
                     instancePath: instancePath + '/spec/routerAdvertisements/maxIntervalSeconds',
                     schemaPath:
                       '#/properties/spec/properties/routerAdvertisements/properties/maxIntervalSeconds/maximum',
@@ -8158,14 +8265,14 @@ function validate12(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 1800',
                   };
                   if (vErrors === null) {
-                    vErrors = [err289];
+                    vErrors = [err295];
                   } else {
-                    vErrors.push(err289);
+                    vErrors.push(err295);
                   }
                   errors++;
                 }
-                if (data120 < 4 || isNaN(data120)) {
-                  const err290 = {
+                if (data122 < 4 || isNaN(data122)) {
+                  const err296 = {
                     instancePath: instancePath + '/spec/routerAdvertisements/maxIntervalSeconds',
                     schemaPath:
                       '#/properties/spec/properties/routerAdvertisements/properties/maxIntervalSeconds/minimum',
@@ -8174,16 +8281,16 @@ function validate12(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 4',
                   };
                   if (vErrors === null) {
-                    vErrors = [err290];
+                    vErrors = [err296];
                   } else {
-                    vErrors.push(err290);
+                    vErrors.push(err296);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err291 = {
+            const err297 = {
               instancePath: instancePath + '/spec/routerAdvertisements',
               schemaPath: '#/properties/spec/properties/routerAdvertisements/type',
               keyword: 'type',
@@ -8191,15 +8298,15 @@ function validate12(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err291];
+              vErrors = [err297];
             } else {
-              vErrors.push(err291);
+              vErrors.push(err297);
             }
             errors++;
           }
         }
       } else {
-        const err292 = {
+        const err298 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -8207,17 +8314,17 @@ function validate12(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err292];
+          vErrors = [err298];
         } else {
-          vErrors.push(err292);
+          vErrors.push(err298);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data121 = data.status;
-      if (!(data121 && typeof data121 == 'object' && !Array.isArray(data121))) {
-        const err293 = {
+      const data123 = data.status;
+      if (!(data123 && typeof data123 == 'object' && !Array.isArray(data123))) {
+        const err299 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -8225,15 +8332,15 @@ function validate12(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err293];
+          vErrors = [err299];
         } else {
-          vErrors.push(err293);
+          vErrors.push(err299);
         }
         errors++;
       }
     }
   } else {
-    const err294 = {
+    const err300 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -8241,9 +8348,9 @@ function validate12(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err294];
+      vErrors = [err300];
     } else {
-      vErrors.push(err294);
+      vErrors.push(err300);
     }
     errors++;
   }

@@ -17,7 +17,12 @@ import { egressOf } from '../../topology/egress/egress.ts';
 export function northbound(context: Northbound, world: World<Inputs>, name: string): Translation {
   const subnets = world.derive(decidedAnnouncements, name).inForce.flatMap(({ subnet, ranges, gateways }) => {
     // The node of a routed Gateway hands packets to an attached Vpc directly, and the answers leave through the Gateway.
-    if (subnet === undefined || (!gateways && world.derive(egressOf, subnet)?.mode !== 'Distributed')) return [];
+    if (
+      subnet === undefined ||
+      ranges.length === 0 ||
+      (!gateways && world.derive(egressOf, subnet)?.mode !== 'Distributed')
+    )
+      return [];
     if (!world.derive(hasNodePorts, world.get('Subnet', subnet)?.spec.vpc ?? '')) return [];
     return [{ vpc: world.get('Subnet', subnet)?.spec.vpc ?? '', ranges }];
   });

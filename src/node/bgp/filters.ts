@@ -117,3 +117,33 @@ function attributesOf({ asn, node }: Speaker, session: Session, entry: Entry, fa
     ...(hop?.family === 'ipv4' ? [`ip next-hop ${formatAddress(hop)}`] : []),
   ];
 }
+
+/** Marks the EVPN routes of all nodes. Nodes have tunnels of their own: as each other's VTEPs they would deliver broadcasts twice. */
+const ofNodes = '4200000083:83:83';
+
+/** The maps of a session's EVPN routes; `undefined` if it has no VNI. */
+export function evpnMaps({ entries }: Session): { readonly inbound: Filter; readonly outbound: Filter } | undefined {
+  const vnis = entries.flatMap(({ vni }) => (vni === undefined ? [] : [`vni ${Number(vni)}`]));
+  if (vnis.length === 0) return undefined;
+  const [inbound, outbound] = [`M${hashOf(['evpn', ofNodes])}`, `M${hashOf(['evpn', ofNodes, vnis])}`];
+  return {
+    inbound: {
+      name: inbound,
+      lines: [
+        `bgp large-community-list standard nodes seq 1 permit ${ofNodes}`,
+        ...[`route-map ${inbound} deny 1`, ' match large-community nodes', 'exit'],
+        ...[`route-map ${inbound} permit 2`, ' set community no-advertise', 'exit'],
+      ],
+    },
+    outbound: {
+      name: outbound,
+      // FRR can't match the VNI of the routes by which a VTEP asks for broadcasts.
+      lines: ['route-type multicast', ...vnis].flatMap((match, index) => [
+        `route-map ${outbound} permit ${index + 1}`,
+        ` match evpn ${match}`,
+        ` set large-community ${ofNodes}`,
+        'exit',
+      ]),
+    },
+  };
+}

@@ -4,7 +4,7 @@
  */
 import type { NetworkConfigBfd } from '../../api/index.ts';
 import type { Family } from '../../net/address.ts';
-import { inboundMap, outboundMap } from './filters.ts';
+import { evpnMaps, inboundMap, outboundMap } from './filters.ts';
 import { type Neighbour, nameOfNeighbour, type Session, type Speaker } from './speaker.ts';
 
 /** The folder that the speaker shares with the agent, within the agent's own. */
@@ -29,17 +29,21 @@ export function bgpdConfig(speaker: Speaker, prefixes: readonly string[], passwo
     const name = nameOfNeighbour(session.neighbour);
     const password = session.passwordKey === undefined ? undefined : passwordIn(passwords.get(name) ?? '');
     if (session.passwordKey !== undefined && password === undefined) return [];
-    const maps = session.families.map((family) => ({
+    const unicast = session.families.map((family) => ({
       family,
       inbound: inboundMap(speaker, session, family),
       outbound: outboundMap(speaker, session, family),
     }));
+    const evpn = evpnMaps(session);
+    const maps = [...unicast, ...(evpn ? [{ family: 'evpn', ...evpn }] : [])];
     return [{ name, maps, lines: neighbourLines(speaker, session, session.neighbour, password) }];
   });
   const filters = sessions.flatMap(({ maps }) => maps).flatMap(({ inbound, outbound }) => [inbound, outbound]);
-  const familyLines = (family: Family): readonly string[] => [
-    ` address-family ${family} unicast`,
-    ...prefixes.filter((prefix) => prefix.includes(':') === (family === 'ipv6')).map((prefix) => `  network ${prefix}`),
+  const familyLines = (family: Family | 'evpn'): readonly string[] => [
+    ` address-family ${family === 'evpn' ? 'l2vpn evpn' : `${family} unicast`}`,
+    ...prefixes
+      .filter((prefix) => (prefix.includes(':') ? 'ipv6' : 'ipv4') === family)
+      .map((prefix) => `  network ${prefix}`),
     ...sessions.flatMap(({ name, maps }) =>
       maps
         .filter((each) => each.family === family)
@@ -50,6 +54,7 @@ export function bgpdConfig(speaker: Speaker, prefixes: readonly string[], passwo
           `  neighbor ${name} activate`,
         ]),
     ),
+    ...(family === 'evpn' ? ['  advertise-all-vni'] : []),
     ' exit-address-family',
   ];
   return [
@@ -69,6 +74,7 @@ export function bgpdConfig(speaker: Speaker, prefixes: readonly string[], passwo
     ...sessions.flatMap(({ lines }) => lines),
     ...familyLines('ipv4'),
     ...familyLines('ipv6'),
+    ...(sessions.some(({ maps }) => maps.some(({ family }) => family === 'evpn')) ? familyLines('evpn') : []),
     'exit',
   ];
 }

@@ -5,15 +5,18 @@
 
 import { defaultName } from '../../api/index.ts';
 import { formatAddress, parseAddress } from '../../net/address.ts';
+import { evpnPort } from '../../net/evpn.ts';
 import { type Contribution, nothing, type Translation } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
 import { configOf } from '../../topology/addressing/join-network.ts';
+import { vtepAddress } from '../evpn/vteps.ts';
 import { type AgentInputs, local } from '../facts.ts';
 import {
   bridgeMappingsKey,
   chassisKeys,
   chassisMacsKey,
   detectedDatapathKey,
+  evpnKeys,
   guardedPortsKey,
   hardwareOffloadKey,
   hardwareOffloadNoteKey,
@@ -89,6 +92,7 @@ export function translateChassis(world: World<AgentInputs>): Translation {
     value: string | undefined,
     column: 'external_ids' | 'other_config' = 'external_ids',
   ): readonly Contribution[] => (value === undefined ? [] : [entry('Open_vSwitch', database.root, column, key, value)]);
+  const vtep = vtepAddress(world, host.node);
   const offload = hardwareOffload(world, host.node);
   return {
     resolved: true,
@@ -97,6 +101,8 @@ export function translateChassis(world: World<AgentInputs>): Translation {
       contributions: [
         ...chassisKeys.flatMap((key) => setting(key, valueFor(key))),
         ...setting(bridgeMappingsKey, bridgeMappings(world)),
+        ...setting(evpnKeys.address, vtep),
+        ...setting(evpnKeys.ports, vtep && String(evpnPort)),
         ...setting(registrationKey, database.registration),
         ...setting(detectedDatapathKey, host.datapathDetected ? datapathType : undefined),
         ...setting(hardwareOffloadKey, offload.setting, 'other_config'),

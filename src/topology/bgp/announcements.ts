@@ -10,6 +10,7 @@ import { isRouted, isRoutedGateway } from '../../model/routed.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { type Cidr, cidrsOf, overlaps, parseRange } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
+import { stretchOf } from '../addressing/evpn.ts';
 import { hostNetworkOverlap } from '../addressing/host-networks.ts';
 import { hasNodePorts } from '../addressing/join-network.ts';
 import { routedClaims } from '../addressing/routed-subnets.ts';
@@ -20,7 +21,7 @@ import { egressOf } from '../egress/egress.ts';
 import { rangesInForce } from '../services/load-balancer-pools.ts';
 
 /** An entry of `announce` that is in effect. */
-export interface Entry extends BGPAnnouncement, Pick<BGPAnnouncementStatus, 'from' | 'nextHops' | 'gateways'> {
+export interface Entry extends BGPAnnouncement, Pick<BGPAnnouncementStatus, 'from' | 'nextHops' | 'gateways' | 'vni'> {
   /** The same in every BGPPeer that names the same thing. */
   readonly id: string;
   readonly networks: readonly Cidr[];
@@ -65,7 +66,8 @@ export const decidedAnnouncements: Derivation<
     const decisions = (world.get('BGPPeer', name)?.spec.announce ?? []).flatMap(({ loadBalancerIPPool, subnet }) => {
       if (loadBalancerIPPool !== undefined) return [decidePool(world, loadBalancerIPPool)];
       if (subnet === undefined) return [];
-      return [world.derive(overlapFindings, '').get(subnet) ?? world.derive(decideSubnet, subnet)];
+      const decision = world.derive(overlapFindings, '').get(subnet) ?? world.derive(decideSubnet, subnet);
+      return world.get('Subnet', subnet)?.spec.evpn ? stretched(world, subnet, decision) : [decision];
     });
     return { inForce: decisions.filter(isInForce), finding: decisions.find((each) => 'reason' in each) };
   },
@@ -76,6 +78,16 @@ type Decision = BGPAnnouncementStatus | Finding;
 const isInForce = (decision: Decision): decision is BGPAnnouncementStatus => 'ranges' in decision;
 
 const notAnnounceable = (message: string): Finding => ({ reason: 'NotAnnounceable', message });
+
+/** A Subnet with `evpn` is stretched whether or not its ranges can be announced. It says itself why it is not. */
+function stretched(world: World<Inputs>, subnet: string, decision: Decision): readonly Decision[] {
+  const { vni } = world.derive(stretchOf, subnet);
+  if (isInForce(decision)) return [vni === undefined ? decision : { ...decision, vni }];
+  return [
+    ...(vni === undefined ? [] : [{ subnet, ranges: [], from: 'Nodes' as const, vni }]),
+    ...(decision.reason === 'NotAnnounceable' ? [] : [decision]),
+  ];
+}
 
 function decidePool(world: World<Inputs>, name: string): Decision {
   const pool = world.get('LoadBalancerIPPool', name);

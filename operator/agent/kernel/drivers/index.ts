@@ -1,6 +1,7 @@
 /** All drivers, in the order in which their objects are applied. */
 
 import type { Driver } from '../driver.ts';
+import { evpnDriver } from './evpn.ts';
 import { FirewallDriver } from './firewall.ts';
 import { flowsDriver } from './flows.ts';
 import { KubeProxyDriver } from './kube-proxy.ts';
@@ -19,6 +20,7 @@ export const createDrivers = (): readonly Driver[] => [
   new NetnsDriver(),
   vethDriver,
   wireGuardDriver,
+  evpnDriver,
   new TableDriver(),
   new SysctlDriver(),
   checksumsDriver,

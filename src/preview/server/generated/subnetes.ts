@@ -255,6 +255,7 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
           ntpServers: { type: 'array', items: { type: 'string' } },
         },
       },
+      evpn: { type: 'object', properties: { vni: { type: 'integer' } } },
       routerAdvertisements: {
         type: 'object',
         properties: {

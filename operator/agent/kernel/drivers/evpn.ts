@@ -1,0 +1,60 @@
+/** The bridges of VNIs. The link driver removes the interfaces that no feature wants. */
+import { parseList } from '../../../../src/kernel/listings.ts';
+import type { EvpnBridge } from '../../../../src/kernel/objects.ts';
+import { evpnDevices } from '../../../../src/net/evpn.ts';
+import type { Driver, Step } from '../driver.ts';
+import type { Place } from '../place.ts';
+
+/** The parts of `ip -j -d link show` that are read. */
+type LinkJson = {
+  readonly ifname?: string;
+  readonly linkinfo?: {
+    readonly info_data?: { readonly id?: number; readonly local?: string; readonly port?: number };
+  };
+};
+
+/** The parts of `bridge -j fdb show` that are read. */
+type EntryJson = { readonly mac: string; readonly state?: string };
+
+/** Creates a bridge again as a whole if any part of it differs. ovn-controller and FRR then fill it again. */
+export const evpnDriver: Driver<EvpnBridge> = {
+  kinds: ['EvpnBridge'],
+  creates: true,
+  subjects: ({ vni }) => Object.values(evpnDevices(vni)),
+  async plan(place, wanted) {
+    const steps: Step[] = [];
+    for (const object of wanted) {
+      const { links } = await place.network();
+      const present = Object.values(evpnDevices(object.vni)).filter((name) => links.has(name));
+      if (present.length === 4 && (await isComplete(place, object))) continue;
+      steps.push({ object, text: `create the bridge of VNI ${object.vni}`, run: () => create(place, object, present) });
+    }
+    return steps;
+  },
+};
+
+async function isComplete(place: Place, { vni, address, port, routerMac }: EvpnBridge): Promise<boolean> {
+  const { bridge, ...ports } = evpnDevices(vni);
+  const members = parseList<LinkJson>(await place.run('ip', ['-j', '-d', 'link', 'show', 'master', bridge]));
+  const named = (name: string) => members.find(({ ifname }) => ifname === name);
+  const tunnel = named(ports.vxlan)?.linkinfo?.info_data;
+  if (!Object.values(ports).every(named) || tunnel?.id !== vni || tunnel.local !== address || tunnel.port !== port)
+    return false;
+  const entries = parseList<EntryJson>(await place.run('bridge', ['-j', 'fdb', 'show', 'dev', ports.router]));
+  return entries.some(({ mac, state }) => mac === routerMac && state === 'static');
+}
+
+async function create(place: Place, { vni, address, port, routerMac }: EvpnBridge, present: readonly string[]) {
+  const { bridge, vxlan, pods, router } = evpnDevices(vni);
+  const commands = [
+    ...present.map((name) => `link delete dev ${name}`),
+    `link add name ${bridge} type bridge mcast_snooping 0`,
+    `link add name ${vxlan} master ${bridge} type vxlan id ${vni} local ${address} dstport ${port} nolearning`,
+    `link set dev ${vxlan} type bridge_slave learning off`,
+    // Taps, because not every kernel has the module dummy.
+    ...[pods, router].flatMap((name) => [`tuntap add dev ${name} mode tap`, `link set dev ${name} master ${bridge}`]),
+  ];
+  await place.run('ip', ['-batch', '-'], { input: `${commands.join('\n')}\n` });
+  // Without it the fabric floods what is for the router, and every node routes a copy.
+  await place.run('bridge', ['fdb', 'replace', routerMac, 'dev', router, 'master', 'static']);
+}

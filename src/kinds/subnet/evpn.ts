@@ -1,0 +1,45 @@
+/** A Subnet that is stretched by EVPN (ovn-nb(5), Logical_Switch, `other_config:dynamic-routing-vni`). */
+import type { Inputs } from '../../model/facts.ts';
+import { cidrsOf, formatCidr, parseEitherWay } from '../../net/cidr.ts';
+import { evpnDevices } from '../../net/evpn.ts';
+import { aclPlaces } from '../../northbound/priorities.ts';
+import { ipOf, map, type Northbound, row, switchOf } from '../../northbound/rows.ts';
+import type { Row } from '../../reconcile/output.ts';
+import type { World } from '../../store/store.ts';
+import { stretchOf } from '../../topology/addressing/evpn.ts';
+
+/** Its part of `Logical_Switch.other_config`. */
+export function evpnConfig(world: World<Inputs>, name: string): ReadonlyMap<string, string> {
+  const { vni } = world.derive(stretchOf, name);
+  if (vni === undefined) return new Map();
+  const { bridge, vxlan, pods } = evpnDevices(vni);
+  return map({
+    'dynamic-routing-vni': String(vni),
+    'dynamic-routing-bridge-ifname': bridge,
+    'dynamic-routing-vxlan-ifname': vxlan,
+    'dynamic-routing-advertise-ifname': pods,
+    'dynamic-routing-redistribute': 'fdb,ip',
+  });
+}
+
+/** Where packets of the fabric's hosts enter, OVN has not seen the pods' side of the connection, and would drop answers. The pod's port still tracks them. */
+export function evpnRows(context: Northbound, world: World<Inputs>, { meta, spec }: Inputs['Subnet']): readonly Row[] {
+  if (world.derive(stretchOf, meta.name).vni === undefined) return [];
+  const hosts = (spec.excludes ?? []).flatMap((text) => parseEitherWay(text) ?? []).flatMap(cidrsOf);
+  return (['ipv4', 'ipv6'] as const).flatMap((family) => {
+    const own = hosts.filter((each) => each.family === family).map(formatCidr);
+    if (own.length === 0) return [];
+    const match = `${ipOf(family)}.src == {${own.join(', ')}}`;
+    const columns = { ...aclPlaces.announced, direction: 'from-lport', action: 'allow-stateless', match };
+    return [row(context, 'ACL', `Subnet/${meta.name}`, `evpn/${family}`, columns, switchOf(context, meta.name))];
+  });
+}
+
+/** What a stretched Subnet still lacks; else empty. */
+export function evpnNote(world: World<Inputs>, name: string): string {
+  if (world.derive(stretchOf, name).vni === undefined) return '';
+  const entries = world.all('BGPPeer').flatMap((peer) => world.get('BGPPeer', peer)?.spec.announce ?? []);
+  return entries.some(({ subnet }) => subnet === name)
+    ? ''
+    : `No router hears of its VNI yet. Add {subnet: ${name}} to spec.announce of a BGPPeer.`;
+}
