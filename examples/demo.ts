@@ -3,6 +3,7 @@
  * proves with packets what reaches what. The cluster stays up for going on by hand; with `--once` it goes, and an earlier demo stays.
  * Ends with code 1 when something is not as it must be.
  */
+
 import { mkdir, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -19,6 +20,7 @@ import { kubectlProgram } from '../tools/kubectl.ts';
 import { productImage } from '../tools/product-image.ts';
 import { allExamples } from './catalog.ts';
 import { attached } from './demo/attachments.ts';
+import { announced, startRouter } from './demo/bgp.ts';
 import { inspect } from './demo/commands.ts';
 import { byName } from './demo/domain-names.ts';
 import { reachable, unreachable } from './demo/expectations.ts';
@@ -55,6 +57,7 @@ const cluster = await Cluster.up({ ...options, ...images, log: screen.step }).ca
 });
 const { bed } = cluster;
 const [router, visitor, flows] = await Promise.all([startCampus(bed), startVisitor(bed), startCollector(bed)]);
+const bird = await startRouter(bed);
 const failures = await tell().catch((error: unknown) => {
   screen.text(`\nThe demo could not go on: ${error instanceof Error ? error.message : String(error)}`);
   return 1;
@@ -98,6 +101,7 @@ async function tell(): Promise<number> {
   await cluster.kubectl('wait', '--for=jsonpath={.status.loadBalancer.ingress}', '--timeout=30s', ...service);
   const external = await cluster.kubectl('get', ...service, '-o', 'jsonpath={.status.loadBalancer.ingress[0].ip}');
   unmet += await prove(screen, entering(visitor, external));
+  unmet += await announced(cluster, screen, bird);
   unmet += (await failOver(pod)) + (await limit(pod)) + (await mirror(pod));
   unmet += await toldFlows(flows, screen, pod('studio/edit-0'), pod('studio/edit-1'));
   screen.command(

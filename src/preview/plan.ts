@@ -1,8 +1,10 @@
 /** What applying some manifests would do: to objects, to rows of OVN_Northbound, and to the network of running pods. */
+
 import { isWithin } from '../net/cidr.ts';
 import type { Uuid } from '../ovsdb/index.ts';
 import { equal } from '../store/equal.ts';
 import { candidates } from '../topology/addressing/subnet-selection.ts';
+import { type PrefixChange, prefixChanges } from './bgp.ts';
 import { type Action, type Comparison, compare, type PlanOptions, ready } from './comparison.ts';
 import type { ManifestObject } from './documents.ts';
 import { interfaceChanges } from './interface-changes.ts';
@@ -50,6 +52,8 @@ export interface Plan {
   readonly objects: readonly ObjectChange[];
   readonly rows: readonly RowChange[];
   readonly pods: readonly PodChange[];
+  /** Absent: routers hear the same as before. */
+  readonly prefixes?: readonly PrefixChange[];
   /** Where a result is not what its manifest suggests; absent: nowhere. */
   readonly notes?: readonly string[];
 }
@@ -73,10 +77,12 @@ export function planOf({ before, after, actions, refused, notes }: Comparison, t
     ...change,
     problem: { reason: 'InvalidField', message: `refused, nothing changes: ${path} ${message}` },
   }));
+  const prefixes = prefixChanges(before.world, after.world);
   return {
     objects: [...unchanged, ...objectChanges(before, after, actions)],
     rows: rowChanges(before.rows, after.rows),
     pods: podChanges(before, after, paced(tick)),
+    ...(prefixes.length > 0 ? { prefixes } : {}),
     ...(notes.length > 0 ? { notes } : {}),
   };
 }

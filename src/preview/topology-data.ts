@@ -2,6 +2,7 @@
 
 import type { Gateway, Subnet } from '../api/index.ts';
 import type { EgressPath } from '../topology/egress/egress-paths.ts';
+import type { PeerEntry } from './bgp.ts';
 import type { TrafficMap } from './traffic/map-data.ts';
 
 /** The first condition of an object that is not as it should be. */
@@ -115,6 +116,11 @@ export interface FloatingEntry extends Entry {
   readonly gateway?: string | undefined;
 }
 
+/** A BGPPeer, with the Subnets that it announces. */
+export interface BGPPeerEntry extends PeerEntry {
+  readonly subnets: readonly string[];
+}
+
 /** An object with a problem whose kind has no column in the picture. */
 export interface OtherEntry extends Entry {
   readonly kind: string;
@@ -137,6 +143,8 @@ export interface Topology {
   readonly egresses: readonly EgressEntry[];
   readonly floatingAddresses: readonly FloatingEntry[];
   readonly others: readonly OtherEntry[];
+  /** Absent without a BGPPeer. */
+  readonly bgpPeers?: readonly BGPPeerEntry[];
 }
 
 /** An object that a plan creates, changes or deletes. */

@@ -1,4 +1,5 @@
 /** The data of the topology page: how pods get out of their Vpcs, and what is wrong. Read from the objects and their conditions. */
+
 import {
   type Condition,
   type Egress,
@@ -21,17 +22,20 @@ import { formatAddress } from '../net/address.ts';
 import { formatCidr, parseCidr } from '../net/cidr.ts';
 import { addressesOf, missingFamilies } from '../topology/addressing/ip.ts';
 import { subnetNetwork } from '../topology/addressing/subnets.ts';
+import { decidedAnnouncements } from '../topology/bgp/announcements.ts';
 import { egressWay } from '../topology/egress/egress-gateways.ts';
 import { type EgressPath, egressOfInterface, egressOfSubnet } from '../topology/egress/egress-paths.ts';
 import { floatingWay } from '../topology/egress/floating-addresses.ts';
 import { providerNodes } from '../topology/egress/provider-networks.ts';
 import { peering, peersOf } from '../topology/peerings/peerings.ts';
 import { addressReport } from './address-report.ts';
+import { peerEntry, prefixSentences } from './bgp.ts';
 import type { StoredObject } from './complete.ts';
 import { mayBeElsewhere } from './lint.ts';
 import type { Plan, PodChange } from './plan.ts';
 import type { Simulation } from './simulation.ts';
 import type {
+  BGPPeerEntry,
   EgressEntry,
   FloatingEntry,
   OtherEntry,
@@ -64,6 +68,7 @@ export function topology(cluster: Cluster, name: string, at: Date): Topology {
   const all = <T extends StoredObject>(kind: string): readonly T[] =>
     [...cluster.objects.values()].filter((object): object is T => object.kind === kind);
   const used = new Map(addressReport(cluster.world).ranges.map((range) => [`${range.subnet} ${range.range}`, range]));
+  const peers = cluster.world.all('BGPPeer').map((peer) => bgpPeerEntry(cluster.world, peer));
   return {
     schema: 1,
     cluster: name,
@@ -107,7 +112,18 @@ export function topology(cluster: Cluster, name: string, at: Date): Topology {
       .filter(({ spec }) => spec?.floating === true)
       .map((object) => ({ ...floatingEntry(cluster.world, object), ...problemOf(object) })),
     others: others(cluster),
+    ...(peers.length > 0 ? { bgpPeers: peers } : {}),
   };
+}
+
+function bgpPeerEntry(world: Cluster['world'], name: string): BGPPeerEntry {
+  const subnets = world
+    .derive(decidedAnnouncements, name)
+    .inForce.flatMap(
+      ({ subnet, loadBalancerIPPool = '' }) =>
+        subnet ?? world.get('LoadBalancerIPPool', loadBalancerIPPool)?.spec.subnet ?? [],
+    );
+  return { ...peerEntry(world, name), subnets };
 }
 
 function subnetEntry(
@@ -249,6 +265,7 @@ function others(cluster: Cluster): readonly OtherEntry[] {
 /** Reasons with which an object works, though not as well as it should. */
 const risks: ReadonlySet<string> = new Set([
   ...['Exhausted', 'ReducedRedundancy', 'Contested', 'NodesFailing', 'Shadowed', 'PartlyReachable', 'PairsDown'],
+  'SessionsDown',
 ]);
 
 function problemIn(object: StoredObject | undefined, partial = false): { readonly problem?: Problem } {
@@ -273,7 +290,7 @@ function problemIn(object: StoredObject | undefined, partial = false): { readonl
 }
 
 /** Builds the overlay from a plan and the data after it. A loss of pods stands at the changed Subnet whose range they lose, else in the notes. */
-export function planOverlay(title: string, { objects, pods }: Plan, after: Topology): PlanOverlay {
+export function planOverlay(title: string, { objects, pods, prefixes = [] }: Plan, after: Topology): PlanOverlay {
   const losses = pods.filter(({ loss }) => loss);
   const text = ({ namespace, pods: names, effect }: PodChange) =>
     `${names.length === 1 ? `Pods of namespace ${namespace} (only ${names[0]})` : `${names.length} pods of namespace ${namespace}`} ${effect}.`;
@@ -300,11 +317,12 @@ export function planOverlay(title: string, { objects, pods }: Plan, after: Topol
   const broken = objects.flatMap(({ object, action, problem }) =>
     action === undefined && problem ? [`${object.replace('/', ' ')}: ${problem.message}`] : [],
   );
+  const sentences = (half: 'announced' | 'withdrawn') => prefixSentences(prefixes, half).map((line) => `${line}.`);
   const { providerNetworks, vpcs, peerings, egresses, floatingAddresses, workloads } = after;
   return {
     title,
-    notes: [...broken, ...losses.filter((each) => !placed.has(each)).map(text)],
-    gains: pods.filter(({ loss }) => !loss).map(text),
+    notes: [...broken, ...losses.filter((each) => !placed.has(each)).map(text), ...sentences('withdrawn')],
+    gains: [...pods.filter(({ loss }) => !loss).map(text), ...sentences('announced')],
     changes,
     pods: [...new Set(pods.flatMap(({ namespace, pods: names }) => names.map((name) => `${namespace}/${name}`)))],
     after: { providerNetworks, vpcs, peerings, egresses, floatingAddresses, workloads },

@@ -1,9 +1,11 @@
 /** Why an object is not Ready: the chain of objects that it depends on, down to the first cause. */
+
 import { type Condition, findCondition, kinds, reasonEntries, withoutConditions } from '../api/index.ts';
 import { ipsByTarget, podsOfNamespace, targetKey } from '../model/indexes.ts';
 import { candidates, notServed } from '../topology/addressing/subnet-selection.ts';
 import { additionalIpsOfPod } from '../topology/attachments/attachments.ts';
 import { serviceRoutes } from '../topology/services/services.ts';
+import { announcersOf, type PeerEntry } from './bgp.ts';
 import { idOf, type StoredObject } from './complete.ts';
 import { type PodNetwork, podNetwork } from './pod-network.ts';
 import { serviceMistake } from './service-mistakes.ts';
@@ -23,6 +25,8 @@ export interface Explanation {
   readonly causes: readonly Cause[];
   /** The network of a pod that has one. */
   readonly network?: PodNetwork;
+  /** The BGPPeers that announce its addresses; absent: none. */
+  readonly bgp?: readonly PeerEntry[];
 }
 
 type Cluster = Pick<Simulation, 'world' | 'objects'> & {
@@ -53,7 +57,8 @@ export function why(
   };
   follow(id);
   const network = id.startsWith('Pod/') ? podNetwork(cluster.world, id.slice('Pod/'.length)) : undefined;
-  return { causes, ...(network ? { network } : {}) };
+  const bgp = announcersOf(world, id);
+  return { causes, ...(network ? { network } : {}), ...(bgp.length > 0 ? { bgp } : {}) };
 }
 
 function causeAt(cluster: Cluster, id: string): Cause | undefined {
@@ -204,6 +209,16 @@ function dependencies({ world }: Cluster, id: string): readonly string[] {
     case 'VpcPeering': {
       const spec = world.get('VpcPeering', key)?.spec;
       return some('Vpc', [spec?.vpc, spec?.peer]);
+    }
+    case 'BGPPeer': {
+      const entries = world.get('BGPPeer', key)?.spec.announce ?? [];
+      // Only those that are not in effect: a routed Subnet is not Ready while this BGPPeer has no session.
+      const inForce = world.get('BGPPeer', key)?.inForce ?? [];
+      return entries.flatMap(({ subnet, loadBalancerIPPool: pool }) =>
+        inForce.some((each) => each.subnet === subnet && each.loadBalancerIPPool === pool)
+          ? []
+          : [...some('Subnet', [subnet]), ...some('LoadBalancerIPPool', [pool])],
+      );
     }
     case 'Vpc':
       return ['NetworkConfig/default'];

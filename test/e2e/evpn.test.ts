@@ -35,10 +35,10 @@ describe('a Subnet with evpn', function () {
     const batch = (where: string, lines: readonly string[]) =>
       run('ip', ['-n', where, '-batch', '-'], { input: `${lines.join('\n')}\n` });
     await batch(netns, [
-      'link add br100 up type bridge',
-      `link add vx100 up master br100 type vxlan id 100 local ${vtep.ipv4} dstport 4789 nolearning`,
+      'link add name br100 up type bridge',
+      `link add name vx100 up master br100 type vxlan id 100 local ${vtep.ipv4} dstport 4789 nolearning`,
       'link set vx100 type bridge_slave learning off',
-      `link add down up master br100 type veth peer name eth0 netns ${host}`,
+      `link add name behind up master br100 type veth peer name eth0 netns ${host}`,
     ]);
     await batch(host, [
       'link set eth0 up mtu 1400',

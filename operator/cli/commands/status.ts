@@ -1,7 +1,9 @@
 /** `subnetes status`: programs, databases and objects that are not Ready, on one screen. */
+
 import { setTimeout as delay } from 'node:timers/promises';
 import { databaseLagAnnotation } from '../../../src/api/group.ts';
 import {
+  type BGPPeer,
   type Condition,
   defaultName,
   hasEndedAsPlanned,
@@ -22,6 +24,7 @@ import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
 import { UsageError } from '../errors.ts';
 import { isIdleSpeaker, type Rollout, rolloutOf } from '../install/apply.ts';
 import { doing, type Format, type Level, marked, result } from '../report.ts';
+import { type BGPStatus, bgpLines, bgpOf } from './bgp-status.ts';
 import { type EncryptionStatus, encryptionLines, encryptionOf } from './encryption-status.ts';
 import { processesOf } from './processes.ts';
 
@@ -59,6 +62,8 @@ export interface Status {
   };
   /** Absent while it is off. */
   readonly encryption?: EncryptionStatus;
+  /** Absent without a BGPPeer. */
+  readonly bgp?: readonly BGPStatus[];
   readonly nodesNotReady: readonly { readonly name: string; readonly message: string }[];
   readonly objects: { readonly total: number; readonly notReady: number; readonly expired: number };
   /** The first objects that are not Ready. */
@@ -120,7 +125,7 @@ export async function readStatus(api: Api): Promise<Status> {
     workloads.length > 0 ? workloads : await processesOf(api, lease as Lease | undefined, nodeList.length);
   if (programs.length === 0)
     throw new UsageError(`Subnetes is not installed in this cluster (${api.server}): run "subnetes install"`);
-  const { total, notReady, expired, problems } = await readObjects(api);
+  const { total, notReady, expired, problems, peers } = await readObjects(api);
   const clusters = record?.summaries;
   const database = {
     ...databaseOf(config as Observed | undefined),
@@ -147,6 +152,7 @@ export async function readStatus(api: Api): Promise<Status> {
     leader: holder || undefined,
     database,
     ...(encryption ? { encryption } : {}),
+    ...(peers.length > 0 ? { bgp: bgpOf(peers) } : {}),
     nodesNotReady,
     objects: { total, notReady, expired },
     problems,
@@ -175,6 +181,7 @@ function lagOf(lease: Observed | undefined): DatabaseLag {
 
 async function readObjects(api: Api) {
   const problems: Problem[] = [];
+  const peers: BGPPeer[] = [];
   let [total, notReady, expired] = [0, 0, 0];
   for (const type of Object.values(kinds)) {
     if (type.kind === 'NetworkConfig' || withoutConditions.includes(type.kind)) continue;
@@ -186,6 +193,7 @@ async function readObjects(api: Api) {
       if (page === undefined) break;
       next = page.next;
       total += page.items.length;
+      if (type.kind === 'BGPPeer') peers.push(...(page.items as unknown as readonly BGPPeer[]));
       for (const object of page.items) {
         const ready = readyOf(object);
         if (hasEndedAsPlanned(ready)) expired += 1;
@@ -203,7 +211,7 @@ async function readObjects(api: Api) {
       }
     }
   }
-  return { total, notReady, expired, problems };
+  return { total, notReady, expired, problems, peers };
 }
 
 /** The state as one screen of text. */
@@ -221,6 +229,7 @@ export function screen(status: Status): string {
     ...clusterLines(database.clusters),
     ...[...activitiesOf(database.clusters), ...stuck(database.lag)].map((text) => line(false, text, 'warning')),
     ...(status.encryption ? encryptionLines(status.encryption) : []),
+    ...bgpLines(status.bgp ?? []),
     ...nodesNotReady.map(({ name, message }) => line(false, `node ${name} is not Ready: ${message}`)),
     line(
       objects.notReady === 0,

@@ -1,4 +1,5 @@
 /** `subnetes why`: the first cause why an object is not Ready, or how the network of a running pod is made up. */
+
 import type { PodNetwork } from '../../../src/preview/pod-network.ts';
 import { observe } from '../../../src/preview/simulation.ts';
 import { type Explanation, why } from '../../../src/preview/why.ts';
@@ -8,6 +9,7 @@ import { readableObjects, tell } from '../cluster/readable-objects.ts';
 import { UsageError } from '../errors.ts';
 import { idOf, objectsBehind } from '../object-names.ts';
 import { type Format, marked, result } from '../report.ts';
+import { announcerLines } from './bgp-status.ts';
 
 /** Flags of the command. */
 export interface WhyFlags extends ClusterFlags {
@@ -44,9 +46,10 @@ export async function explainObject(words: readonly string[], flags: WhyFlags): 
 const titleOf = (id: string): string => id.replace('/', ' ');
 
 /** The answer for people. */
-export function whyText(id: string, { causes, network }: Explanation): string {
+export function whyText(id: string, { causes, network, bgp = [] }: Explanation): string {
+  const facts = [...networkLines(network), ...announcerLines(id, bgp)];
   const name = titleOf(id);
-  if (causes.length === 0) return [marked('ok', `${name} is Ready`), ...networkLines(network)].join('\n');
+  if (causes.length === 0) return [marked('ok', `${name} is Ready`), ...facts].join('\n');
   const cause = causes.at(-1)!;
   const chain = causes.map(({ object, reason }) => `${titleOf(object)} (${reason})`).join(' ← ');
   const because = cause.object === id ? '' : ` because of ${titleOf(cause.object)}`;
@@ -54,7 +57,7 @@ export function whyText(id: string, { causes, network }: Explanation): string {
     marked('error', `${name} is not Ready${because}: ${cause.reason}`),
     `  ${cause.message}`,
     ...(causes.length > 1 ? [`  ${chain}`] : []),
-    ...networkLines(network),
+    ...facts,
   ].join('\n');
 }
 

@@ -1,4 +1,5 @@
 /** `subnetes plan`: what `kubectl apply` of some manifests would do. Ends with 2 when it would change anything. */
+import { prefixSentences } from '../../../src/preview/bgp.ts';
 import type { FlowFilter } from '../../../src/model/flow.ts';
 import type { ManifestObject } from '../../../src/preview/documents.ts';
 import {
@@ -86,12 +87,16 @@ export async function clusterToChange(flags: ClusterFlags): Promise<Api | undefi
 
 const signs = { create: '+', change: '~', delete: '-' } as const;
 
-function text({ objects, rows, pods }: Plan, flows: FlowChanges | undefined): string {
+function text({ objects, rows, pods, prefixes = [] }: Plan, flows: FlowChanges | undefined): string {
   if (objects.length + rows.length === 0) return marked('ok', 'Nothing changes.');
   const parts = [
     section('Objects', objects.map(objectLine)),
     section('Pods', pods.map(podLine)),
     flows ? section(`Connections: saw ${coverageText(flows.watched)}`, flowLines(flows)) : [],
+    section('BGP', [
+      ...prefixSentences(prefixes, 'withdrawn').map((line) => marked('warning', line)),
+      ...prefixSentences(prefixes, 'announced').map((line) => marked('ok', line)),
+    ]),
     section('OVN', rowLines(named(rows))),
   ];
   return [...parts.flat(), totals(rows)].join('\n');

@@ -52,15 +52,19 @@ export function evpnKernel(world: World<AgentInputs>, node: string): ReadonlyMap
     [...world.derive(nodeVnis, node)].flatMap(([vni, subnet]) => {
       const routerMac = world.derive(subnetNetwork, subnet)?.routerMac;
       if (address === undefined || routerMac === undefined) return [];
-      const devices = Object.values(evpnDevices(vni));
-      const objects: readonly KernelObject[] = [
-        { kind: 'EvpnBridge', vni, address, port: UNUSED_PORT, routerMac },
-        closed,
-        // 1: no link-local address. The bridge needs IPv6 for the neighbours that it holds.
-        ...devices.map((name) => sysctl(`net/ipv6/conf/${name}/addr_gen_mode`, 1)),
-        ...devices.map((name) => link({ name })),
-      ];
-      return [[String(vni), objects] as const];
+      return [[String(vni), evpnObjects(vni, address, routerMac)] as const];
     }),
   );
+}
+
+/** The objects of one VNI. */
+export function evpnObjects(vni: number, address: string, routerMac: string): readonly KernelObject[] {
+  const devices = Object.values(evpnDevices(vni));
+  return [
+    { kind: 'EvpnBridge', vni, address, port: UNUSED_PORT, routerMac },
+    closed,
+    // 1: no link-local address. The bridge needs IPv6 for the neighbours that it holds.
+    ...devices.map((name) => sysctl(`net/ipv6/conf/${name}/addr_gen_mode`, 1)),
+    ...devices.map((name) => link({ name })),
+  ];
 }

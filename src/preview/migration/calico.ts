@@ -96,7 +96,7 @@ function poolOf(migration: Migration, source: Source): readonly PodPool[] {
     'vxlanMode',
     'ipip',
   );
-  spec.without('Subnetes announces no routes.', 'disableBGPExport');
+  spec.without('A BGPPeer announces only what it lists.', 'disableBGPExport');
   const nodes = spec.at('nodeSelector').text().replaceAll(' ', '');
   if (!['', 'all()', '!all()'].includes(nodes)) spec.at('nodeSelector').leave('A Subnet is on all nodes.');
   const isAutomatic = spec.at('assignmentMode').oneOf('Automatic', 'Manual') !== 'Manual' && nodes !== '!all()';

@@ -5,7 +5,7 @@ import { isIPv6Text } from '../../net/text.ts';
 import type { Field, Fields, Source } from './field.ts';
 import { cidrsOfSubnet, type Networks, vpcNamed, vpcOf } from './kube-ovn-networks.ts';
 import type { Migration } from './migration.ts';
-import { addressesOf, anyOverlap, isCovered, noBgp, peekCidrs, withoutDots, written } from './values.ts';
+import { addressesOf, anyOverlap, isCovered, peekCidrs, routeGateways, withoutDots, written } from './values.ts';
 
 /** A rule that lets pods leave through a Gateway. */
 export interface Way {
@@ -115,7 +115,7 @@ export function migrateGateways(migration: Migration, networks: Networks): Gatew
       nodeSelector: placement,
       selectors: 'Write an Egress that selects these pods and names this Gateway.',
       bandwidth: 'Gateways have no limit. Limit the pods with QoSPolicies.',
-      bgpConf: noBgp,
+      bgpConf: routeGateways,
       evpnConf: 'Subnetes has no EVPN.',
     });
   }
@@ -138,7 +138,12 @@ export function migrateGateways(migration: Migration, networks: Networks): Gatew
       leadRanges(rule.spec.at('internalCIDR'), gateway, subnet, egress);
     }
     spec.without('A Gateway has the addresses that it lists.', 'noDefaultEIP');
-    spec.explain({ selector: placement, affinity: placement, bgpSpeaker: noBgp, qosPolicy: 'Gateways have no limit.' });
+    spec.explain({
+      selector: placement,
+      affinity: placement,
+      bgpSpeaker: routeGateways,
+      qosPolicy: 'Gateways have no limit.',
+    });
   }
   for (const rule of migration.of('IptablesSnatRule'))
     if (!rule.account.isUsed) rule.leave('These files do not have its IptablesEIP and VpcNatGateway.');

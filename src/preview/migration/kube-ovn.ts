@@ -1,6 +1,8 @@
 /** Kube-OVN's objects and annotations as objects of Subnetes. Facts about its API are those of its version 1.16 and earlier. */
+
 import { defaultRoute, definitionsOf, migrateAttachments } from './additional-networks.ts';
 import { migrateAdminPolicies } from './admin-network-policies.ts';
+import { migrateSpeakers } from './kube-ovn-bgp.ts';
 import { migrateGateways } from './kube-ovn-gateways.ts';
 import { definitionOf, Networks, prefix } from './kube-ovn-networks.ts';
 import { migratePods } from './kube-ovn-pods.ts';
@@ -8,7 +10,7 @@ import { migrateSecurityGroups } from './kube-ovn-security-groups.ts';
 import { migrateProviderNetwork, migrateSubnets } from './kube-ovn-subnets.ts';
 import { migrateVpcs } from './kube-ovn-vpcs.ts';
 import type { Migration, Plugin } from './migration.ts';
-import { noBgp } from './values.ts';
+import { routeGateways, writeEvpn } from './values.ts';
 import { migrateLimits, Workloads } from './workloads.ts';
 
 const noPorts = 'Single ports are not forwarded. Use a Service of type LoadBalancer with a LoadBalancerIPPool.';
@@ -39,9 +41,9 @@ export const kubeOvn: Plugin = {
     'vpc-dns-corefile': dns,
   },
   kinds: {
-    BgpConf: noBgp,
+    BgpConf: routeGateways,
     DNSNameResolver: 'Write the names into domainNames of a ClusterNetworkPolicy.',
-    EvpnConf: 'Subnetes has no EVPN.',
+    EvpnConf: writeEvpn,
     IPPool: 'These files make no Subnet of it. Add it to spec.pools of its Subnet.',
     IptablesDnatRule: noPorts,
     IptablesEIP: unusedAddress,
@@ -66,7 +68,7 @@ export const kubeOvn: Plugin = {
   },
   advice: {
     aaps: 'Select the pod in spec.virtual of the IP that was its Vip.',
-    bgp: noBgp,
+    bgp: 'A BGPPeer announces whole Subnets and LoadBalancerIPPools. Add the DaemonSet kube-ovn-speaker to these files, or write one.',
     default_route: defaultRoute,
     'dhcp-v4-options': dhcp,
     'dhcp-v6-options': dhcp,
@@ -101,6 +103,7 @@ function convert(migration: Migration): void {
   const gateways = migrateGateways(migration, networks);
   const choices = migratePods(migration, networks, workloads);
   const converted = migrateSubnets(migration, { networks, workloads, gateways, choices });
+  migrateSpeakers(migration, networks, converted);
   migrateSecurityGroups(migration, workloads);
   migrateLimits(migration, workloads, { ingress: `${prefix}ingress_rate`, egress: `${prefix}egress_rate` }, 1e6);
   migrateLimits(migration, workloads);

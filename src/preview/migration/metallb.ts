@@ -1,8 +1,10 @@
 /** MetalLB's pools as LoadBalancerIPPools. */
+
 import type { LabelSelector } from '../../api/index.ts';
 import { gaps, parseRange, type Range } from '../../net/cidr.ts';
 import { canonicalAddress } from '../../net/loose.ts';
 import type { Field, Source } from './field.ts';
+import { migratePeers } from './metallb-bgp.ts';
 import type { Migration, Plugin } from './migration.ts';
 import { announce, askForAddress, listClasses, poolLabel, shareAddress, writeServicePool } from './pools.ts';
 import { namespacesNamed, networkOf, noBgp } from './values.ts';
@@ -17,10 +19,9 @@ export const metalLb: Plugin = {
   configMaps: { 'metallb-system/config': oldConfig, metallb: oldConfig },
   kinds: {
     L2Advertisement: `The nodes answer no ARP for the addresses of a pool. ${announce}`,
-    BGPAdvertisement: noBgp,
-    BGPPeer: noBgp,
-    BFDProfile: noBgp,
-    Community: noBgp,
+    BGPAdvertisement: `It applies to no BGPPeer or no pool of these files. ${noBgp}`,
+    BFDProfile: 'All BFD sessions have the timers in spec.bfd of the NetworkConfig.',
+    Community: 'No BGPAdvertisement of these files uses it. A BGPPeer has the numbers themselves.',
     FRRConfiguration: noBgp,
     MetalLB: 'It installs MetalLB.',
   },
@@ -28,12 +29,14 @@ export const metalLb: Plugin = {
   isWritten: (key) => key.endsWith('/ip-allocated-from-pool'),
   advice: { 'address-pool': choosePool, loadBalancerIPs: askForAddress, 'allow-shared-ip': shareAddress },
   convert(migration) {
-    for (const pool of [...migration.of('IPAddressPool'), ...migration.of('AddressPool')]) migratePool(migration, pool);
+    const announced = migratePeers(migration);
+    for (const pool of [...migration.of('IPAddressPool'), ...migration.of('AddressPool')])
+      migratePool(migration, pool, announced.has(pool.name));
     listClasses(migration, /metallb/);
   },
 };
 
-function migratePool(migration: Migration, from: Source): void {
+function migratePool(migration: Migration, from: Source, isAnnounced: boolean): void {
   const { spec } = from;
   const ranges = spec
     .at('addresses')
@@ -57,7 +60,7 @@ function migratePool(migration: Migration, from: Source): void {
     from.leave(`Subnetes can't tell whom it serves: it has no counterpart of ${allocation.rest[0]!.title}.`);
     return;
   }
-  spec.without('Subnetes announces the addresses in neither way.', 'protocol');
+  spec.without('A pool does not say how it is announced.', 'protocol');
   spec.explain({ bgpAdvertisements: noBgp });
   const avoids = spec.at('avoidBuggyIPs').flag() === true;
   const isAutomatic = spec.at('autoAssign').flag() !== false;
@@ -65,6 +68,7 @@ function migratePool(migration: Migration, from: Source): void {
     from,
     ranges: avoids ? withoutEnds(spec.at('avoidBuggyIPs'), ranges) : ranges,
     isAutomatic,
+    isAnnounced,
     serviceSelector,
     namespaceSelector,
   });

@@ -12,12 +12,12 @@ import {
   isIn,
   namespacesNamed,
   networkOf,
-  noBgp,
   numbered,
   pairsOf,
   partsWithin,
   rangesOf,
   withoutDots,
+  writeEvpn,
 } from './values.ts';
 import { ownerOf } from './workloads.ts';
 
@@ -153,7 +153,7 @@ function definedNetwork(from: Source): readonly Network[] {
       .note('No pod gets these addresses now, not even on request. For some pods, write spec.pools instead.');
   const transport = 'Packets between nodes go through Geneve or VXLAN tunnels.';
   if (network.at('transport').oneOf('Geneve') === undefined) network.explain({ transport });
-  network.explain({ noOverlay: transport, evpn: noBgp });
+  network.explain({ noOverlay: transport, evpn: writeEvpn });
   from.spec.explain({ uplinks: 'Write a ProviderNetwork and a Gateway.' });
   const gateways = details
     .at('defaultGatewayIPs')

@@ -111,6 +111,8 @@ export interface ServicePool {
   readonly ranges: readonly Range[];
   /** Whether Services get addresses here without asking. */
   readonly isAutomatic: boolean;
+  /** Whether a BGPPeer of this migration lists it. */
+  readonly isAnnounced?: boolean;
   readonly serviceSelector?: LabelSelector | undefined;
   readonly namespaceSelector?: LabelSelector | undefined;
 }
@@ -120,7 +122,7 @@ export const poolLabel = 'load-balancer-pool';
 
 export function writeServicePool(
   migration: Migration,
-  { from, ranges, isAutomatic, serviceSelector, namespaceSelector }: ServicePool,
+  { from, ranges, isAutomatic, isAnnounced, serviceSelector, namespaceSelector }: ServicePool,
 ): void {
   if (ranges.length === 0) {
     from.leave('It has no addresses.');
@@ -135,13 +137,13 @@ export function writeServicePool(
     namespaceSelector,
   };
   migration.add('LoadBalancerIPPool', from.name, spec, { from });
-  from.note(`Subnetes does not announce these addresses. ${announce}`);
+  if (!isAnnounced) from.note(`Subnetes does not announce these addresses yet. ${announce}`);
   if (!isAutomatic) from.note(`Services ask for this pool with the label ${poolLabel}: ${from.name}.`);
 }
 
 /** How packets for the addresses of a pool reach the cluster. */
 export const announce =
-  'Route them to the nodes. For ARP on a physical network, use a pool with subnet, and a Gateway.';
+  'List the pool in a BGPPeer, or route them to the nodes. For ARP on a physical network, use a pool with subnet, and a Gateway.';
 
 /** Services of the plugin's class would wait for it. */
 export function listClasses(migration: Migration, classes: RegExp): void {

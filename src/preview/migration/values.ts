@@ -115,8 +115,12 @@ export const numbered = (name: string, index: number): string => (index === 0 ? 
 export const withoutDots = (name: string): string => name.replaceAll('.', '-');
 
 /** The same advice is given for several plugins. */
-export const noBgp =
-  'Subnetes announces no routes. Give the routers outside static routes to the nodes or the Gateways.';
+export const noBgp = 'Write a BGPPeer with the routers, and list the pools and Subnets in its spec.announce.';
+
+export const writeEvpn =
+  'For a layer 2 VNI, write spec.evpn of the Subnet, and announce it by a BGPPeer. There is no layer 3 VNI.';
+export const routeGateways =
+  'Gateways have no sessions of their own. Use a ProviderNetwork with routed: true, and announce its Subnet by a BGPPeer.';
 
 /** What the Subnet `default` needs: its ranges can't be changed afterwards. */
 export const installWith = (cidrs: readonly string[]): string =>

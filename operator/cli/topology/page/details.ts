@@ -1,6 +1,8 @@
 /** Draws the details of the selected object. */
+
 import { familyName } from '../../../../src/net/address.ts';
 import { parseCidr } from '../../../../src/net/cidr.ts';
+import { bgpSections } from './bgp.ts';
 import { egressSection } from './egress.ts';
 import { addresses, age, changeMark, count, element, esc, mark, plural, shortened, soft, sum } from './format.ts';
 import {
@@ -34,6 +36,7 @@ export function drawDetails({ model, state }: View): void {
       ? egressSection(model, sender) + peersSection(model, sender.subnet) + isolationSection(model, sender.subnet)
       : '',
     ownSections(model, thing),
+    bgpSections(model, thing),
     `<h3>On the command line</h3><div class="cmd"><code>${command}</code> <button class="link" data-copy="${command}">Copy</button></div>`,
   ].join('');
   side.scrollTop = 0;

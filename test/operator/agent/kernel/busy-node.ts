@@ -1,4 +1,5 @@
 // A node with objects of every kind: beside those of test-node.ts a pod, a moved NIC, a shared NIC, a firewall, and a real Open vSwitch.
+
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
@@ -8,6 +9,7 @@ import type { KernelObject } from '../../../../src/kernel/objects.ts';
 import { everything } from '../../../../src/net/cidr.ts';
 import { learntRules } from '../../../../src/node/bgp/kernel.ts';
 import type { Speaker } from '../../../../src/node/bgp/speaker.ts';
+import { evpnObjects } from '../../../../src/node/evpn/vteps.ts';
 import type { UplinkMemory } from '../../../../src/node/facts.ts';
 import { ceilingObjects } from '../../../../src/node/pods/ceilings.ts';
 import { addressCheckObjects } from '../../../../src/node/uplinks/address-checks.ts';
@@ -60,6 +62,7 @@ const show = `
   tc filter show dev $OUTER ingress | grep -E 'match|mirred'
   for name in eth1 $OUTER; do ethtool -k $name | grep ^tx-checksumming | sed "s/^/$name /"; done
   pod ip route show table all proto 83
+  { bridge fdb show | grep -o '.* master subnbr100 static'; ip -d link show master subnbr100 | grep -oE 'subn(vx|ad|rt)100|local \\S+'; } 2>/dev/null
   ovs-ofctl --no-stats dump-flows br-phys; vswitchd dpctl/ct-get-limits; true`;
 
 /** The node. In its scripts, `pod` and `checks` run a command in those namespaces, and `vswitchd` gives one to ovs-vswitchd. */
@@ -123,6 +126,7 @@ export class BusyNode extends TestNode {
         [advertisementsTable([{ port: 'eth1', mac: moved.mac }]), { kind: 'Flows', bridge: 'br-phys', ports: [7] }],
       ],
       ['address-checks', addressCheckObjects(names.ASKER)],
+      ['evpn', evpnObjects(100, '198.18.0.11', '0a:58:0a:48:00:01')],
       ['firewall', [{ kind: 'Firewall', interfaces: ['ovn0'], ports: [] }]],
       ['zones', [{ kind: 'ZoneLimits', datapath: 'netdev@ovs-netdev', zones: [5], limit: 100 }]],
     ]);

@@ -82,6 +82,12 @@ const damages: Readonly<Record<Kind, readonly string[]>> = {
     'ip rule delete priority 32683',
     'ip -6 rule delete table 8320',
   ],
+  EvpnBridge: [
+    'ip link delete subnbr100',
+    'ip link delete subnad100',
+    'ip link set subnrt100 nomaster',
+    'ip link set subnvx100 type vxlan local 198.18.0.99',
+  ],
   Redirect: [
     'ip link delete sink; ip link add name sink up type veth peer name sink-far; ip link set sink-far up',
     'tc qdisc delete dev mirror0 clsact',

@@ -1,0 +1,48 @@
+/** The part of the details that is about BGP. */
+import { isWithin } from '../../../../src/net/cidr.ts';
+import type { BGPPeerEntry } from '../../../../src/preview/topology-data.ts';
+import { esc, mark, soft } from './format.ts';
+import type { Model, Thing } from './model.ts';
+
+/** Rows and prefixes that a section has room for. */
+const most = 40;
+
+/** A section for each BGPPeer that has to do with an object: its sessions, and the prefixes of the object. */
+export function bgpSections(model: Model, thing: Thing): string {
+  return (model.picture.bgpPeers ?? [])
+    .flatMap((peer) => partOf(peer, thing) ?? [])
+    .map(({ name, sessions, prefixes }) => {
+      const up = sessions.filter(({ state }) => state === 'Established').length;
+      const rows = sessions
+        .toSorted((a, b) => Number(a.state === 'Established') - Number(b.state === 'Established'))
+        .slice(0, most)
+        .map(({ node, router, state, announced, learnt, message }) => {
+          const text = state === 'Established' ? `${announced} announced, ${learnt} learnt` : state;
+          return `<tr><td>${mark(state === 'Established' ? 'good' : 'broken')} ${model.link(`node/${node}`)}</td><td>${esc(router)}</td><td>${esc(text)} ${soft(message)}</td></tr>`;
+        });
+      const more = prefixes.length > most ? ` and ${prefixes.length - most} more` : '';
+      const list =
+        prefixes.length === 0 ? '' : `<p class="ip">${prefixes.slice(0, most).map(esc).join('<br>')}${more}</p>`;
+      return `<h3>BGPPeer ${esc(name)}: ${up} of ${sessions.length} sessions</h3>${list}<table class="table">${rows.join('')}</table>`;
+    })
+    .join('');
+}
+
+function partOf(peer: BGPPeerEntry, thing: Thing): BGPPeerEntry | undefined {
+  const only = (isOwn: (prefix: string) => boolean) => ({ ...peer, prefixes: peer.prefixes.filter(isOwn) });
+  switch (thing.role) {
+    case 'node': {
+      const sessions = peer.sessions.filter(({ node }) => node === thing.name);
+      return sessions.length > 0 ? { ...peer, sessions } : undefined;
+    }
+    case 'subnet':
+      if (!peer.subnets.includes(thing.name)) return undefined;
+      return only((prefix) => thing.cidrs.some((cidr) => isWithin(prefix, cidr)));
+    case 'gateway':
+    case 'floating':
+      if (!peer.subnets.includes(thing.subnet)) return undefined;
+      return only((prefix) => thing.addresses.includes(prefix.replace(/\/.*/, '')));
+    default:
+      return thing.role === 'other' && thing.kind === 'BGPPeer' && thing.name === peer.name ? peer : undefined;
+  }
+}

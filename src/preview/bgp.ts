@@ -1,0 +1,117 @@
+/** What the command line says about BGP: the prefixes of a plan, the sessions of a BGPPeer, and who announces an object. */
+import type { Inputs } from '../model/facts.ts';
+import { isRoutedGateway } from '../model/routed.ts';
+import { isWithin } from '../net/cidr.ts';
+import { asNetwork } from '../net/text.ts';
+import type { World } from '../store/store.ts';
+import { decidedAnnouncements } from '../topology/bgp/announcements.ts';
+import { nodesOfPeer, reportedBGP, routerName } from '../topology/bgp/peers.ts';
+import { prefixesOfPeer } from '../topology/bgp/prefixes.ts';
+import { podNetwork } from './pod-network.ts';
+
+/** What the routers of one BGPPeer begin and cease to hear. A stretched Subnet counts as `VNI 100`. */
+export interface PrefixChange {
+  readonly peer: string;
+  readonly announced: readonly string[];
+  readonly withdrawn: readonly string[];
+}
+
+const heardFrom = (world: World<Inputs>, peer: string): readonly string[] => [
+  ...world.derive(prefixesOfPeer, peer),
+  ...(world.derive(nodesOfPeer, peer).length === 0 ? [] : world.derive(decidedAnnouncements, peer).inForce).flatMap(
+    ({ vni }) => (vni === undefined ? [] : [`VNI ${vni}`]),
+  ),
+];
+
+/** The BGPPeers whose prefixes differ between two worlds. */
+export function prefixChanges(before: World<Inputs>, after: World<Inputs>): readonly PrefixChange[] {
+  return [...new Set([...before.all('BGPPeer'), ...after.all('BGPPeer')])].sort().flatMap((peer) => {
+    const [was, is] = [new Set(heardFrom(before, peer)), new Set(heardFrom(after, peer))];
+    const announced = [...is].filter((prefix) => !was.has(prefix));
+    const withdrawn = [...was].filter((prefix) => !is.has(prefix));
+    return announced.length + withdrawn.length === 0 ? [] : [{ peer, announced, withdrawn }];
+  });
+}
+
+/** Prefixes that a line has room for. */
+const mostPrefixes = 8;
+
+/** The first of some prefixes, and the number of the others. */
+export const somePrefixes = (all: readonly string[]): string =>
+  `${all.slice(0, mostPrefixes).join(', ')}${all.length > mostPrefixes ? ` and ${all.length - mostPrefixes} more` : ''}`;
+
+/** One half of the changes, as a sentence for each BGPPeer. */
+export const prefixSentences = (changes: readonly PrefixChange[], half: 'announced' | 'withdrawn'): readonly string[] =>
+  changes
+    .filter((change) => change[half].length > 0)
+    .map(
+      (each) => `BGPPeer ${each.peer} ${half === 'announced' ? 'announces' : 'withdraws'} ${somePrefixes(each[half])}`,
+    );
+
+/** One session, as its node reports it. */
+export interface SessionEntry {
+  readonly node: string;
+  readonly router: string;
+  /** Unknown: the node is not ready, or has not reported. */
+  readonly state: 'Established' | 'Down' | 'Unknown';
+  readonly announced: number;
+  readonly learnt: number;
+  readonly message?: string;
+}
+
+/** A BGPPeer. */
+export interface PeerEntry {
+  readonly name: string;
+  readonly sessions: readonly SessionEntry[];
+  readonly prefixes: readonly string[];
+}
+
+/** The sessions and prefixes of a BGPPeer. */
+export function peerEntry(world: World<Inputs>, name: string): PeerEntry {
+  const routers = (world.get('BGPPeer', name)?.spec.routers ?? []).map(routerName);
+  const sessions = world.derive(nodesOfPeer, name).flatMap((node) => {
+    const reported = world.get('Node', node)?.ready ? (world.derive(reportedBGP, node)?.sessions ?? []) : [];
+    return routers.map((router): SessionEntry => {
+      const own = reported.find((each) => each.peer === name && each.router === router);
+      const { state = 'Unknown', announced = 0, learnt = 0, message } = own ?? {};
+      return { node, router, state, announced, learnt, ...(message === undefined ? {} : { message }) };
+    });
+  });
+  return { name, sessions, prefixes: heardFrom(world, name) };
+}
+
+/** The BGPPeers that announce addresses of an object, each with the prefixes that cover them. Of a BGPPeer itself, all. */
+export function announcersOf(world: World<Inputs>, id: string): readonly PeerEntry[] {
+  const [kind = '', ...rest] = id.split('/');
+  const key = rest.join('/');
+  if (kind === 'BGPPeer') return [peerEntry(world, key)];
+  if (world.all('BGPPeer').length === 0) return [];
+  const { networks, subnet } = addressesOf(world, kind, key);
+  return world.all('BGPPeer').flatMap((name) => {
+    const peer = peerEntry(world, name);
+    const entry = world.derive(decidedAnnouncements, name).inForce.find((each) => each.subnet === subnet);
+    // A private Vpc may have the same addresses as an announced Subnet.
+    if (subnet !== undefined && !entry) return [];
+    const prefixes = peer.prefixes.filter(
+      (prefix) =>
+        prefix === `VNI ${subnet && entry?.vni}` ||
+        networks.some((own) => isWithin(own, prefix) || isWithin(prefix, own)),
+    );
+    return prefixes.length === 0 ? [] : [{ ...peer, prefixes }];
+  });
+}
+
+/** The addresses of an object, and the Subnet of pods that they belong to. */
+function addressesOf(world: World<Inputs>, kind: string, key: string) {
+  const found = (texts: readonly (string | undefined)[], subnet?: string) => ({
+    networks: texts.flatMap((text) => (text === undefined ? [] : asNetwork(text))),
+    subnet: world.get('Subnet', subnet ?? '')?.spec.vpc === undefined ? undefined : subnet,
+  });
+  if (kind === 'Service') return found(world.get('Service', key)?.ingressIPs ?? []);
+  if (kind === 'Gateway' && isRoutedGateway(world, key)) return found(world.get('Gateway', key)?.held ?? []);
+  if (kind === 'Subnet') return found(world.get('Subnet', key)?.spec.cidrs ?? [], key);
+  const ip = kind === 'IP' ? world.get('IP', key) : undefined;
+  if (ip) return found([ip.held.ipv4, ip.held.ipv6], ip.spec.subnet);
+  const pod = kind === 'Pod' ? podNetwork(world, key) : undefined;
+  return found(pod?.addresses ?? [], pod?.subnet);
+}
