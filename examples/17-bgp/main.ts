@@ -28,7 +28,7 @@ new ApiObject(chart, 'news', {
 pod(chart, 'news-0', { namespace: 'kiosk', node: 'n2', labels: { app: 'news' } });
 
 // A private Vpc behind a routed Gateway. No network has this range: it exists only in the nodes.
-namespace(chart, 'depot');
+namespace(chart, 'harbour');
 const providerNetwork = new ProviderNetwork(chart, 'routed', { spec: { uplinks: [{ routed: true }] } });
 const outside = new Subnet(chart, 'routed-outside', {
   spec: {
@@ -36,19 +36,19 @@ const outside = new Subnet(chart, 'routed-outside', {
     physical: { providerNetwork },
     cidrs: ['198.19.2.0/24'],
     gateways: ['198.19.2.1'],
-    allowedNamespaces: { from: 'Selector', selector: onlyNamespace('depot') },
+    allowedNamespaces: { from: 'Selector', selector: onlyNamespace('harbour') },
   },
 });
-const vpc = new Vpc(chart, 'depot');
-new Gateway(chart, 'depot-edge', {
+const vpc = new Vpc(chart, 'harbour');
+new Gateway(chart, 'harbour-edge', {
   spec: { vpc, external: { subnet: outside, addresses: ['198.19.2.10'] }, placement: { preferredNodes: ['n1'] } },
 });
-new Subnet(chart, 'depot-yard', { spec: { vpc, cidrs: ['10.17.0.0/24'], namespaceSelector: onlyNamespace('depot') } });
+new Subnet(chart, 'harbour-yard', { spec: { vpc, cidrs: ['10.17.0.0/24'], namespaceSelector: onlyNamespace('harbour') } });
 new IP(chart, 'stock-outside', {
-  metadata: { namespace: 'depot' },
+  metadata: { namespace: 'harbour' },
   spec: { subnet: outside, floating: true, addresses: ['198.19.2.50'], target: { kind: 'Pod', name: 'stock-0' } },
 });
-pod(chart, 'stock-0', { namespace: 'depot', node: 'n3' });
+pod(chart, 'stock-0', { namespace: 'harbour', node: 'n3' });
 
 // The router of the demo.
 new BGPPeer(chart, 'fabric', {

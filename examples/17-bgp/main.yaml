@@ -40,12 +40,12 @@ spec:
 apiVersion: v1
 kind: Namespace
 metadata:
-  name: depot
+  name: harbour
 ---
 apiVersion: subnetes.io/v1alpha1
 kind: Vpc
 metadata:
-  name: depot
+  name: harbour
 ---
 apiVersion: subnetes.io/v1alpha1
 kind: ProviderNetwork
@@ -64,7 +64,7 @@ spec:
     from: Selector
     selector:
       matchLabels:
-        kubernetes.io/metadata.name: depot
+        kubernetes.io/metadata.name: harbour
   cidrs:
     - 198.19.2.0/24
   gateways:
@@ -76,7 +76,7 @@ spec:
 apiVersion: subnetes.io/v1alpha1
 kind: Gateway
 metadata:
-  name: depot-edge
+  name: harbour-edge
 spec:
   external:
     addresses:
@@ -85,25 +85,25 @@ spec:
   placement:
     preferredNodes:
       - n1
-  vpc: depot
+  vpc: harbour
 ---
 apiVersion: subnetes.io/v1alpha1
 kind: Subnet
 metadata:
-  name: depot-yard
+  name: harbour-yard
 spec:
   cidrs:
     - 10.17.0.0/24
   namespaceSelector:
     matchLabels:
-      kubernetes.io/metadata.name: depot
-  vpc: depot
+      kubernetes.io/metadata.name: harbour
+  vpc: harbour
 ---
 apiVersion: subnetes.io/v1alpha1
 kind: IP
 metadata:
   name: stock-outside
-  namespace: depot
+  namespace: harbour
 spec:
   addresses:
     - 198.19.2.50
@@ -117,7 +117,7 @@ apiVersion: v1
 kind: Pod
 metadata:
   name: stock-0
-  namespace: depot
+  namespace: harbour
 spec:
   containers:
     - args:
@@ -125,7 +125,7 @@ spec:
         - --http-port=8080
       image: registry.k8s.io/e2e-test-images/agnhost:2.63.0
       name: main
-  hostname: depot-stock-0
+  hostname: harbour-stock-0
   nodeName: n3
   terminationGracePeriodSeconds: 1
 ---

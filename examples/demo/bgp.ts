@@ -37,7 +37,7 @@ export async function announced(cluster: Cluster, screen: Screen, router: Router
   });
   const unmet = await prove(screen, [
     reached('198.19.1.80', 80, 'kiosk/news-0', 'a Service, by ECMP', ['n1', 'n2', 'n3']),
-    reached('198.19.2.50', 8080, 'depot/stock-0', 'a floating address, routed Gateway', ['n1']),
+    reached('198.19.2.50', 8080, 'harbour/stock-0', 'a floating address, routed Gateway', ['n1']),
   ]);
   screen.command('kubectl get vbgp', await cluster.kubectl('get', 'vbgp'));
   return unmet;

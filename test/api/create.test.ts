@@ -755,6 +755,16 @@ const cases: Readonly<Record<KindName, readonly Case[]>> = {
       says: ['spec.physical.providerNetwork', 'Required'],
     },
     {
+      title: 'evpn and type External',
+      spec: external({ evpn: { vni: 1 }, excludes: ['192.0.2.9'] }),
+      says: ['spec.evpn', 'is for type: Overlay'],
+    },
+    {
+      title: 'evpn without excludes',
+      spec: { vpc: 'a', cidrs: ['10.1.0.0/24'], evpn: { vni: 1 } },
+      says: ['spec.evpn', 'needs excludes'],
+    },
+    {
       title: 'VLAN 4095',
       spec: external({ physical: { providerNetwork: 'ext', vlan: 4095 } }),
       says: ['less than or equal to 4094'],
@@ -1386,7 +1396,14 @@ const cases: Readonly<Record<KindName, readonly Case[]>> = {
     {
       title: 'an uplink without an interface',
       spec: { uplinks: [{ nodeSelector: {} }] },
-      says: ['uplinks[0].interface', 'Required'],
+      says: ['uplinks[0]', 'exactly one of interface and routed'],
+    },
+    { title: 'a routed uplink', spec: { uplinks: [{ routed: true }] } },
+    { title: 'a routed uplink that is shared', spec: { uplinks: [{ routed: true, shared: true }] }, says: ['remove shared'] },
+    {
+      title: 'a routed uplink beside a NIC',
+      spec: { uplinks: [{ nodeSelector: {}, interface: 'eth1' }, { routed: true }] },
+      says: ['in all entries or in none'],
     },
     {
       title: 'the loopback interface',

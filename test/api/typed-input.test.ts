@@ -141,7 +141,7 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
       },
       routerAdvertisements: { mode: 'Stateful', minIntervalSeconds: 30, maxIntervalSeconds: 60 },
     },
-    { vpc: 'a', cidrs: ['10.1.0.0/24'], default: true },
+    { vpc: 'a', cidrs: ['10.1.0.0/24'], default: true, excludes: ['10.1.0.9'], evpn: { vni: 100 } },
     {
       type: 'External',
       physical: { providerNetwork: 'ext', vlan: 5, routerAddresses: ['192.0.2.254'] },
@@ -264,7 +264,7 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
     { flows: { follow: true, sinceSeconds: 60, namespace: 'shop', pod: 'web-0' } },
     { flows: { follow: true, selector: 'app=web', vpc: 'shop', port: 80, verdict: 'Dropped' } },
   ],
-  ProviderNetwork: [{ uplinks: [{ nodeSelector: selector, interface: 'eth1', shared: true }], mtu: 1500 }],
+  ProviderNetwork: [{ uplinks: [{ nodeSelector: selector, interface: 'eth1', shared: true }], mtu: 1500 }, { uplinks: [{ routed: true }] }],
   BGPPeer: [
     {
       nodeSelector: { matchLabels: { rack: '1' }, matchExpressions: [{ key: 'row', operator: 'In', values: ['a'] }] },

@@ -1,5 +1,6 @@
 // Every two features on one pod, in both families: each path ends where table.ts says. ovn-trace follows the first packet. The routes in the
 // pod and the node's rules for ports come from the agent's own functions.
+
 import assert from 'node:assert/strict';
 import { gatewayExternalPortName, nodePortName } from '../../src/model/port-names.ts';
 import { parseAddress } from '../../src/net/address.ts';
@@ -8,16 +9,19 @@ import { routesIntoVpc } from '../../src/node/egress/pod-routes.ts';
 import { nodeServices } from '../../src/node/services/node-services.ts';
 import { gatewayTransitPortName, physicalPortName, switchPortName } from '../../src/northbound/names.ts';
 import { readOvnTrace } from '../../src/preview/trace/ovn-trace.ts';
+import { routedLinks } from '../../src/topology/egress/provider-networks.ts';
 import { campus, History } from '../topology/history.ts';
 import {
   clusterPolicies,
   around as everywhere,
+  fabric,
   firstPorts,
   networks,
   objectsOf,
   others,
   physicalNetworks,
   podWith,
+  routed,
   sources,
   virtualIPs,
   waysToOthers,
@@ -61,6 +65,10 @@ function clusterWith(settings: string): History {
     `Vpc default {nodeAttachment: {}, ${settings}}`,
     ...campus.filter((line) => line.startsWith('Subnet default')).map((line) => line.replace('{', `{${virtualIPs}, `)),
     ...networks,
+    ...fabric,
+    ...campus
+      .filter((line) => line.startsWith('NodeNetwork'))
+      .map((line) => line.replace('[{', `[{name: routed, interface: ${routedLinks('routed').port}, state: Ready}, {`)),
     clusterPolicies[0]!,
   ).apply(
     ...Object.values(others).flatMap(({ key, place }) => [
@@ -238,7 +246,7 @@ class Paths {
     if (ending.kind !== 'output') return ending.kind === 'drop' ? 'dropped' : 'rejected';
     const seen = [...text.matchAll(/^ *ct_snat\w*\(ip[46]\.src=([^)]+)\)/gm)].at(-1)?.[1] ?? source;
     if (ending.type === 'localnet')
-      return `${Object.keys(physicalNetworks).find((name) => ending.port.startsWith(`subnet/${name}/`))} as ${this.#holderOf(seen)}`;
+      return `${[...Object.keys(physicalNetworks), 'fabric'].find((name) => ending.port.startsWith(`subnet/${name}/`))} as ${this.#holderOf(seen)}`;
     const names = {
       [nodePortName('default', 'n1')]: 'node',
       'peer.p': 'peer',
@@ -251,6 +259,7 @@ class Paths {
   #holderOf(address: string): string {
     const own = `IP/c${this.#index}`;
     if (address === this.#address(`${own}/p`)) return 'pod';
+    if (address === routed.gateway[this.#family]) return 'Gateway';
     if (this.#history.now.objects.has(`${own}/public`) && address === this.#address(`${own}/public`))
       return 'floating address';
     return Object.entries(sources).find(([, byVpc]) => byVpc.default[this.#family] === address)?.[0] ?? address;
@@ -259,7 +268,7 @@ class Paths {
 
 /** What ovn-trace shows of an outcome: OVN changes the source only on the way to a physical network, and the node does the rest. */
 const withinOvn = (outcome: Outcome): string =>
-  /^(campus|office) as /.test(outcome) ? outcome : outcome.replace(/ as .*/, '').replace('outside', 'node');
+  /^(campus|office|fabric) as /.test(outcome) ? outcome : outcome.replace(/ as .*/, '').replace('outside', 'node');
 
 for (const [title, settings] of Object.entries(vpcSettings))
   describe(`the paths of a pod in a Vpc with ${title}`, function () {
@@ -269,11 +278,9 @@ for (const [title, settings] of Object.entries(vpcSettings))
 
     before(async () => {
       history = clusterWith(settings);
-      const routers = around.router.map((address) => ({
-        port: gatewayExternalPortName('default'),
-        address,
-        mac: physicalRouter,
-      }));
+      const routers = Object.entries({ default: around.router, routed: routed.node }).flatMap(([gateway, all]) =>
+        all.map((address) => ({ port: gatewayExternalPortName(gateway), address, mac: physicalRouter })),
+      );
       await tracer.start([...history.now.objects.values()], routers);
     });
 

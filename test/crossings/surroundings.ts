@@ -91,6 +91,18 @@ export const networks: readonly string[] = [
   `LoadBalancerIPPool nodes {cidrs: ${JSON.stringify(nodePool)}, serviceSelector: {matchLabels: {pool: nodes}}}`,
 ];
 
+/** The addresses of the routed Gateway, and of its node. */
+export const routed = { gateway: ['10.12.0.9', 'fd01:12::9'], node: ['10.12.0.1', 'fd01:12::1'] } as const;
+
+/** The networks of features that only ovn-trace judges. */
+export const fabric: readonly string[] = [
+  'ProviderNetwork routed {uplinks: [{routed: true}]}',
+  `Subnet fabric {type: External, physical: {providerNetwork: routed}, cidrs: [10.12.0.0/24, "fd01:12::/64"], gateways: ${JSON.stringify(routed.node)}}`,
+  `Gateway routed {vpc: default, external: {subnet: fabric, addresses: ${JSON.stringify(routed.gateway)}}}`,
+  subnet('routed', 'default', 11, 'egress: {mode: Centralized, gateways: [routed]}'),
+  subnet('stretched', 'default', 13, 'evpn: {vni: 100}, excludes: [10.13.0.200-10.13.0.250, "fd01:13::f000"]'),
+];
+
 /** The policies of the features with `admin`. */
 export const clusterPolicies: readonly string[] = [
   `ClusterNetworkPolicy guarded {tier: Admin, priority: 10, subject: {pods: {${selects('guarded')}}},

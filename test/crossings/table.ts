@@ -17,7 +17,9 @@ export type End =
   | 'campus'
   | 'annex'
   | 'office'
-  | 'wire';
+  | 'wire'
+  /** The node of a routed Gateway. */
+  | 'fabric';
 
 /** Whose address the answering side sees. `join` is the address of the pod's node in the join network. */
 export type Source =
@@ -88,7 +90,16 @@ export type Path =
 export type Outcomes = { readonly [path in Path]?: Outcome | undefined };
 
 /** The Subnet of the pod's eth0. */
-export type Place = 'default' | 'central' | 'closed' | 'private' | 'announced' | 'office' | 'tenant';
+export type Place =
+  | 'default'
+  | 'central'
+  | 'closed'
+  | 'private'
+  | 'announced'
+  | 'routed'
+  | 'stretched'
+  | 'office'
+  | 'tenant';
 
 /** Paths by the beginning of their names, or for those into the pod by the source that it sees. */
 type Rule = readonly (Path | `as ${Source}` | 'to ')[];
@@ -104,7 +115,7 @@ export interface Feature {
   readonly group?: string;
   /** It needs a second node, an agent or the pod's own routes, which ovn-trace does not show. */
   readonly packetsOnly?: true;
-  /** It needs a program in the pod. Its own end-to-end test sends the packets. */
+  /** It needs a program in the pod, or a router with BGP. Its own end-to-end test sends the packets. */
   readonly traceOnly?: true;
   readonly objects?: (namespace: string, index: number, place: Place) => readonly string[];
   /** The paths that it changes, given what the features before it made of them. Of two features that change one path, the later one wins. */
@@ -163,6 +174,12 @@ export const features: Readonly<Record<string, Feature>> = {
   'egress None': { place: 'closed', changes: () => ({ ...leaves('dropped'), ...hidesClients }) },
   'isolation Private': { place: 'private' },
   'an announced Subnet': { place: 'announced', changes: () => leaves('outside as pod') },
+  'a routed Gateway': {
+    place: 'routed',
+    traceOnly: true,
+    changes: () => ({ ...leaves('fabric as Gateway'), ...hidesClients }),
+  },
+  'a Subnet with evpn': { place: 'stretched', traceOnly: true },
   'a physical network': {
     place: 'office',
     changes: () => ({

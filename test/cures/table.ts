@@ -1,8 +1,10 @@
 // The entry of every reason in src/api/reasons.ts that has a cure.
+
 import type { Reason } from '../../src/api/index.ts';
 import { addresses } from './addresses.ts';
 import { bgp } from './bgp.ts';
 import type { Elsewhere, Entry } from './case.ts';
+import { fabric } from './fabric.ts';
 import { networks } from './networks.ts';
 import { pods } from './pods.ts';
 import { references } from './references.ts';
@@ -53,6 +55,7 @@ const elsewhere: Partial<Record<Reason, Elsewhere>> = {
 export const cures: Partial<Record<Reason, Entry>> = {
   ...addresses,
   ...bgp,
+  ...fabric,
   ...networks,
   ...pods,
   ...references,

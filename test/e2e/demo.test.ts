@@ -24,7 +24,7 @@ describe('make demo', function () {
     assert.match(stdout, /^✓ {2}Deny: though the NetworkPolicy would let it in$/m);
     assert.match(stdout, /through the Gateway, IPv4 +seen as 192\.0\.2\.100$/m);
     assert.match(stdout, /^✓ {2}n3 took over: longest gap \d+ ms, \d+ of 160 echo requests lost$/m);
-    assert.match(stdout, /routed Gateway +announced by n1; depot\/stock-0 answers$/m);
+    assert.match(stdout, /routed Gateway +announced by n1; harbour\/stock-0 answers$/m);
     assert.match(stdout, /after: QoSPolicy render, 10M +\d+\.\d Mbit\/s$/m);
     assert.match(stdout, /^\d\d:\d\d:\d\d\.\d+ 10\.244\S+ > 10\.244\S+: ICMP echo request/m);
     assert.match(stdout, /vault-0\.pcap: \d+ bytes$/m);

@@ -70,6 +70,7 @@ const someSubnet = fc
       { isolation: { mode: 'Private', allowFrom: [{ subnet: 's1' }, { cidr: '10.8.0.0/16' }] } },
       { dhcp: { mode: 'Enabled', dnsServers: ['10.96.0.10'] }, routerAdvertisements: { mode: 'Stateful' } },
       { default: true },
+      { evpn: { vni: 100 }, excludes: ['10.1.0.200'] },
       { allowedNamespaces: { from: 'None' } },
       { egress: { mode: 'None', snat: 'Enabled' } },
       { egress: { mode: 'Distributed', snat: 'Disabled' } },
@@ -215,7 +216,7 @@ const someEgress = fc
   );
 
 const someProvider = fc
-  .constantFrom<readonly object[]>([{ interface: 'eth1' }], [{ interface: 'eth2', nodeSelector: {} }])
+  .constantFrom<readonly object[]>([{ interface: 'eth1' }], [{ interface: 'eth2', nodeSelector: {} }], [{ routed: true }])
   .map(provider);
 
 const podSelector = fc.constantFrom({}, { matchLabels: { app: 'web' } });
@@ -499,7 +500,7 @@ const someBGPPeer = fc
     fc.constantFrom('b1', 'b2'),
     fc.constantFrom(65001, 65002),
     fc.constantFrom('192.0.2.1', '192.0.2.2'),
-    fc.uniqueArray(subnets, { maxLength: 3 }),
+    fc.uniqueArray(fc.oneof(subnets, externals), { maxLength: 3 }),
   )
   .map(([name, localASN, address, names]) => {
     const announce = [{ loadBalancerIPPool: 'pool' }, ...names.map((each) => ({ subnet: each }))];

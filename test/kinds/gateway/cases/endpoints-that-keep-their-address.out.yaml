@@ -1,0 +1,150 @@
+rows:
+  Gateway/edge Logical_Router:
+    name: gateway/edge
+    options:
+      mac_binding_age_threshold: "300"
+    load_balancer_group:
+      - <Gateway/edge Load_Balancer_Group>
+  Gateway/edge Logical_Router_Port 1:
+    in: <Vpc/red Logical_Router>
+    name: gateway/edge/vpc
+    mac: 0a:58:a9:fe:c7:2d
+    networks:
+      - 169.254.199.45/30
+      - fdc7:9b1e:5ad2::72c/127
+    peer: gateway/edge/transit
+  Gateway/edge Logical_Router_Port 2:
+    in: <Gateway/edge Logical_Router>
+    name: gateway/edge/transit
+    mac: 0a:58:a9:fe:c7:2e
+    networks:
+      - 169.254.199.46/30
+      - fdc7:9b1e:5ad2::72d/127
+    peer: gateway/edge/vpc
+  Gateway/edge Logical_Router_Port 3:
+    in: <Gateway/edge Logical_Router>
+    name: gateway/edge/external
+    mac: 0a:58:c0:00:02:64
+    networks:
+      - 192.0.2.100/24
+      - fd02::100/64
+    ha_chassis_group: <Gateway/edge HA_Chassis_Group>
+    options:
+      gateway_mtu: "1400"
+  Gateway/edge Logical_Switch_Port:
+    in: <Subnet/campus Logical_Switch>
+    name: gateway/edge/switch
+    type: router
+    addresses:
+      - router
+    options:
+      nat-addresses: router
+      router-port: gateway/edge/external
+  Gateway/edge Logical_Router_Static_Route 1:
+    in: <Gateway/edge Logical_Router>
+    ip_prefix: 0.0.0.0/0
+    nexthop: 192.0.2.1
+    policy: dst-ip
+  Gateway/edge Logical_Router_Static_Route 2:
+    in: <Gateway/edge Logical_Router>
+    ip_prefix: ::/0
+    nexthop: fd02::1
+    policy: dst-ip
+  Gateway/edge Logical_Router_Policy 1:
+    in: <Gateway/edge Logical_Router>
+    priority: 1000
+    match: inport == "gateway/edge/external" && ip4 && ct.trk
+    action: reroute
+    nexthops:
+      - 169.254.199.45
+  Gateway/edge Logical_Router_Policy 2:
+    in: <Gateway/edge Logical_Router>
+    priority: 1000
+    match: inport == "gateway/edge/external" && ip6 && ct.trk
+    action: reroute
+    nexthops:
+      - fdc7:9b1e:5ad2::72c
+  Gateway/edge Logical_Router_Policy 3:
+    in: <Gateway/edge Logical_Router>
+    priority: 1001
+    match: inport == "gateway/edge/external" && ip4.dst == 192.0.2.0/24 && ct.trk
+    action: drop
+  Gateway/edge Logical_Router_Policy 4:
+    in: <Gateway/edge Logical_Router>
+    priority: 1001
+    match: inport == "gateway/edge/external" && ip6.dst == fd02::/64 && ct.trk
+    action: drop
+  Gateway/edge HA_Chassis_Group:
+    name: gateway/edge
+  Gateway/edge Load_Balancer_Group:
+    name: laws/Gateway/edge
+    load_balancer:
+      - <Service/t/web Load_Balancer 2>
+  Gateway/edge Port_Group 1:
+    name: <Gateway/edge Port_Group 1>
+    external_ids:
+      gateway: edge
+    ports:
+      - <Subnet/partly Logical_Switch_Port>
+      - <Subnet/red Logical_Switch_Port>
+  Gateway/edge Logical_Router_Policy 5:
+    in: <Vpc/red Logical_Router>
+    priority: 16800
+    match: ip4.src == $<Gateway/edge Port_Group 1>_ip4
+    action: reroute
+    nexthops:
+      - 169.254.199.46
+  Gateway/edge Logical_Router_Policy 6:
+    in: <Vpc/red Logical_Router>
+    priority: 16800
+    match: ip6.src == $<Gateway/edge Port_Group 1>_ip6
+    action: reroute
+    nexthops:
+      - fdc7:9b1e:5ad2::72d
+  Gateway/edge Port_Group 2:
+    name: <Gateway/edge Port_Group 2>
+    external_ids:
+      gateway: edge
+    ports:
+      - <Subnet/partly Logical_Switch_Port>
+      - <Subnet/red Logical_Switch_Port>
+  Gateway/edge Logical_Router_Policy 7:
+    in: <Vpc/red Logical_Router>
+    priority: 16900
+    match: ip4.src == $<Gateway/edge Port_Group 2>_ip4 && tcp.src == 8080
+    action: reroute
+    nexthops:
+      - 169.254.199.46
+  Gateway/edge Logical_Router_Policy 8:
+    in: <Vpc/red Logical_Router>
+    priority: 16900
+    match: ip6.src == $<Gateway/edge Port_Group 2>_ip6 && tcp.src == 8080
+    action: reroute
+    nexthops:
+      - fdc7:9b1e:5ad2::72d
+  Gateway/edge Address_Set:
+    name: <Gateway/edge Address_Set>
+    addresses:
+      - 10.2.0.5
+  Gateway/edge NAT:
+    in: <Gateway/edge Logical_Router>
+    type: snat
+    external_ip: 192.0.2.100
+    logical_ip: 0.0.0.0/0
+    match: ip4.src == $<Gateway/edge Address_Set> && tcp.src == 8080 && ip4.dst == {0.0.0.0/1, 192.0.0.0/2}
+    priority: 0
+reports:
+  Gateway/edge:
+    Accepted: True Accepted
+    ResolvedRefs: True ResolvedRefs
+    Programmed: True Programmed
+    Ready: "False NoEligibleNode: No node matches placement.nodeSelector. Label nodes, or change the selector: kubectl get nodes --show-labels"
+    Stalled: "True NoEligibleNode: No node matches placement.nodeSelector. Label nodes, or change the selector: kubectl get nodes --show-labels"
+    status:
+      addresses:
+        - 192.0.2.100
+        - fd02::100
+      standby: 0
+      subnets: 2
+      nodes: []
+      link: 459
