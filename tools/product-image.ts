@@ -38,7 +38,7 @@ export const firewallPrograms = {
 const captureProgram = 'tcpdump';
 
 /** Where Debian has those that are not in usr/bin. */
-const inSbin: ReadonlySet<string> = new Set(['tc', 'genl', 'conntrack', 'nft', 'ethtool', 'sysctl']);
+const inSbin: ReadonlySet<string> = new Set(['bridge', 'tc', 'genl', 'conntrack', 'nft', 'ethtool', 'sysctl']);
 
 /** Finds or makes the image of what is in dist/ (about ten seconds). */
 export async function productImage(

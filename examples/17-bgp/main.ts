@@ -43,7 +43,9 @@ const vpc = new Vpc(chart, 'harbour');
 new Gateway(chart, 'harbour-edge', {
   spec: { vpc, external: { subnet: outside, addresses: ['198.19.2.10'] }, placement: { preferredNodes: ['n1'] } },
 });
-new Subnet(chart, 'harbour-yard', { spec: { vpc, cidrs: ['10.17.0.0/24'], namespaceSelector: onlyNamespace('harbour') } });
+new Subnet(chart, 'harbour-yard', {
+  spec: { vpc, cidrs: ['10.17.0.0/24'], namespaceSelector: onlyNamespace('harbour') },
+});
 new IP(chart, 'stock-outside', {
   metadata: { namespace: 'harbour' },
   spec: { subnet: outside, floating: true, addresses: ['198.19.2.50'], target: { kind: 'Pod', name: 'stock-0' } },

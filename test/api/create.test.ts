@@ -1399,7 +1399,11 @@ const cases: Readonly<Record<KindName, readonly Case[]>> = {
       says: ['uplinks[0]', 'exactly one of interface and routed'],
     },
     { title: 'a routed uplink', spec: { uplinks: [{ routed: true }] } },
-    { title: 'a routed uplink that is shared', spec: { uplinks: [{ routed: true, shared: true }] }, says: ['remove shared'] },
+    {
+      title: 'a routed uplink that is shared',
+      spec: { uplinks: [{ routed: true, shared: true }] },
+      says: ['remove shared'],
+    },
     {
       title: 'a routed uplink beside a NIC',
       spec: { uplinks: [{ nodeSelector: {}, interface: 'eth1' }, { routed: true }] },

@@ -264,7 +264,10 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
     { flows: { follow: true, sinceSeconds: 60, namespace: 'shop', pod: 'web-0' } },
     { flows: { follow: true, selector: 'app=web', vpc: 'shop', port: 80, verdict: 'Dropped' } },
   ],
-  ProviderNetwork: [{ uplinks: [{ nodeSelector: selector, interface: 'eth1', shared: true }], mtu: 1500 }, { uplinks: [{ routed: true }] }],
+  ProviderNetwork: [
+    { uplinks: [{ nodeSelector: selector, interface: 'eth1', shared: true }], mtu: 1500 },
+    { uplinks: [{ routed: true }] },
+  ],
   BGPPeer: [
     {
       nodeSelector: { matchLabels: { rack: '1' }, matchExpressions: [{ key: 'row', operator: 'In', values: ['a'] }] },

@@ -1,4 +1,5 @@
 // What the API server accepts and refuses when an object is changed, and what it fills in.
+// It is long because it is one table of cases.
 import assert from 'node:assert/strict';
 import { conditionTypes } from '../../src/api/conditions.ts';
 import { withDefaults } from '../../src/api/defaults.ts';
@@ -344,6 +345,13 @@ const cases: readonly Case[] = [
     kind: 'ProviderNetwork',
     spec: { uplinks: [{ interface: 'eth1' }] },
     change: { uplinks: [{ nodeSelector: { matchLabels: { edge: 'true' } }, interface: 'eth2' }], mtu: 9000 },
+  },
+  {
+    title: 'a ProviderNetwork from NICs to routed',
+    kind: 'ProviderNetwork',
+    spec: { uplinks: [{ interface: 'eth1' }] },
+    change: { uplinks: [{ routed: true }] },
+    says: ['spec.uplinks', 'create another ProviderNetwork'],
   },
 ];
 

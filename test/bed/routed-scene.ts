@@ -40,6 +40,11 @@ export const routedGateway = (name: string, of: string, external: object, prefer
 /** Creates all of it, and returns the servers of red and blue. They answer on port 8080 with the address of their client. */
 export async function addRoutedGateways({ cluster }: BGPScene, peer: object = {}): Promise<readonly RunningPod[]> {
   const names = ['red', 'blue'] as const;
+  await cluster.bed.external.underlayHost.from('sysctl', [
+    '-qw',
+    'net.ipv4.ip_forward=1',
+    'net.ipv6.conf.all.forwarding=1',
+  ]);
   await cluster.namespaces(...names);
   await cluster.apply(
     { apiVersion, kind: 'ProviderNetwork', metadata: { name: 'routed' }, spec: { uplinks: [{ routed: true }] } },

@@ -158,6 +158,27 @@ describe('the topology page in a browser', function () {
     await isSound(page);
   });
 
+  it('shows the sessions and prefixes of BGPPeers', async () => {
+    const session = '{peer: rack, router: 172.30.0.1, state: Established, announced: 1, learnt: 2}';
+    const history = History.of(
+      ...campus.map((line) =>
+        line.replace('chassis: n1,', `chassis: n1, bgp: {localASN: 65001, sessions: [${session}]},`),
+      ),
+      'Subnet open {vpc: default, cidrs: [10.1.0.0/24], egress: {snat: Disabled}}',
+      'BGPPeer rack {localASN: 65001, routers: [{address: 172.30.0.1}], announce: [{subnet: open}]}',
+    );
+    const { page } = await show([...history.now.objects.values()], { stored: true });
+    for (const key of ['subnet/open', 'node/n1']) {
+      await select(page, key);
+      assert.match(
+        await page.text('.side'),
+        /BGPPeer rack: 1 of 1 sessions.*10.1.0.0\/24.*n1.*172.30.0.1.*1 announced, 2 learnt/,
+      );
+    }
+    await select(page, 'subnet/default');
+    assert.doesNotMatch(await page.text('.side'), /BGPPeer/);
+  });
+
   it('shows the egress path of each pod, and a broken Egress', async () => {
     const history = History.of(
       ...campus,

@@ -52,10 +52,12 @@ describe('routed Gateways', function () {
   });
 
   it("reach each other's floating addresses, but no pod of an attached Vpc [every OVN, test-all]", async () => {
+    await announce('outside', 'open');
+    const masqueraded = await Promise.all(['n1', 'n2'].map((node) => cluster.runPod(`hidden-${node}`, { node })));
     for (const index of [0, 1]) {
       await reaches(plain.from, blue.floating[index]!, 8080, red.own[index]);
       await reaches(servers[1]!.from, red.floating[index]!, 8080, blue.floating[index]);
-      for (const { from } of scene.pods.slice(0, 2)) await reaches(from, red.floating[index]!, 8080);
+      for (const { from } of [...masqueraded, ...scene.pods]) await reaches(from, red.floating[index]!, 8080);
       await reaches(cluster.fromNode('n1'), scene.pods[0]!.addresses[index]!, 8080);
     }
     const attached = scene.pods.flatMap((pod) => pod.addresses);

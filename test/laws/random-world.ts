@@ -216,7 +216,11 @@ const someEgress = fc
   );
 
 const someProvider = fc
-  .constantFrom<readonly object[]>([{ interface: 'eth1' }], [{ interface: 'eth2', nodeSelector: {} }], [{ routed: true }])
+  .constantFrom<readonly object[]>(
+    [{ interface: 'eth1' }],
+    [{ interface: 'eth2', nodeSelector: {} }],
+    [{ routed: true }],
+  )
   .map(provider);
 
 const podSelector = fc.constantFrom({}, { matchLabels: { app: 'web' } });

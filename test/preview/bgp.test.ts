@@ -65,6 +65,16 @@ describe('BGP on a routed fabric', () => {
       routed('more', '203.0.113', 'other'),
     );
     assert.match(second.says('Subnet/more'), /^Overlap: .* outside/);
+    const moved = history.apply(routed('more', '10.244.7', 'physnet')).apply(routed('more', '10.244.7'));
+    assert.match(moved.says('Subnet/more'), /^Overlap: .* default/);
+    const attached = history
+      .apply('Vpc blue {}', 'Subnet blue {vpc: blue, cidrs: [203.0.113.0/25]}')
+      .apply('Vpc blue {nodeAttachment: {interface: ovn1, cidrs: [100.65.0.0/16]}}');
+    assert.match(attached.says('Vpc/blue'), /^Overlap: .* outside/);
+    assert.match(
+      history.apply('LoadBalancerIPPool more {cidrs: [203.0.113.0/28]}').says('LoadBalancerIPPool/more'),
+      /^Overlap: .* outside/,
+    );
     const later = history.apply('Subnet more {vpc: default, cidrs: [203.0.113.0/25]}');
     assert.match(later.says('Subnet/more'), /^Overlap: .* outside/);
     assert.deepEqual(later.rows('Gateway/edge'), history.rows('Gateway/edge'));

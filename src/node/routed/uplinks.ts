@@ -3,6 +3,7 @@
  *
  *   fabric ── node's routing ── own ══ port ── bridge ── OVN
  */
+
 import { createHash } from 'node:crypto';
 import { cables, chain } from '../../kernel/nft.ts';
 import { forwarding, type KernelObject, link, sysctl, type Table, table } from '../../kernel/objects.ts';
@@ -10,9 +11,10 @@ import { describeHostNetwork } from '../../model/host-networks.ts';
 import { subnetsOfProviderNetwork } from '../../model/indexes.ts';
 import { isRoutedNetwork } from '../../model/routed.ts';
 import { parseAddress } from '../../net/address.ts';
-import { formatCidr, networkOfOne } from '../../net/cidr.ts';
+import { formatCidr, isWithin, networkOfOne } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { routedLinks, uplinksOfNode } from '../../topology/egress/provider-networks.ts';
+import { nodeAttachments } from '../attachments/node-attachments.ts';
 import { type AgentInputs, local } from '../facts.ts';
 import { cutBy, hostNetworks } from '../host/host-networks.ts';
 
@@ -59,10 +61,14 @@ export const routedUplinks: Derivation<AgentInputs, readonly RoutedUplink[]> = {
 /** A node that took the address of its own router would cut itself off. */
 function harmOf(world: World<AgentInputs>, node: string, subnet: string, addresses: readonly string[]) {
   const [used] = addresses.flatMap((each) => cutBy(hostPrefix(each), world.derive(hostNetworks, node)) ?? []);
-  return (
-    used &&
-    `Subnet ${subnet} overlaps ${used.cidr}, ${describeHostNetwork(used, node)}. Use a Subnet with another range, or leave the node out of spec.uplinks.`
-  );
+  const cure = 'Use a Subnet with another range, or leave the node out of spec.uplinks.';
+  if (used) return `Subnet ${subnet} overlaps ${used.cidr}, ${describeHostNetwork(used, node)}. ${cure}`;
+  const attachment = world
+    .derive(nodeAttachments, node)
+    ?.find(({ routes }) =>
+      routes.some(({ destination }) => addresses.some((each) => isWithin(hostPrefix(each), destination))),
+    );
+  return attachment && `Subnet ${subnet} overlaps a range of Vpc ${attachment.vpc}. ${cure}`;
 }
 
 /** The node's ends of its routed uplinks. */

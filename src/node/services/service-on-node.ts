@@ -8,7 +8,7 @@ import { compare } from '../../model/precedence.ts';
 import { parseAddress } from '../../net/address.ts';
 import { contains, formatCidr, isInRanges, outermost, parseCidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { routedClaims } from '../../topology/addressing/routed-subnets.ts';
+import { routedClaims } from '../../topology/claims/held.ts';
 import { dnsService } from '../../topology/services/dns-service.ts';
 import { isOffered } from '../../topology/services/offers-in-status.ts';
 import { outerAddressesAt } from '../../topology/services/outer-ports.ts';

@@ -1,21 +1,13 @@
 /** Subnets on routed ProviderNetworks. Their addresses are in the routing table of the nodes, beside those of attached Vpcs. */
+
 import type { Inputs } from '../../model/facts.ts';
-import { routedSubnets } from '../../model/routed.ts';
+import { incumbency } from '../../model/precedence.ts';
 import type { Finding } from '../../model/verdict.ts';
-import type { Derivation, World } from '../../store/store.ts';
+import type { World } from '../../store/store.ts';
 import { subnetClaims } from '../claims/held.ts';
 import { clashAmong, firstClash, refusalFor } from '../claims/ranges.ts';
 import type { Claim, HeldClaim } from '../claims/uses.ts';
 import { hostNetworkFinding } from './host-networks.ts';
-
-/** The ranges of those that are in effect. */
-export const routedClaims: Derivation<Inputs, readonly HeldClaim[]> = {
-  name: 'routedClaims',
-  compute: (world) =>
-    routedSubnets(world)
-      .map((name) => world.get('Subnet', name)!)
-      .flatMap((subnet) => (subnet.programmed ? subnetClaims(subnet) : [])),
-};
 
 /** What the nodes have in the way of new ranges. @param attached the ranges of Subnets that the nodes route to */
 export const newRoutedFinding = (
@@ -39,5 +31,8 @@ export function routedFinding(
   });
   if (physical?.vlan !== undefined) return refusal('VLANs', 'Remove physical.vlan');
   if (vpc !== undefined) return refusal('pods', 'Recreate the Subnet without vpc');
-  return subnet.programmed ? undefined : newRoutedFinding(world, subnetClaims(subnet), attached());
+  // An edit may have moved it here from another ProviderNetwork.
+  return subnet.programmed && incumbency(subnet) === 0
+    ? undefined
+    : newRoutedFinding(world, subnetClaims(subnet), attached());
 }

@@ -13,9 +13,8 @@ import type { Derivation, World } from '../../store/store.ts';
 import { stretchOf } from '../addressing/evpn.ts';
 import { hostNetworkOverlap } from '../addressing/host-networks.ts';
 import { hasNodePorts } from '../addressing/join-network.ts';
-import { routedClaims } from '../addressing/routed-subnets.ts';
 import { subnetClaims } from '../claims/held.ts';
-import { clashAmong, describeClash, firstClash } from '../claims/ranges.ts';
+import { describeClash, firstClash } from '../claims/ranges.ts';
 import { sourceAddress } from '../egress/carriers.ts';
 import { egressOf } from '../egress/egress.ts';
 import { rangesInForce } from '../services/load-balancer-pools.ts';
@@ -161,7 +160,7 @@ const decideSubnet: Derivation<Inputs, Decision> = {
 function takenOnNodes(world: World<Inputs>, subnet: Inputs['Subnet']): Finding | undefined {
   if (world.derive(hasNodePorts, subnet.spec.vpc ?? '')) return undefined;
   const nodes = subnetClaims(subnet);
-  const clash = firstClash(world, { kind: 'Gateway', nodes }) ?? clashAmong(nodes, world.derive(routedClaims, ''));
+  const clash = firstClash(world, { kind: 'Gateway', nodes });
   return (
     clash && {
       reason: 'AnnouncementOverlaps',

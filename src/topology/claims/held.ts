@@ -2,11 +2,13 @@
  * The ranges that objects hold. Reads statuses only, so that every kind can ask. An object holds what is in force, whatever its spec has become
  * since: an edit takes nothing before it is accepted, and a mistake frees nothing.
  */
+
 import { defaultName } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { gatewaysOfVpc, subnetsOfVpc } from '../../model/indexes.ts';
 import { isPhysical } from '../../model/physical.ts';
 import { incumbency } from '../../model/precedence.ts';
+import { routedSubnets } from '../../model/routed.ts';
 import { parseRange } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { reachedByVpc, withoutPhysical } from './peered-ranges.ts';
@@ -147,6 +149,16 @@ export const heldOnNodes: Derivation<Inputs, readonly HeldClaim[], [use: Use]> =
     return world
       .all('Vpc')
       .filter((name) => holdsJoinNetwork(world.get('Vpc', name)!))
-      .flatMap((name) => world.derive(heldInRouter, name, use));
+      .flatMap((name) => world.derive(heldInRouter, name, use))
+      .concat(use === 'overlay' ? world.derive(routedClaims, '') : []);
   },
+};
+
+/** The ranges of the Subnets of routed ProviderNetworks that are in effect. */
+export const routedClaims: Derivation<Inputs, readonly HeldClaim[]> = {
+  name: 'routedClaims',
+  compute: (world) =>
+    routedSubnets(world)
+      .map((name) => world.get('Subnet', name)!)
+      .flatMap((subnet) => (subnet.programmed ? subnetClaims(subnet) : [])),
 };

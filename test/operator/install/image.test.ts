@@ -46,6 +46,7 @@ describe('the image', function () {
     for (const [program, flag] of Object.entries({
       ip: '-V',
       tc: '-V',
+      bridge: '-V',
       nft: '-v',
       ethtool: '--version',
       sysctl: '-V',
