@@ -88,10 +88,10 @@ export function announcersOf(world: World<Inputs>, id: string): readonly PeerEnt
   if (world.all('BGPPeer').length === 0) return [];
   const { networks, subnet } = addressesOf(world, kind, key);
   return world.all('BGPPeer').flatMap((name) => {
-    const peer = peerEntry(world, name);
     const entry = world.derive(decidedAnnouncements, name).inForce.find((each) => each.subnet === subnet);
     // A private Vpc may have the same addresses as an announced Subnet.
     if (subnet !== undefined && !entry) return [];
+    const peer = peerEntry(world, name);
     const prefixes = peer.prefixes.filter(
       (prefix) =>
         prefix === `VNI ${subnet && entry?.vni}` ||

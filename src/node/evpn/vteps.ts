@@ -6,8 +6,9 @@ import { chain } from '../../kernel/nft.ts';
 import { type KernelObject, link, sysctl, table } from '../../kernel/objects.ts';
 import { familyOf } from '../../net/address.ts';
 import { evpnDevices } from '../../net/evpn.ts';
+import { macOf } from '../../net/mac.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { subnetNetwork } from '../../topology/addressing/subnets.ts';
+import { subnetFamily } from '../../topology/addressing/subnet-ranges.ts';
 import { entriesInForce } from '../../topology/bgp/announcements.ts';
 import { peersOfNode } from '../../topology/bgp/peers.ts';
 import type { AgentInputs } from '../facts.ts';
@@ -50,8 +51,10 @@ export function evpnKernel(world: World<AgentInputs>, node: string): ReadonlyMap
   const address = vtepAddress(world, node);
   return new Map(
     [...world.derive(nodeVnis, node)].flatMap(([vni, subnet]) => {
-      const routerMac = world.derive(subnetNetwork, subnet)?.routerMac;
-      if (address === undefined || routerMac === undefined) return [];
+      // Not from its accepted network: the rows of a Subnet whose edit is refused stay.
+      const spec = world.get('Subnet', subnet)?.spec;
+      if (address === undefined || !spec) return [];
+      const routerMac = macOf(subnetFamily(spec, spec.cidrs[0]!).gateway);
       return [[String(vni), evpnObjects(vni, address, routerMac)] as const];
     }),
   );
