@@ -12,7 +12,7 @@ import { hasNodePorts } from '../../topology/addressing/join-network.ts';
 import { type Entry, entriesInForce } from '../../topology/bgp/announcements.ts';
 import { type AgentInputs, type GatewayPlace, local } from '../facts.ts';
 import { cutBy, hostNetworks } from '../host/host-networks.ts';
-import { hostPrefix, routedUplinks } from './uplinks.ts';
+import { hostPrefix, routedDevices, routedUplinks } from './uplinks.ts';
 
 /** How the agent asks a Gateway whether it is on this node. */
 export interface GatewayProbe {
@@ -125,10 +125,15 @@ export function routedPrefixesFor(world: World<AgentInputs>, node: string, entry
     .map(({ prefix }) => prefix);
 }
 
-/** The routes. */
-export const routedRoutesKernel = (world: World<AgentInputs>, node: string): readonly KernelObject[] | undefined =>
-  world
-    .derive(routedPrefixes, node)
-    ?.flatMap(({ prefix, via, device }) =>
-      via === undefined ? [] : [route({ to: prefix, via, device, onlink: true })],
+/** The routes, by uplink. */
+export function routedRoutesKernel(
+  world: World<AgentInputs>,
+  node: string,
+): ReadonlyMap<string, readonly KernelObject[]> | undefined {
+  const all = world.derive(routedPrefixes, node);
+  const routesOf = (device: string) =>
+    (all ?? []).flatMap(({ prefix, via, device: own }) =>
+      via === undefined || own !== device ? [] : [route({ to: prefix, via, device, onlink: true })],
     );
+  return all && new Map(routedDevices(world, node).map((device) => [device, routesOf(device)]));
+}
