@@ -2,6 +2,7 @@
 // how long a failover takes.
 
 import assert from 'node:assert/strict';
+import { routedLinks } from '../../src/topology/egress/provider-networks.ts';
 import { BGPScene, bgpPeer, nodes, only, open, reaches } from '../bed/bgp-scene.ts';
 import type { Cluster, RunningPod } from '../bed/cluster.ts';
 import { underlayHostAddress as outside } from '../bed/external.ts';
@@ -63,6 +64,20 @@ describe('routed Gateways', function () {
     const attached = scene.pods.flatMap((pod) => pod.addresses);
     const seen = await Promise.all(attached.map((address) => seenAs(plain.from, address, 8080, 1)));
     assert.deepEqual(new Set(seen), new Set([undefined]));
+  });
+
+  it('use learnt routes', async () => {
+    const far = ['10.50.0.1', 'fd50::1'];
+    for (const address of far) await scene.client('ip', ['address', 'add', address, 'dev', 'lo']);
+    await scene.configureRouter({}, ['10.50.0.0/24', 'fd50::/64']);
+    await patch('vbgp/fabric', { learn: ['10.50.0.0/16', 'fd50::/16'] });
+    for (const [index, address] of far.entries()) {
+      const question = ['route', 'get', address, 'from', red.own[index]!, 'iif', routedLinks('routed').own];
+      await eventually(`the learnt route leads to ${address}`, 30, async () =>
+        (await cluster.fromNode('n1')('ip', question)).stdout.includes('table 8320'),
+      );
+      await reaches(plain.from, address, 8080, red.own[index]);
+    }
   });
 
   it('serve Services of an attached Vpc, which see their clients, on further Subnets of one family each', async () => {
