@@ -1043,13 +1043,13 @@ const tree103: RuleTree = {
         'has entries after one that selects every node, which are never used: write that one last, or give it a nodeSelector',
     },
     {
-      rule: 'self.all(u, has(u.routed) == has(self[0].routed))',
+      rule: 'self.all(u, has(u.routed)) || self.all(u, !has(u.routed))',
       message: 'mix NICs with routed: write routed: true in all entries or in none',
     },
   ],
   changes: [
     {
-      rule: 'self.size() == 0 || oldSelf.size() == 0 || has(self[0].routed) == has(oldSelf[0].routed)',
+      rule: 'self.exists(u, has(u.routed)) == oldSelf.exists(u, has(u.routed))',
       message: 'cannot change between NICs and routed: create another ProviderNetwork',
     },
   ],
