@@ -195,7 +195,9 @@ function pruned(value: unknown, shape: Shape | undefined, path: string, goes: (p
   if (!parts || parts.length === 0) return value;
   const kept = parts.flatMap(([step, member, form]) => {
     const own = `${path}\n${step}`;
-    return goes(own) ? [] : [[step.slice(2), pruned(member, form, own, goes)] as const];
+    // The server finds what goes among the fields of the merged object, and an empty list with keys is none.
+    const isUnseen = Array.isArray(member) && partsOf(member, form)?.length === 0;
+    return goes(own) && !isUnseen ? [] : [[step.slice(2), pruned(member, form, own, goes)] as const];
   });
   if (kept.length === 0) return null;
   return Array.isArray(value) ? kept.map(([, member]) => member) : Object.fromEntries(kept);
