@@ -1,6 +1,7 @@
 /** `subnetes plan`: what `kubectl apply` of some manifests would do. Ends with 2 when it would change anything. */
-import { prefixSentences } from '../../../src/preview/bgp.ts';
+
 import type { FlowFilter } from '../../../src/model/flow.ts';
+import { prefixSentences } from '../../../src/preview/bgp.ts';
 import type { ManifestObject } from '../../../src/preview/documents.ts';
 import {
   compare,
