@@ -6940,6 +6940,9 @@ spec:
                       type: string
                       description: Why the node cannot encrypt, or what failed.
                       maxLength: 1024
+                awaitsTunnels:
+                  type: boolean
+                  description: True while the node waits for the NetworkConfig and has never had tunnels, so that encryption can begin in Enforced.
                 versions:
                   type: object
                   description: The versions of what runs on the node.

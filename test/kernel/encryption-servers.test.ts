@@ -127,6 +127,7 @@ describe('encryption on servers', function () {
     const items = [...statefulSets(bed, 2), ...gateway];
     await bed.kube.server.kubectl(['apply', '-f', '-'], JSON.stringify({ apiVersion: 'v1', kind: 'List', items }));
     await enforced();
+    assert.equal(await get('vconf/default', '.status.encryption.revision'), '1', 'it began in Enforced');
     await sendMarker();
     await until('the Gateway has both nodes', 120, () => get('vgw/out', '.status.nodes'), /n\d.*n\d/);
     await assertNothingClear();

@@ -102,7 +102,8 @@ export class Cluster {
     this.time.every(1_000, this.time.world, () => this.apiRuns && this.statefulSets.sync());
     // The controller creates this Subnet.
     const retain = { metadata: { name: 'default' }, spec: { retain: 'StatefulSets' } };
-    this.time.after(2_500, () => this.api.call('PATCH', sources.Subnet.type, retain), this.time.world);
+    const edit = () => this.api.all('NetworkConfig').size > 0 && this.api.call('PATCH', sources.Subnet.type, retain);
+    this.time.after(2_500, edit, this.time.world);
   }
 
   /** What is not as it must be once all faults have ended, as sentences. */

@@ -299,6 +299,26 @@ describe('encryption in a simulated cluster', function () {
       await settle(cluster);
     }));
 
+  for (const [hadTunnels, first] of [
+    [false, 'Enforced'],
+    [true, 'Starting'],
+  ] as const)
+    it(`begins in ${first} when agents ${hadTunnels ? 'with' : 'without'} tunnels wait for the NetworkConfig`, async () => {
+      const cluster = new Cluster(1);
+      await cluster.time.run(async () => {
+        cluster.start();
+        if (hadTunnels) await cluster.time.sleep(10_000);
+        const { spec } = configOf(cluster)!;
+        deleteConfig(cluster);
+        await cluster.time.sleep(20_000);
+        const config = { metadata: { name: 'default' }, spec: { ...spec, encryption: 'Enabled' } };
+        cluster.api.call('POST', sources.NetworkConfig.type, config);
+        await settle(cluster);
+        // Each step counts.
+        assert.equal(configOf(cluster)?.status?.encryption?.revision, first === 'Enforced' ? 1 : 2);
+      });
+    });
+
   it('gives no tunnels to a node with the userspace datapath in a cluster that starts with encryption', async () => {
     const cluster = new Cluster(1);
     cluster.nodes[1]!.host.hasDatapath = false;

@@ -2148,6 +2148,10 @@ export interface NodeNetworkStatus {
    */
   readonly encryption?: NodeNetworkEncryption;
   /**
+   * True while the node waits for the NetworkConfig and has never had tunnels, so that encryption can begin in Enforced.
+   */
+  readonly awaitsTunnels?: boolean;
+  /**
    * The versions of what runs on the node.
    */
   readonly versions?: NodeNetworkVersions;

@@ -18,7 +18,7 @@ export interface Member {
   readonly name: string;
   /** Whether its Node is Ready. */
   readonly ready: boolean;
-  /** Whether its agent has ever configured it. */
+  /** Whether it may have tunnels already. After an installation by Helm, agents report before there is a NetworkConfig. */
   readonly isConfigured: boolean;
   /** Absent: its agent has not heard of encryption, or is older than that. */
   readonly report: NodeNetworkEncryption | undefined;

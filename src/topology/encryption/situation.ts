@@ -39,7 +39,7 @@ const memberOf: Derivation<Inputs, Member | undefined> = {
     return {
       name,
       ready: node.ready,
-      isConfigured: network.chassis !== undefined,
+      isConfigured: network.chassis !== undefined && !network.awaitsTunnels,
       report: network.encryption,
       published,
     };
