@@ -2,7 +2,8 @@
 
 import type { FlowFilter } from '../../../src/model/flow.ts';
 import { prefixSentences } from '../../../src/preview/bgp.ts';
-import type { ManifestObject } from '../../../src/preview/documents.ts';
+import { placed } from '../../../src/preview/complete.ts';
+import type { ManifestFile, ManifestObject } from '../../../src/preview/documents.ts';
 import {
   compare,
   type ObjectChange,
@@ -14,8 +15,8 @@ import {
 import { type FlowChanges, flowChanges, flowChangeText } from '../../../src/preview/traffic/flow-changes.ts';
 import { coverageText, gapsOf } from '../../../src/preview/traffic/observation.ts';
 import { Api } from '../cluster/api.ts';
-import { clusterObjects } from '../cluster/cluster-objects.ts';
 import { type ClusterFlags, connectionOf, NoKubeconfig, namespaceOf } from '../cluster/kubeconfig.ts';
+import { readableObjects, tell } from '../cluster/readable-objects.ts';
 import { UsageError } from '../errors.ts';
 import { doing, type Format, marked, progress, result } from '../report.ts';
 import { type ObservationFlags, readFlows, watchFor } from '../traffic/observe.ts';
@@ -48,7 +49,7 @@ export async function planFiles(
       ? await clusterToChange(flags)
       : new Api(await connectionOf(flags));
   const namespace = api ? namespaceOf(flags) : (flags.namespace ?? 'default');
-  const objects = () => (api ? clusterObjects(api) : readAsCluster(flags.against ?? [], namespace));
+  const objects = () => (api ? objectsFor(api, manifests, namespace) : readAsCluster(flags.against ?? [], namespace));
   const { present, wanted, warnings } = await planInput(manifests, objects, { ...flags, api, namespace })
     .then(async (input) => {
       // After the manifests were checked, so that nobody waits for a mistake.
@@ -63,6 +64,21 @@ export async function planFiles(
   for (const warning of [...warnings, ...(planned.notes ?? [])]) progress('warning', warning);
   result(flags.output, flows ? { ...planned, flows } : planned, text(planned, flows));
   return planned.objects.length + planned.rows.length === 0 ? 0 : 2;
+}
+
+/** The cluster's objects. A tenant gets those of the manifests' namespace. */
+async function objectsFor(
+  api: Api,
+  manifests: readonly ManifestFile[],
+  usual: string,
+): Promise<readonly ManifestObject[]> {
+  const [namespace = usual] = manifests.flatMap(({ documents }) =>
+    documents.flatMap(({ object }) => placed(object, usual).metadata.namespace ?? []),
+  );
+  const { objects, hidden } = await readableObjects(api, namespace);
+  tell(hidden);
+  // Without their Subnets, the addresses of a tenant's pods would look broken.
+  return hidden.has('Subnet') ? objects.filter(({ kind }) => kind !== 'IP') : objects;
 }
 
 /** NetworkPolicies decide only about connections of their own namespace, and its tenant may watch those. */

@@ -45,7 +45,7 @@ const notes = {
   dropped: (all: string) =>
     `Not allowed: ${all}, which was dropped during the watch. Add --include-dropped to allow it.`,
   denied: (all: string) => `Not allowed: ${all}. No NetworkPolicy can allow what dropped it.`,
-  idle: (all: string) => `No policy for ${all}: no connection was seen. Default deny cuts these pods off.`,
+  idle: (all: string) => `No policy for ${all}: no connection to allow was seen. Default deny cuts these pods off.`,
   ownNode: (all: string) =>
     `No rule for connections to ${all} from the pod's own node, which always pass. They are no probes: if they can come through other nodes, as to a NodePort, add these.`,
   twins: (all: string) => `Allows more: no label tells apart ${all}.`,

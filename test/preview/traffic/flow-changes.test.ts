@@ -2,8 +2,9 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { Flow } from '../../../src/model/flow.ts';
+import { podsOf } from '../../../src/preview/complete.ts';
 import type { ManifestObject } from '../../../src/preview/documents.ts';
-import { compare } from '../../../src/preview/plan.ts';
+import { compare, planOf } from '../../../src/preview/plan.ts';
 import { asCluster } from '../../../src/preview/surroundings.ts';
 import { flowChanges, flowChangeText } from '../../../src/preview/traffic/flow-changes.ts';
 import { clusterNetworkPolicy, networkPolicy } from '../../expect/policies.ts';
@@ -38,6 +39,20 @@ describe('a plan with observed connections', () => {
     ]);
     // Pods that are gone are judged by the labels in the flows.
     assert.deepEqual(changes([], [dbOnly], flows), changes(shop, [dbOnly], flows));
+  });
+
+  it("needs only a tenant's own pods and policies", () => {
+    const stored = objects(deployment('db'), deployment('api'))
+      .flatMap(podsOf)
+      .map((pod) => ({
+        ...pod,
+        metadata: { ...pod.metadata, uid: pod.metadata.name },
+        spec: { ...pod.spec, nodeName: 'n1' },
+      }));
+    const comparison = compare([...stored, ...objects(dbOnly)], objects(dbOnly.replace('5432', '5433')));
+    const { changes } = flowChanges(comparison.before, comparison.after, observed(flow(api, db, 5432)));
+    assert.match(changes.map(flowChangeText).join(), /^cuts shop\/api → shop\/db/);
+    assert.deepEqual(planOf(comparison).pods, []);
   });
 
   it('follows a workload to its new labels', () => {
