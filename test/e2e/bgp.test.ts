@@ -93,7 +93,9 @@ describe('BGP', function () {
     await cordon('n2', true);
     await scene.hears(web.map(only), ['n1', 'n3']);
     await scene.hears(near.map(only), ['n2']);
-    for (const node of ['n1', 'n3']) await cordon(node, true);
+    await cordon('n1', true);
+    await scene.hears(web.map(only), ['n3']);
+    await cordon('n3', true);
     await scene.hears(web.map(only), nodes);
     for (const address of web) await reaches(scene.client, address, 80);
     // n1 first, so that each step is seen before the next.
