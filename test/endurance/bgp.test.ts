@@ -218,21 +218,37 @@ describe('BGP over time', function () {
 });
 
 describe('BGP with 5,000 addresses', function () {
-  this.timeout(450_000);
+  this.timeout(200_000);
   let scene: BGPScene;
 
   after(() => scene?.cluster.down());
 
   it('announces one more within a second, and restarts no session', async () => {
     scene = await BGPScene.start(1);
-    await scene.cluster.apply(bgpPeer('fabric'));
+    await scene.cluster.apply(
+      bgpPeer('fabric', { announce: [{ loadBalancerIPPool: 'public' }, { cidr: '198.19.0.0/16' }] }),
+    );
     await scene.says('fabric', 'Established');
     const before = await scene.router.history();
     const count = async () =>
       Number(/(\d+) of \d+ routes/.exec(await scene.router.ask('show route table master4 count'))?.[1]);
     const has = (wanted: number) =>
-      eventually(`the router has ${wanted} routes`, 300, async () => (await count()) === wanted);
-    await timed('5,000 Services', () => scene.addServices('many', 5000).then(() => has(5000)));
+      eventually(`the router has ${wanted} routes`, 30, async () => (await count()) === wanted);
+    await timed('5,000 addresses of 50 Services', async () => {
+      const { api } = scene.cluster.bed.kube;
+      const spec = { type: 'LoadBalancer', loadBalancerClass: 'example.org/other' };
+      for (let index = 0; index < 50; index++) {
+        const path = '/api/v1/namespaces/t/services';
+        const created = await api.call('POST', path, service(`many-${index}`, 't', [{ port: 80 }], spec));
+        const ingress = Array.from({ length: 100 }, (_, host) => ({ ip: `198.19.${index}.${host + 1}` }));
+        await api.call('PUT', `${path}/many-${index}/status`, {
+          ...created,
+          metadata: { name: `many-${index}`, namespace: 't' },
+          status: { loadBalancer: { ingress } },
+        });
+      }
+      await has(5000);
+    });
     const times: number[] = [];
     for (let more = 1; more <= 9; more++)
       times.push(await timed('one more', () => scene.addServices(`more-${more}`, 1).then(() => has(5000 + more))));
