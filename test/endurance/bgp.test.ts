@@ -1,6 +1,7 @@
 // BGP cases that measure time, count lost packets or have BFD, and those with rarer fields. They follow each other.
 import assert from 'node:assert/strict';
 import { dirname } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 import { BGPScene, bgpPeer, nodes, only, onNodes, reaches } from '../bed/bgp-scene.ts';
 import type { Cluster } from '../bed/cluster.ts';
 import { underlayHostAddress as outside } from '../bed/external.ts';
@@ -232,8 +233,11 @@ describe('BGP with 5,000 addresses', function () {
     const before = await scene.router.history();
     const count = async () =>
       Number(/(\d+) of \d+ routes/.exec(await scene.router.ask('show route table master4 count'))?.[1]);
-    const has = (wanted: number) =>
-      eventually(`the router has ${wanted} routes`, 30, async () => (await count()) === wanted);
+    // `eventually` pauses for up to 0.3 s, which would be a third of what is measured.
+    const has = async (wanted: number): Promise<void> => {
+      for (const end = performance.now() + 60_000; (await count()) !== wanted; await delay(20))
+        assert.ok(performance.now() < end, `the router has ${wanted} routes`);
+    };
     await timed('5,000 addresses of 50 Services', async () => {
       const { api } = scene.cluster.bed.kube;
       const spec = { type: 'LoadBalancer', loadBalancerClass: 'example.org/other' };
