@@ -76,6 +76,16 @@ export class Assembly {
     return this.#contributions.get(uuid)?.keys() ?? [];
   }
 
+  /** Where any owner contributes one of these elements to a wanted row. It reads all contributions. */
+  *contributionsOf(elements: ReadonlySet<Atom>): Iterable<Contribution> {
+    for (const [row, columns] of this.#contributions) {
+      const table = this.#rows.get(row)?.row.table;
+      if (table === undefined) continue;
+      for (const [column, wanted] of columns)
+        for (const element of wanted.keys()) if (elements.has(element)) yield { table, row, column, element };
+    }
+  }
+
   /** Every wanted row, for a comparison with the whole database. */
   rows(): Iterable<Readonly<DesiredRow>> {
     return this.#rows.values();

@@ -357,15 +357,14 @@ function* danglingReferences(
   owner: Owner,
   rules: TableRules,
 ): Generator<Change> {
-  for (const column of Object.keys(rules.references ?? {})) {
-    for (const child of (parent[column] as ReadonlySet<Uuid> | undefined) ?? []) {
-      const desired = assembly.row(child);
-      if (desired?.row.parent !== parent._uuid) continue;
-      for (const { table, row, column: referring, element } of assembly.output(desired.owner)?.contributions ?? []) {
-        if (element !== child || row === parent._uuid || !holds(replica.get(table, row)?.[referring], child)) continue;
-        yield { kind: 'remove', owner, table, uuid: row, column: referring, element };
-      }
-    }
+  const children = Object.keys(rules.references ?? {})
+    .flatMap((column) => [...((parent[column] as ReadonlySet<Uuid> | undefined) ?? [])])
+    .filter((child) => assembly.row(child)?.row.parent === parent._uuid);
+  if (children.length === 0) return;
+  // Also those of other owners: a floating address puts its target's port into a group.
+  for (const { table, row, column, element } of assembly.contributionsOf(new Set(children))) {
+    if (row === parent._uuid || !holds(replica.get(table, row)?.[column], element)) continue;
+    yield { kind: 'remove', owner, table, uuid: row, column, element };
   }
 }
 
@@ -411,7 +410,7 @@ function* elementChanges(
           continue;
         // The server drops or refuses a reference to a row that does not exist. That row adds the reference when it is inserted.
         const child = rules.references?.[column] ?? rules.collected?.[column];
-        if (child && !context.replica.get(child, String(element)) && !context.assembly.row(String(element))) continue;
+        if (child && !context.replica.get(child, String(element)) && !canBeInserted(context, String(element))) continue;
         yield {
           kind: 'add',
           owner: firstOf(each(want.owners)),
@@ -436,6 +435,14 @@ function* elementChanges(
       }
     }
   }
+}
+
+/** Whether a row is wanted, and has a parent if it needs one. */
+function canBeInserted({ assembly, replica, ownership }: Context, uuid: Uuid): boolean {
+  const row = assembly.row(uuid)?.row;
+  if (row?.parent === undefined) return row !== undefined;
+  const holder = parentOf(ownership.tables[row.table]!, row.parentTable);
+  return !holder || assembly.row(row.parent) !== undefined || replica.get(holder.table, row.parent) !== undefined;
 }
 
 /** Whether an element that no owner wants is ours to remove (law 7). */
