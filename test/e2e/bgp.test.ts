@@ -1,6 +1,7 @@
 // BGP with BIRD as the router. The cases follow each other. Those that measure time, and those with BFD, are in test/endurance/bgp.test.ts.
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
+import { constants } from 'node:os';
 import { run } from '../../tools/command.ts';
 import { Router } from '../bed/bgp.ts';
 import { BGPScene, bgpPeer, nodes, only, onNodes, open, reaches } from '../bed/bgp-scene.ts';
@@ -12,6 +13,13 @@ import { seenAs, serveWhoAsks } from '../packets/who-asks.ts';
 const clients = [outside.ipv4, outside.ipv6];
 const pool = { loadBalancerIPPool: 'public' };
 const behindRack = ['10.50.1.1', 'fd50::1'];
+
+/** The guest kernel is built without it. A kernel that has the option TCP_MD5SIG refuses only the length of this value. */
+async function hasTcpMd5(): Promise<boolean> {
+  const script =
+    'import socket\ntry: socket.socket().setsockopt(6, 14, 0)\nexcept OSError as error: print(error.errno)';
+  return Number((await run('/usr/bin/python3', ['-S', '-c', script])).stdout) !== constants.errno.ENOPROTOOPT;
+}
 
 describe('BGP', function () {
   this.timeout(180_000);
@@ -214,7 +222,8 @@ describe('BGP', function () {
     await cluster.kubectl('delete', 'vbgp', 'a-third');
   });
 
-  it('has no session with a wrong password, and keeps the right one when the Secret loses it', async () => {
+  it('has no session with a wrong password, and keeps the right one when the Secret loses it', async function () {
+    if (!(await hasTcpMd5())) this.skip();
     const right = 'right?!#x';
     const secret = (stringData: object) =>
       cluster.apply({
