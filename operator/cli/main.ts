@@ -32,7 +32,11 @@ process.once('SIGINT', () => {
   process.exit(130);
 });
 
-const list = (text: string): readonly string[] => text.split(',').filter((part) => part !== '');
+const list = (text: string): readonly string[] =>
+  text
+    .split(',')
+    .map((part) => part.trim())
+    .filter((part) => part !== '');
 const seconds = (text: string): number => {
   const [, amount, unit = 's'] = /^(\d+)(s|m|h)?$/.exec(text) ?? [];
   if (amount === undefined) throw new InvalidArgumentError('write it as 90s, 5m or 1h');

@@ -16,7 +16,7 @@ export function certificates(settings: BundledOvnSettings, install: InstallSetti
     { apiVersion: 'v1', kind: 'ServiceAccount', metadata },
     ...granted(name, 'Role', [
       rule('', ['secrets'], [...read, 'create', 'update']),
-      // For the order of upgrades.
+      // For the order of upgrades, and to move pods off nodes that may no longer hold them.
       rule('', ['pods'], ['list', 'delete']),
       rule('apps', ['daemonsets', 'controllerrevisions'], read),
     ]),

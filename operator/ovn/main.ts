@@ -7,6 +7,7 @@ import { CertificateKeeper } from './certificate-keeper.ts';
 import { ChassisSigner } from './chassis-signer.ts';
 import { certificatesComponent, certificatesHealthPort } from './identities.ts';
 import { StaleChassis } from './stale-chassis.ts';
+import { Strays } from './strays.ts';
 import { Upgrader } from './upgrader.ts';
 import { type Node, nodes as nodeType, readinessOf } from './workloads.ts';
 
@@ -34,9 +35,9 @@ const client = new KubeClient(
 const nodes: Reflector<Node> = new Reflector<Node>(client, nodeType, {
   log,
   project: (node) => {
-    const { name, uid, resourceVersion } = node.metadata;
+    const { name, uid, resourceVersion, labels } = node.metadata;
     const conditions = [readinessOf(node)].filter((each) => each !== undefined);
-    return { apiVersion: 'v1', kind: 'Node', metadata: { name, uid, resourceVersion }, status: { conditions } };
+    return { apiVersion: 'v1', kind: 'Node', metadata: { name, uid, resourceVersion, labels }, status: { conditions } };
   },
   onEvent: ({ type }) => type === 'delete' && stale.look(),
 });
@@ -50,7 +51,7 @@ const ready = {
   watches: () => (signer.isReady && upgrader.isReady && nodes.complete ? undefined : 'the first lists are not read'),
 };
 await new HealthServer({ host: '127.0.0.1', port: certificatesHealthPort, ready }).start();
-for (const part of [nodes, signer, upgrader, stale]) part.start();
+for (const part of [nodes, signer, upgrader, stale, new Strays({ client, nodes, log })]) part.start();
 keeper.run(stopping.signal).catch((error: unknown) => {
   if (stopping.signal.aborted) return;
   log.error('can not go on', { error });

@@ -24,6 +24,7 @@ export interface Placement {
       readonly requiredDuringSchedulingIgnoredDuringExecution?: {
         readonly nodeSelectorTerms: readonly {
           readonly matchFields?: readonly { readonly values: readonly string[] }[];
+          readonly matchExpressions?: readonly { readonly key: string; readonly values?: readonly string[] }[];
         }[];
       };
     };

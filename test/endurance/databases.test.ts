@@ -1,6 +1,7 @@
 // The bundled databases follow real nodes. docs/operations.md has the times that this prints.
 import assert from 'node:assert/strict';
 import { setTimeout as delay } from 'node:timers/promises';
+import { systemNamespace } from '../../src/api/group.ts';
 import { inOvn } from '../bed/bundled.ts';
 import { eventually } from '../packets/traffic.ts';
 import { DatabaseBed, secondsSince } from './database-bed.ts';
@@ -199,6 +200,27 @@ scenario(
       );
       assert.deepEqual(await bed.clusterIds(), ids);
       assert.deepEqual(await bed.clusterIdsOn('n3'), ids);
+    });
+  },
+);
+
+scenario(
+  'when a node leaves the selector',
+  () => DatabaseBed.install(4),
+  (the) => {
+    it('take the programs along that can get their keys', async () => {
+      const bed = the();
+      const { cluster } = bed;
+      const selector = 'app.kubernetes.io/component in (ovn-certificates,ovn-keeper)';
+      const names = 'jsonpath={.items[*].spec.nodeName}';
+      const places = async () =>
+        (await cluster.kubectl('-n', systemNamespace, 'get', 'pods', '-l', selector, '-o', names)).split(' ');
+      const [leaving = ''] = await places();
+      await cluster.kubectl('label', 'node/n1', 'pool=system');
+      await cluster.kubectl('label', `node/${leaving}`, 'pool-');
+      await eventually(`neither runs on ${leaving}`, 150, async () => !(await places()).includes(leaving));
+      await bed.assertStatus(...['n1', 'n2', 'n3', 'n4'].filter((name) => name !== leaving));
+      await bed.assertStillTalking();
     });
   },
 );

@@ -251,7 +251,7 @@ function clusterLines(clusters: Both<Summary> | undefined): readonly string[] {
     const { serves, members, leader } = clusters[name];
     const where =
       members.length === 0 ? 'no member reports a leader' : `on ${members.join(', ')}; ${leader ?? 'none'} leads`;
-    return marked(serves ? 'ok' : 'error', `${name}: ${where}`);
+    return marked(serves ? (leader === undefined ? 'warning' : 'ok') : 'error', `${name}: ${where}`);
   });
 }
 

@@ -56,7 +56,10 @@ export async function install(flags: InstallFlags, signal: AbortSignal): Promise
   if (connection === undefined) {
     progress('warning', 'no cluster was asked: the objects hold only what the flags say');
     refuseWrongLease(given);
-    return print(flags, await objects(given));
+    const asksForOvn = (flags.ovn ?? flags.databaseNodes ?? flags.databaseSelector) !== undefined;
+    const ovn = asksForOvn ? chooseOvn(flags, given, undefined, undefined) : undefined;
+    const database = { networkConfig: { database: bundledDatabase } };
+    return print(flags, await objects(ovn === undefined ? given : { ...merged(given, database), ovn }));
   }
   const api = new Api(connection);
   try {

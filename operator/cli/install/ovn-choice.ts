@@ -20,12 +20,13 @@ export interface OvnFlags {
 
 /**
  * The settings of the bundled OVN; undefined when OVN is external. A new cluster gets the bundled one unless databases are named.
+ * @param nodes undefined without a cluster
  * @throws UsageError for a change that would leave the present databases, and their networks, behind
  */
 export function chooseOvn(
   flags: OvnFlags,
   settings: InstallSettings,
-  nodes: readonly NodeObject[],
+  nodes: readonly NodeObject[] | undefined,
   installed: NetworkConfig['spec'] | undefined,
 ): BundledOvnSettings | undefined {
   // A values file may hold only the image or the datapath.
@@ -47,11 +48,15 @@ export function chooseOvn(
   const { databaseNodes: stored, ...rest } = settings.ovn ?? {};
   // A selector alone says that the names are not wanted any more.
   const databaseNodes =
-    flags.databaseNodes?.map((name) => named(name, nodes)) ??
+    flags.databaseNodes?.map((name) => (nodes ? named(name, nodes) : { name })) ??
     (flags.databaseSelector === undefined ? stored : undefined);
   if (databaseNodes !== undefined && databaseNodes.length !== 1 && databaseNodes.length !== 3)
     throw new UsageError('--database-nodes takes one node or three, so that a majority can decide');
-  const databaseSelector = flags.databaseSelector ?? rest.databaseSelector ?? usualSelector(nodes);
+  const twice = databaseNodes?.find(({ name }, index) => databaseNodes.findIndex((each) => each.name === name) < index);
+  if (twice)
+    throw new UsageError(`node ${twice.name} is named twice for the databases: name one node, or three different ones`);
+  const databaseSelector =
+    flags.databaseSelector ?? rest.databaseSelector ?? (nodes ? usualSelector(nodes) : controlPlaneLabel);
   refuseWrongSelector(databaseSelector, '--database-selector');
   const chosen: BundledOvnSettings = {
     ...rest,
@@ -60,7 +65,7 @@ export function chooseOvn(
     ...(flags.registry === undefined ? {} : { image: imageIn(flags.registry, 'subnetes-ovn') }),
     ...(flags.datapath === undefined ? {} : { datapath: flags.datapath === 'kernel' ? 'Kernel' : 'Userspace' }),
   };
-  refuseWithoutPlace(chosen, nodes);
+  if (nodes) refuseWithoutPlace(chosen, nodes);
   return chosen;
 }
 

@@ -79,6 +79,8 @@ describe('subnetes', function () {
     const printed = await subnetes(['install', '--dry-run', '--pod-cidrs', '10.1.0.0/16'], {});
     assert.equal(printed.code, 0);
     assert.ok(names(printed.stdout).includes('NetworkConfig/default'));
+    const bundled = await subnetes(['install', '--dry-run', '--database-nodes', 'n1, n2, n3'], {});
+    assert.match(bundled.stdout, /--nodes=n1,n2,n3/, bundled.stderr);
     const example = fileURLToPath(new URL('../../../examples/01-two-vpcs/main.yaml', import.meta.url));
     const [planned, page] = await Promise.all([
       subnetes(['plan', example], {}),

@@ -59,6 +59,7 @@ describe('the choice of OVN', () => {
   it('names the nodes that there are', () => {
     assert.throws(() => choose({ databaseNodes: ['n9'] }), /n3, n1, n2/);
     assert.throws(() => choose({ databaseNodes: ['n1', 'n2'] }), /one node or three/);
+    assert.throws(() => choose({ databaseNodes: ['n1', 'n1', 'n2'] }), /n1 is named twice/);
     assert.throws(() => choose({}, []), /no nodes/);
   });
 });
