@@ -342,6 +342,11 @@ spec:
                       type: string
                       description: The time from which on connections are shown; absent until the nodes are ready.
                       maxLength: 32
+                    interruptions:
+                      type: integer
+                      description: How often connections may have gone unseen since that time, because a controller, an agent or Open vSwitch restarted.
+                      format: int64
+                      minimum: 0
                     silent:
                       type: array
                       description: The first 64 of the nodes that did not report at that time.

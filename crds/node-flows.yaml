@@ -116,6 +116,11 @@ spec:
                 listening:
                   type: boolean
                   description: Whether the agent receives packets from Open vSwitch.
+                interruptions:
+                  type: integer
+                  description: How often the agent has stopped receiving packets, by a restart of its own or of Open vSwitch.
+                  format: int64
+                  minimum: 0
                 total:
                   type: integer
                   description: The number of first packets so far, including those that were left out.

@@ -7701,6 +7701,11 @@ spec:
                 listening:
                   type: boolean
                   description: Whether the agent receives packets from Open vSwitch.
+                interruptions:
+                  type: integer
+                  description: How often the agent has stopped receiving packets, by a restart of its own or of Open vSwitch.
+                  format: int64
+                  minimum: 0
                 total:
                   type: integer
                   description: The number of first packets so far, including those that were left out.
@@ -8694,6 +8699,11 @@ spec:
                       type: string
                       description: The time from which on connections are shown; absent until the nodes are ready.
                       maxLength: 32
+                    interruptions:
+                      type: integer
+                      description: How often connections may have gone unseen since that time, because a controller, an agent or Open vSwitch restarted.
+                      format: int64
+                      minimum: 0
                     silent:
                       type: array
                       description: The first 64 of the nodes that did not report at that time.

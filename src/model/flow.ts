@@ -83,6 +83,8 @@ export type FlowEvent =
   /** Once. The stream has the connections from `since` on, except those that only the `silent` nodes see. */
   | { readonly type: 'watching'; readonly since: string; readonly silent: readonly string[] }
   | { readonly type: 'flow'; readonly flow: Flow }
+  /** A controller, an agent or Open vSwitch has restarted. Nobody knows how many connections went unseen. */
+  | { readonly type: 'interrupted' }
   /** Limits left out so many more first packets. They may be of any namespace. */
   | { readonly type: 'leftOut'; readonly count: number };
 

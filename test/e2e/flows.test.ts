@@ -292,6 +292,15 @@ describe('subnetes flows', function () {
         stdout,
         /^FROM +TO +PORT +CONNECTIONS +VERDICT\nshop\/batch-0 +shop\/db-0 +TCP 23 +\d+ +dropped by /,
       );
+      // A namespace of an earlier name must not show what its former owner did, so a tenant's history begins with the namespace.
+      await cluster.namespaces('newcomer');
+      const created = await cluster.kubectl('get', 'ns/newcomer', '-o', 'jsonpath={.metadata.creationTimestamp}');
+      const flows = { sinceSeconds: 300 };
+      const metadata = { name: 'past', namespace: 'newcomer' };
+      await cluster.apply({ apiVersion: 'subnetes.io/v1alpha1', kind: 'Inspection', metadata, spec: { flows } });
+      const ask = ['-n', 'newcomer', 'get', 'inspection/past', '-o', 'jsonpath={.status.flows.since}'];
+      const since = await eventually('an answer', 30, async () => (await cluster.kubectl(...ask)) || undefined);
+      assert.ok(Date.parse(since) >= Date.parse(created), `${since} is before ${created}`);
     } finally {
       await keep(null);
     }

@@ -55,8 +55,17 @@ describe('a reader of flows', function () {
     };
     await seesDrop(1);
     await killed.stop('SIGKILL');
-    await cluster.restartController();
-    await cluster.bed.node('n2').restartSwitch();
+    const interruptions = () => watch.notes.filter(({ type }) => type === 'interrupted').length;
+    assert.equal(interruptions(), 0);
+    for (const [what, restart] of Object.entries({
+      controller: () => cluster.restartController(),
+      agent: () => cluster.restartAgent('n1'),
+      switch: () => cluster.bed.node('n2').restartSwitch(),
+    })) {
+      const before = interruptions();
+      await restart();
+      await eventually(`the reader hears that the ${what} restarted`, 60, async () => interruptions() > before);
+    }
     const readers = async () => (await cluster.kubectl('get', 'inspections', '-A', '-o', 'name')).trim().split('\n');
     await eventually('the Inspection of the killed reader is deleted', 150, async () => (await readers()).length === 1);
     await seesDrop(2);

@@ -30,6 +30,7 @@ export class FlowReporter {
   #socket: Socket | undefined;
   #listening = false;
   #total: number;
+  #interruptions: number;
   #exceeded = new Map<number, number>();
   #isChecking = false;
   /** Set from the first news until the report is written. */
@@ -44,6 +45,8 @@ export class FlowReporter {
     this.uid = metadata.uid;
     this.intervalMs = spec.intervalMilliseconds;
     this.#total = status?.total ?? 0;
+    // An earlier agent was listening until it ended.
+    this.#interruptions = (status?.interruptions ?? 0) + Number(status?.listening === true);
     this.#connect();
   }
 
@@ -57,6 +60,7 @@ export class FlowReporter {
   #connect(): void {
     const setListening = (listening: boolean): void => {
       if (listening !== this.#listening) this.#news();
+      if (this.#listening && !listening) this.#interruptions++;
       this.#listening = listening;
     };
     this.#socket = connectBridge(integrationBridge, subscription(), {
@@ -110,7 +114,12 @@ export class FlowReporter {
     this.#hasNews = false;
     this.#total += count;
     this.#reportedAt = performance.now();
-    const status = { listening: this.#listening, total: this.#total, batch: pack(sightings) };
+    const status = {
+      listening: this.#listening,
+      interruptions: this.#interruptions,
+      total: this.#total,
+      batch: pack(sightings),
+    };
     try {
       const patch = { metadata: { uid: this.uid }, status };
       await this.#client.patch(kinds.NodeFlows, { name: this.#node }, patch, { subresource: 'status', signal });

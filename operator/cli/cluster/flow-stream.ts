@@ -94,13 +94,15 @@ export async function* watchFlows(api: Api, request: FlowRequest, signal: AbortS
 
 /** A function that returns what is new in each status. The total also counts what is in no batch that arrived. */
 export function statusReader(): (status: InspectionStatus) => readonly FlowEvent[] {
-  let [counted, hasBegun] = [0, false];
+  let [counted, interrupted, hasBegun] = [0, 0, false];
   return ({ conditions, flows }) => {
     const ready = conditions?.find(({ type }) => type === 'Ready');
     if (ready?.status !== 'True' || !flows) throw new UsageError(ready?.message || 'the controller gave no answer');
-    const { since, silent = [], total = 0, batch } = flows;
+    const { since, silent = [], total = 0, interruptions = 0, batch } = flows;
     const events: FlowEvent[] = since === undefined || hasBegun ? [] : [{ type: 'watching', since, silent }];
     hasBegun ||= since !== undefined;
+    if (interruptions > interrupted) events.push({ type: 'interrupted' });
+    interrupted = interruptions;
     if (total <= counted) return events;
     const news = unpack(batch, 256_000_000) as readonly Flow[];
     const count = total - counted - news.length;

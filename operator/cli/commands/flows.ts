@@ -35,10 +35,12 @@ export async function flows(flags: FlowsFlags, interrupted: AbortSignal): Promis
   const follow = flags.since === undefined || flags.follow === true || flags.for !== undefined;
   const request = { filter: filterOf(flags), sinceSeconds: flags.since, follow };
   const api = new Api(await connectionOf(flags));
+  if (flags.pod === request.filter.pod && flags.pod !== undefined && flags.namespace === undefined)
+    progress('ok', `pod ${flags.pod} of namespace ${request.filter.namespace}; choose another with -n`);
   const over = new AbortController();
   // As after `| head`. Observing must end then too.
   process.stdout.on('error', () => over.abort());
-  process.once('SIGTERM', () => over.abort());
+  for (const signal of ['SIGTERM', 'SIGHUP']) process.once(signal, () => over.abort());
   const output = new Output(flags, follow);
   let timer: NodeJS.Timeout | undefined;
   try {
@@ -74,7 +76,11 @@ export function filterOf(flags: FlowsFlags): FlowFilter {
   if (flags.since === 0 || (flags.since ?? 0) > 3600) throw new UsageError('--since: write a time from 1s to 1h');
   if ((flags.for ?? 0) > 7 * 86_400) throw new UsageError('--for: write at most 168h, or leave it out');
   if (port === 0) throw new UsageError('--port: write a number from 1 to 65535');
-  const [pod, ofPod, ...more] = flags.pod?.split('/').reverse() ?? [];
+  const [pod, ofPod, ...more] =
+    flags.pod
+      ?.replace(flags.namespace === undefined ? '' : /^pods?\//, '')
+      .split('/')
+      .reverse() ?? [];
   if (pod === '' || ofPod === '' || more.length > 0)
     throw new UsageError(`--pod ${flags.pod}: write NAME or NAMESPACE/NAME`);
   if (ofPod !== undefined && (flags.namespace ?? ofPod) !== ofPod)
@@ -93,6 +99,7 @@ class Output {
   #since: string | undefined;
   #flows = 0;
   #leftOut = 0;
+  #wasInterrupted = false;
   #warnedAt = Number.NEGATIVE_INFINITY;
 
   constructor(flags: FlowsFlags, follows: boolean) {
@@ -106,6 +113,7 @@ class Output {
     if (isLines) print('stdout', JSON.stringify(event.type === 'flow' ? event.flow : event));
     if (event.type === 'watching') this.#begin(event.since, event.silent);
     else if (event.type === 'leftOut') this.#miss(event.count);
+    else if (event.type === 'interrupted') this.#interrupt();
     else {
       this.#flows++;
       if (this.#summary?.add(event.flow) === false) this.#miss(1);
@@ -122,8 +130,19 @@ class Output {
       result(output, { since, until, leftOut, rows }, summaryText(rows));
     if (!rows && output === 'json') print('stdout', JSON.stringify({ type: 'watched', until }));
     const seen = `${this.#flows} connection${this.#flows === 1 ? '' : 's'} from ${clock(since)} to ${clock(until)}`;
-    if (leftOut === 0) progress('ok', seen);
-    else progress('warning', `${seen}; the limits left out ${leftOut} packets, which may be of any namespace`);
+    const gaps = [
+      ...(leftOut > 0 ? [`the limits left out ${leftOut} packets, which may be of any namespace`] : []),
+      ...(this.#wasInterrupted ? ['the watch was interrupted'] : []),
+    ];
+    progress(gaps.length === 0 ? 'ok' : 'warning', [seen, ...gaps].join('; '));
+  }
+
+  #interrupt(): void {
+    this.#wasInterrupted = true;
+    progress(
+      'warning',
+      'a controller, an agent or Open vSwitch has restarted: connections of that time may be missing',
+    );
   }
 
   #begin(since: string, silent: readonly string[]): void {

@@ -6,6 +6,7 @@
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { type Inspection, type NodeFlows, systemNamespace } from '../../../src/api/index.ts';
+import type { KubeObject } from '../../../src/kube/index.ts';
 import type { Flow } from '../../../src/model/flow.ts';
 import { isSighting, unpack } from '../../../src/model/sightings.ts';
 import type { Finding } from '../../../src/model/verdict.ts';
@@ -40,7 +41,10 @@ export class Flows {
   readonly #nodes: Stage;
   readonly #readers = new Map<string, Reader>();
   /** The last report of each node. */
-  readonly #reports = new Map<string, { readonly uid: string; readonly total: number }>();
+  readonly #reports = new Map<
+    string,
+    { readonly uid: string; readonly total: number; readonly interruptions: number }
+  >();
   /** Passes of the line that have ended. */
   #passes = 0;
   #naming: Naming;
@@ -115,8 +119,10 @@ export class Flows {
   #reported(node: string): void {
     const { metadata, status } = this.#context.store.raw('NodeFlows', node) as NodeFlows;
     const last = this.#reports.get(node);
-    const total = status?.total ?? 0;
-    this.#reports.set(node, { uid: metadata.uid, total });
+    const { total = 0, interruptions = 0 } = status ?? {};
+    this.#reports.set(node, { uid: metadata.uid, total, interruptions });
+    if (last?.uid === metadata.uid && interruptions > last.interruptions)
+      for (const reader of this.#readers.values()) reader.interrupt();
     const count = total - (last?.uid === metadata.uid ? last.total : 0);
     if (count <= 0 || !this.#ticks) return;
     const sightings = unpack(status?.batch, MOST_BYTES).filter(isSighting);
@@ -140,7 +146,7 @@ export class Flows {
     this.#reconcile();
     if (reader.refusal || reader.hasBegun) return;
     const { sinceSeconds } = question.spec.flows;
-    const past = sinceSeconds === undefined ? undefined : this.#history?.from(Date.now() - sinceSeconds * 1000);
+    const past = sinceSeconds === undefined ? undefined : this.#past(question, sinceSeconds);
     if (past) {
       reader.add(past.flows, past.leftOut);
       reader.begin(
@@ -148,6 +154,13 @@ export class Flows {
         this.#allNodes().filter((node) => !this.#listens(node)),
       );
     } else void this.#begin(key, reader);
+  }
+
+  /** An earlier namespace of the same name may have had another owner. */
+  #past({ metadata: { namespace = '' } }: Inspection, seconds: number): ReturnType<History['from']> | undefined {
+    const created = (this.#context.store.raw('Namespace', namespace) as KubeObject | undefined)?.metadata
+      .creationTimestamp;
+    return this.#history?.from(Math.max(Date.now() - seconds * 1000, created ? Date.parse(created) : Date.now()));
   }
 
   #refusal({ metadata: { namespace: asking }, spec: { flows } }: Inspection): Finding | undefined {

@@ -24,6 +24,7 @@ export class Reader {
   readonly #queue: Flow[] = [];
   /** Flows that were written or left out. */
   #total: number;
+  #interruptions: number;
   #begin: Pick<InspectionFlowsStatus, 'since' | 'silent'> | undefined;
   #isAnswered = false;
   #hasNews = true;
@@ -37,9 +38,11 @@ export class Reader {
     this.refusal = refusal;
     this.#view = viewOf(context.store.world, question.metadata.namespace ?? '', question.spec.flows ?? {});
     // An earlier leader may have begun.
-    const { total = 0, since, silent = [] } = question.status?.flows ?? {};
+    const { total = 0, since, silent = [], interruptions = 0 } = question.status?.flows ?? {};
     this.#total = total;
     this.#begin = since === undefined ? undefined : { since, silent };
+    this.#interruptions = interruptions;
+    this.interrupt();
   }
 
   /** Whether the reader was told since when it has flows. */
@@ -60,6 +63,13 @@ export class Reader {
 
   begin(since: number, silent: readonly string[]): void {
     this.#begin = { since: new Date(since).toISOString(), silent: silent.slice(0, 64) };
+    this.#hasNews = true;
+  }
+
+  /** Tells a reader that has begun that connections may have gone unseen. */
+  interrupt(): void {
+    if (!this.hasBegun || !this.follows) return;
+    this.#interruptions++;
     this.#hasNews = true;
   }
 
@@ -110,7 +120,7 @@ export class Reader {
     }
     this.#total += this.#queue.splice(0, Math.max(count, 1)).length;
     const complete = !this.follows && this.#queue.length === 0;
-    const flows = { ...this.#begin, total: this.#total, batch, complete };
+    const flows = { ...this.#begin, interruptions: this.#interruptions, total: this.#total, batch, complete };
     return this.#isAnswered ? { flows } : answeredStatus(this.question, { flows });
   }
 }

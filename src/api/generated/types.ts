@@ -2607,6 +2607,10 @@ export interface NodeFlowsStatus {
    */
   readonly listening?: boolean;
   /**
+   * How often the agent has stopped receiving packets, by a restart of its own or of Open vSwitch.
+   */
+  readonly interruptions?: number;
+  /**
    * The number of first packets so far, including those that were left out.
    */
   readonly total?: number;
@@ -3022,6 +3026,10 @@ export interface InspectionFlowsStatus {
    * The time from which on connections are shown; absent until the nodes are ready.
    */
   readonly since?: string;
+  /**
+   * How often connections may have gone unseen since that time, because a controller, an agent or Open vSwitch restarted.
+   */
+  readonly interruptions?: number;
   /**
    * The first 64 of the nodes that did not report at that time.
    */

@@ -68,6 +68,7 @@ const flow: Shape = {
 const otherLines: ReadonlyMap<unknown, Shape> = new Map<unknown, Shape>([
   ['watching', { since: time, silent: listOf(text) }],
   ['watched', { until: time }],
+  ['interrupted', {}],
   ['leftOut', { count: upTo(Number.MAX_SAFE_INTEGER) }],
 ]);
 

@@ -18,6 +18,8 @@ export interface Coverage {
   readonly leftOut: number;
   /** Nodes that reported nothing. */
   readonly silent: readonly string[];
+  /** A restart interrupted the watch. */
+  readonly interrupted?: true;
 }
 
 /** What a stream delivers, and the end of a watch. */
@@ -35,9 +37,11 @@ export class Observation {
   #until = Number.NEGATIVE_INFINITY;
   #flows = 0;
   #leftOut = 0;
+  #wasInterrupted = false;
 
   add(event: Observed): void {
     if (event.type === 'leftOut') this.#leftOut += event.count;
+    else if (event.type === 'interrupted') this.#wasInterrupted = true;
     else if (event.type === 'watched') this.#include(event.until);
     else if (event.type === 'watching') {
       this.#include(event.since);
@@ -52,7 +56,8 @@ export class Observation {
   get coverage(): Coverage {
     const [since, until] = [this.#since, this.#until];
     const times = since <= until ? { since: new Date(since).toISOString(), until: new Date(until).toISOString() } : {};
-    return { ...times, flows: this.#flows, leftOut: this.#leftOut, silent: [...this.#silent].sort() };
+    const restarts = this.#wasInterrupted ? ({ interrupted: true } as const) : {};
+    return { ...times, ...restarts, flows: this.#flows, leftOut: this.#leftOut, silent: [...this.#silent].sort() };
   }
 
   #addFlow(flow: Flow): void {
@@ -95,9 +100,10 @@ export function coverageText({ since = '', until = '', flows }: Coverage): strin
 }
 
 /** What a watch may have missed, as sentences. */
-export const gapsOf = ({ leftOut, silent }: Coverage): readonly string[] => [
+export const gapsOf = ({ leftOut, silent, interrupted }: Coverage): readonly string[] => [
   'Only connections that began during the watch were seen: not those of a pool that was open already, nor those of a nightly job.',
   ...(leftOut > 0 ? [`Limits left out up to ${counted(leftOut, 'more connection')}.`] : []),
+  ...(interrupted ? ['A restart interrupted the watch, so connections of that time may be missing. Watch again.'] : []),
   ...(silent.length > 0 ? [`No flows came from ${silent.length === 1 ? 'node' : 'nodes'} ${some(silent)}.`] : []),
 ];
 

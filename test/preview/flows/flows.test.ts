@@ -255,6 +255,8 @@ describe("a reader's view of flows", () => {
       [types(status), types(status), types({ ...status, total: 9 })],
       [['watching', 'flow'], [], [7, 'flow']],
     );
+    const interrupted = { ...status, total: 9, interruptions: 1 };
+    assert.deepEqual([types(interrupted), types(interrupted)], [['interrupted'], []]);
   });
 
   it('is told how far a full history goes back', () => {
