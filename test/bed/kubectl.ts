@@ -294,7 +294,9 @@ function hasCondition({ metadata, status }: KubeObject, type: string, wanted: st
     const observed = condition.observedGeneration ?? (status?.observedGeneration as number | undefined);
     const isCurrent = observed === undefined || observed >= Number(metadata.generation ?? 0);
     return (
-      isCurrent && condition.type.toLowerCase() === type.toLowerCase() && condition.status.toLowerCase() === wanted
+      isCurrent &&
+      condition.type.toLowerCase() === type.toLowerCase() &&
+      condition.status.toLowerCase() === wanted.toLowerCase()
     );
   });
 }
