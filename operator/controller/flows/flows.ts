@@ -6,7 +6,6 @@
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { type Inspection, type NodeFlows, systemNamespace } from '../../../src/api/index.ts';
-import type { KubeObject } from '../../../src/kube/index.ts';
 import type { Flow } from '../../../src/model/flow.ts';
 import { isSighting, unpack } from '../../../src/model/sightings.ts';
 import type { Finding } from '../../../src/model/verdict.ts';
@@ -158,8 +157,7 @@ export class Flows {
 
   /** An earlier namespace of the same name may have had another owner. */
   #past({ metadata: { namespace = '' } }: Inspection, seconds: number): ReturnType<History['from']> | undefined {
-    const created = (this.#context.store.raw('Namespace', namespace) as KubeObject | undefined)?.metadata
-      .creationTimestamp;
+    const created = this.#context.store.world.get('Namespace', namespace)?.created;
     return this.#history?.from(Math.max(Date.now() - seconds * 1000, created ? Date.parse(created) : Date.now()));
   }
 
