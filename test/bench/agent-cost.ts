@@ -33,7 +33,9 @@ export async function agentCost(): Promise<readonly Finding[]> {
     const node = [await nodeBinary(ownArchitecture), '--enable-source-maps'];
     const args = ['--log-level', 'info'];
     const bundle = join(await builtRelease(2, console.log), 'dist', 'agent.js');
-    await cluster.restartAgent(present, { node: [...node, ...agentMemory], args, env: agentEnvironment });
+    // The test bed switches the probes between nodes off, and an installation does not.
+    const probing = [...args, '--probe-interval', '15'];
+    await cluster.restartAgent(present, { node: [...node, ...agentMemory], args: probing, env: agentEnvironment });
     await cluster.restartAgent(baseline, { node, args, bundle });
     const pids = nodes.map((name) => cluster.agents.get(name)!.daemon.pid);
     const tenants = await createTenants(cluster, sizes.VPCS);
