@@ -1,9 +1,10 @@
 // The topology page in a real browser: clicks, keys, live data, and what people see with few and with many Subnets.
 import assert from 'node:assert/strict';
-import { serveTopology, type TopologySource } from '../../operator/cli/topology/server.ts';
+import type { TopologySource } from '../../operator/cli/topology/server.ts';
 import type { ManifestObject } from '../../src/preview/documents.ts';
 import { campus, History } from '../topology/history.ts';
-import { Browser, type Page } from './browser.ts';
+import type { Page } from './browser.ts';
+import { servedPages } from './served-pages.ts';
 
 const own = (kind: string, name: string, spec: object, more: object = {}): ManifestObject => ({
   apiVersion: 'subnetes.io/v1alpha1',
@@ -67,18 +68,7 @@ function many(): readonly ManifestObject[] {
 
 describe('the topology page in a browser', function () {
   this.timeout(120_000);
-  let browser: Browser;
-  const stopping = new AbortController();
-  const servers: Promise<void>[] = [];
-
-  before(async () => {
-    browser = await Browser.start();
-  });
-  after(async () => {
-    await browser?.stop();
-    stopping.abort();
-    await Promise.all(servers);
-  });
+  const open = servedPages();
 
   /** Serves objects, which a test may replace, and opens the page. */
   async function show(
@@ -93,12 +83,7 @@ describe('the topology page in a browser', function () {
       present: { version: async () => String(version), objects: async () => present, close: async () => {} },
       ...more,
     };
-    const url = await new Promise<string>((resolve, reject) => {
-      const done = serveTopology(source, 0, resolve, stopping.signal);
-      done.catch(reject);
-      servers.push(done);
-    });
-    const page = await browser.open(url);
+    const page = await open(source);
     await page.until('!!document.querySelector(".map .row .k")');
     const replace = (next: readonly ManifestObject[]) => {
       present = next;

@@ -2,11 +2,11 @@
 import assert from 'node:assert/strict';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { serveTopology } from '../../operator/cli/topology/server.ts';
 import type { Flow } from '../../src/model/flow.ts';
 import { asCluster } from '../../src/preview/surroundings.ts';
 import * as samples from '../preview/traffic/samples.ts';
-import { Browser, type Page } from './browser.ts';
+import type { Page } from './browser.ts';
+import { servedPages } from './served-pages.ts';
 
 const { api, batch, coredns, db, flow, node, outside, pod, web } = samples;
 const times = (count: number, each: Flow): readonly Flow[] => Array.from({ length: count }, () => each);
@@ -25,34 +25,14 @@ const usual = [
 
 describe('the map of traffic in a browser', function () {
   this.timeout(120_000);
-  let browser: Browser;
-  const stopping = new AbortController();
-  const servers: Promise<void>[] = [];
-
-  before(async () => {
-    browser = await Browser.start();
-  });
-  after(async () => {
-    await browser?.stop();
-    stopping.abort();
-    await Promise.all(servers);
-  });
+  const open = servedPages();
 
   async function show(flows: readonly Flow[], { width = 1440, height = 640, state = '' } = {}) {
     const observation = samples.observed(...flows);
     const objects = asCluster(samples.objects(...samples.shop, samples.dbOnly));
     const present = { version: async () => '1', objects: async () => objects, close: async () => {} };
-    const url = await new Promise<string>((resolve, reject) => {
-      const done = serveTopology(
-        { name: 'shop', stored: false, present, traffic: { observation } },
-        0,
-        resolve,
-        stopping.signal,
-      );
-      done.catch(reject);
-      servers.push(done);
-    });
-    const page = await browser.open(`${url}#view=traffic${state}`, width, height);
+    const source = { name: 'shop', stored: false, present, traffic: { observation } };
+    const page = await open(source, `#view=traffic${state}`, width, height);
     await page.until('!!document.querySelector(".sheet")');
     return { page, observation };
   }
