@@ -18,6 +18,7 @@ import { BedLedger } from './bed-ledger.ts';
 import { CertificateAuthority, type CertificateFiles } from './certificates.ts';
 import { copyData, startEtcd, suspended } from './etcd.ts';
 import { freePorts } from './free-ports.ts';
+import { keptConnections } from './kube-api.ts';
 import { Daemon, DaemonError } from './processes.ts';
 
 export { serviceCidrs } from './api-server-flags.ts';
@@ -415,7 +416,7 @@ export class ApiServer {
         certificate === undefined ? undefined : readFile(certificate.cert),
         certificate === undefined ? undefined : readFile(certificate.key),
       ]);
-      agent = new Agent({ keepAlive: true, secureContext: createSecureContext({ ca, cert, key: privateKey }) });
+      agent = new Agent({ ...keptConnections, secureContext: createSecureContext({ ca, cert, key: privateKey }) });
       this.#agents.set(key, agent);
     }
     return { agent, headers: user !== undefined && 'token' in user ? { authorization: `Bearer ${user.token}` } : {} };

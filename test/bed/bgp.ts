@@ -12,7 +12,7 @@ import { DebianPrograms, ownArchitecture } from '../../tools/debian-programs.ts'
 import { eventually } from '../packets/traffic.ts';
 import type { BedLedger } from './bed-ledger.ts';
 import type { BedNode } from './bed-node.ts';
-import { Daemon } from './processes.ts';
+import { Daemon, DaemonError } from './processes.ts';
 
 let root: Promise<string> | undefined;
 
@@ -101,7 +101,10 @@ export class Router {
     const hashing = ['ipv4', 'ipv6'].map((family) => `net.${family}.fib_multipath_hash_policy=1`);
     await run('sysctl', ['-q', '-e', '-w', ...hashing], { netns });
     const ready = { kind: 'socket', path: join(folder, 'bird.ctl') } as const;
-    return new Router(folder, await Daemon.start({ name, manifest, netns, command, ready }));
+    const router = new Router(folder, await Daemon.start({ name, manifest, netns, command, ready }));
+    // BIRD listens before it reads its configuration, and exits if `configure` empties the file in between.
+    await router.ask('show status');
+    return router;
   }
 
   /** Changes it. Sessions that stay the same stay up. */
@@ -116,7 +119,10 @@ export class Router {
     return new Promise((resolve, reject) => {
       const socket = connect(join(this.#folder, 'bird.ctl'), () => socket.write(`${command}\n`));
       let text = '';
-      socket.on('error', reject).on('data', (chunk: Buffer) => {
+      const fail = (why: string) =>
+        reject(new DaemonError('BIRD', `did not answer "${command}": ${why}`, this.daemon.logFile));
+      socket.on('error', ({ message }) => fail(message)).on('end', () => fail('it closed the connection'));
+      socket.on('data', (chunk: Buffer) => {
         text += chunk.toString();
         // The greeting ends in the same way.
         if (!/\n[089]\d{3} .*\n$/.test(text.slice(-1000))) return;

@@ -87,6 +87,9 @@ interface DiscoveredGroups {
   }[];
 }
 
+/** The API server closes a connection after 90 idle seconds, and a request that crosses this fails. So the client closes it earlier. */
+export const keptConnections = { keepAlive: true, timeout: 30_000 } as const;
+
 type Method = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
 
 /** One client; it keeps its connections. */
@@ -97,7 +100,11 @@ export class KubeApi {
   constructor(credentials: KubeCredentials) {
     this.#credentials = credentials;
     const { ca, cert, key } = credentials;
-    this.#agent = new Agent({ keepAlive: true, maxSockets: 40, secureContext: createSecureContext({ ca, cert, key }) });
+    this.#agent = new Agent({
+      ...keptConnections,
+      maxSockets: 40,
+      secureContext: createSecureContext({ ca, cert, key }),
+    });
   }
 
   /** Closes idle connections. */
