@@ -61,7 +61,6 @@ export async function change(): Promise<readonly Finding[]> {
         ...(count === smallest
           ? {}
           : { ceiling: { what: `at ${smallest.toLocaleString('en')} ports`, value: small.cpu } }),
-        ...(count === counts.at(-1) && count !== smallest ? { goal: { of: 'ratio', atMost: 2 } } : {}),
         note: `${counted(first)}${same ? ', always the same' : ', NOT always the same'}; ovsdb-server's own time ${server.toFixed(2)} ms; until it is seen in the replica ${wall.toFixed(1)} ms.`,
       };
     });

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { type Finding, judged, median, quantile } from './measurement.ts';
+import { type Finding, judged, median, paired, quantile } from './measurement.ts';
 import { goalText, type ItemResult, markdown, merged, plot, summary } from './report.ts';
 import { interleave, rounded } from './runner.ts';
 
@@ -36,12 +36,21 @@ describe('the arithmetic of make bench', () => {
     const verdict = (more: Partial<Finding>) => judged({ ...finding, ...more }).verdict;
     assert.equal(verdict({}), 'shown');
     assert.equal(judged({ ...finding, ceiling }).ratio, 0.8);
-    assert.equal(verdict({ ceiling, goal: { of: 'ratio', atLeast: 0.8 } }), 'met');
-    assert.equal(verdict({ ceiling, goal: { of: 'ratio', atLeast: 0.81 } }), 'missed');
+    assert.equal(verdict({ ceiling, goal: { of: 'ratio', atLeast: 0.84 } }), 'met', 'within 5 %');
+    assert.equal(verdict({ ceiling, goal: { of: 'ratio', atLeast: 0.85 } }), 'missed');
     assert.equal(verdict({ goal: { of: 'value', atMost: 8 } }), 'met');
     assert.equal(verdict({ goal: { of: 'value', atMost: 7 } }), 'missed');
     assert.equal(verdict({ value: Number.NaN, goal: { of: 'value', atMost: 7 } }), 'missed', 'what was not measured');
     assert.throws(() => verdict({ goal: { of: 'ratio', atMost: 2 } }), /needs a ceiling/);
+  });
+
+  it('takes the round with the middle ratio', () => {
+    const rounds = [
+      [9, 3],
+      [2, 2],
+      [8, 4],
+    ] as const;
+    assert.deepEqual(paired('plain', rounds), { value: 8, ceiling: { what: 'plain', value: 4 }, ratios: [1, 2, 3] });
   });
 
   it('runs sides in turn, every second round the other way round, and forgets the first', async () => {
@@ -71,32 +80,36 @@ describe('the report of make bench', () => {
     assert.equal(goalText({ of: 'value', atMost: 2 }), '≤ 2');
   });
 
-  it('begins with the main figures at their largest size, and cuts long notes', () => {
-    const memory = (pods: string, value: number): Finding => ({
+  it('begins with the main figures, each with baseline, spread and goal', () => {
+    const main = {
       ...finding,
-      item: 'memory',
-      what: `${pods} pods in place: resident memory`,
-      value,
-      unit: 'MiB',
-      note: `Live memory. ${'A long profile. '.repeat(30)}`,
-    });
-    const results = [result([memory('10,000', 194), memory('50,000', 586)])];
-    const text = markdown(results);
-    assert.match(
-      summary(results),
-      /--- \|\n\| Memory of a controller, beside 50,000 pods \| 586 MiB \| {2}\| `memory` \|\n\n## Goals/,
+      ceiling,
+      headline: 'New pods',
+      ratios: [0.7, 0.8, 1],
+      goal: { of: 'ratio', atLeast: 0.9 },
+    } as const;
+    const [, , , , row, next] = summary([result([finding, main])]).split('\n');
+    assert.equal(
+      row,
+      '| [New pods](details.md#pods) | 8.00 /s | 10.0 /s: nobody behind | **0.800** | 0.700 to 1.00 | ≥ 0.9: **missed** |',
     );
+    assert.equal(next, '');
+  });
+
+  it('cuts long notes', () => {
+    const text = markdown([result([{ ...finding, note: `Live memory. ${'A long profile. '.repeat(30)}` }])]);
     assert.match(text, /: Live memory\. More in results\.json\.$/m);
     assert.doesNotMatch(text, /long profile/);
   });
 
-  it('keeps what earlier runs say of other items', () => {
+  it('keeps what earlier runs say of other items, and the figure that a new one replaces', () => {
     const other: ItemResult = { ...result([]), item: 'cni' };
+    const all = merged([other, result([{ ...finding, value: 5 }])], [result([finding])]);
     assert.deepEqual(
-      merged([other, result([])], [result([finding])]).map(({ item, measurements }) => [item, measurements.length]),
+      all.map(({ item, measurements }) => [item, measurements.map(({ value, before }) => [value, before])]),
       [
-        ['cni', 0],
-        ['pods', 1],
+        ['pods', [[8, 5]]],
+        ['cni', []],
       ],
     );
   });

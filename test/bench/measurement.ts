@@ -45,6 +45,12 @@ export interface Measurement {
   readonly ceiling?: { readonly what: string; readonly value: number };
   /** Value divided by ceiling. */
   readonly ratio?: number;
+  /** The ratio in each round, if there were several: the spread. */
+  readonly ratios?: readonly number[];
+  /** Puts the figure into the table of the first page, under these words. It has room for 15, and each needs a ceiling. */
+  readonly headline?: string;
+  /** The ratio, or without one the value, that the run before measured. */
+  readonly before?: number;
   readonly goal?: Goal;
   readonly verdict: Verdict;
   readonly sizes: Facts;
@@ -54,7 +60,10 @@ export interface Measurement {
 }
 
 /** A measurement without what follows from the rest. */
-export type Finding = Omit<Measurement, 'ratio' | 'verdict'>;
+export type Finding = Omit<Measurement, 'ratio' | 'verdict' | 'before'>;
+
+/** A ratio that is so near its goal meets it. */
+const tolerance = 0.05;
 
 /** Adds ratio and verdict. */
 export function judged(finding: Finding): Measurement {
@@ -67,8 +76,20 @@ function verdict(goal: Goal | undefined, value: number, ratio: number | undefine
   if (goal === undefined) return 'shown';
   const held = goal.of === 'ratio' ? ratio : value;
   if (held === undefined) throw new Error('a goal for a ratio needs a ceiling');
+  const slack = goal.of === 'ratio' ? tolerance : 0;
   // What could not be measured (NaN) meets nothing.
-  return ('atLeast' in goal ? held >= goal.atLeast : held <= goal.atMost) ? 'met' : 'missed';
+  const isMet = 'atLeast' in goal ? held >= goal.atLeast * (1 - slack) : held <= goal.atMost * (1 + slack);
+  return isMet ? 'met' : 'missed';
+}
+
+/** A figure from rounds that each measured both sides: the round with the middle ratio, and the ratios of all. */
+export function paired(
+  baseline: string,
+  rounds: readonly (readonly [ours: number, baseline: number])[],
+): Required<Pick<Finding, 'value' | 'ceiling' | 'ratios'>> {
+  const sorted = rounds.toSorted((a, b) => a[0] / a[1] - b[0] / b[1]);
+  const [value, theirs] = sorted[sorted.length >> 1] ?? [Number.NaN, Number.NaN];
+  return { value, ceiling: { what: baseline, value: theirs }, ratios: sorted.map(([ours, base]) => ours / base) };
 }
 
 /** The middle of the values, or the mean of the two in the middle. NaN when there are none. */

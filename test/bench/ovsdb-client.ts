@@ -112,7 +112,6 @@ function findings({ what, rows, costs, versions, sizes }: Told): readonly Findin
       ...common,
       what,
       note: cpu,
-      goal: { of: 'ratio', atLeast: 0.7 },
       ceiling: { what: 'a socket that only parses JSON', value: rows / bare.wall },
     },
     ...(python

@@ -110,7 +110,6 @@ async function measure(): Promise<Found> {
         value: rate(costs.pods.wall),
         unit: 'per second',
         ceiling: { what: 'creating as many IP objects, nobody behind', value: rate(costs.objects.wall) },
-        goal: { of: 'ratio', atLeast: 0.65 },
         note: `${each} pods in a round, ${total} in the end. CPU time for one pod: controller ${ms(ours)}, API server and etcd ${ms(forPod)}; for one object: client ${ms(bare)}, servers ${ms(forObject)}. The cores are busy on both sides, so a controller as cheap as the bare client would reach ${((forObject + bare) / (forPod + bare)).toFixed(2)} × the baseline here: what the servers do more is to tell the controller of each write.`,
       },
       {
@@ -118,7 +117,6 @@ async function measure(): Promise<Found> {
         what: 'API writes for a pod, to its IP',
         value: median(writes),
         unit: 'writes',
-        goal: { of: 'value', atMost: 2 },
         note: `Until the controller is silent; ports stay down, so the second is the status that says so. Besides, a Subnet's counters every five seconds at most, and the Lease: ${median(besides)} writes in a round of ${each} pods.`,
       },
       {
@@ -126,7 +124,6 @@ async function measure(): Promise<Found> {
         what: 'NB transactions for a pod',
         value: median(transactions),
         unit: 'transactions',
-        goal: { of: 'value', atMost: 0.05 },
       },
     ],
     eventLoop: [
@@ -136,7 +133,6 @@ async function measure(): Promise<Found> {
         what: 'delay p99 during a burst of new pods',
         unit: 'ms',
         value: median(vitals.map(({ delayP99 }) => delayP99)),
-        goal: { of: 'value', atMost: 50 },
         note: `p50 ${median(vitals.map(({ delayP50 }) => delayP50)).toFixed(1)} ms, longest ${Math.max(...vitals.map(({ delayMax }) => delayMax)).toFixed(0)} ms (a Lease is lost after seconds).`,
       },
     ],

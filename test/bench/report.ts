@@ -1,7 +1,7 @@
 // What "make bench" leaves behind: results.json with everything, results.md with the main figures, details.md with all of them, one plot for each item.
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Facts, Goal, ItemName, Measurement } from './measurement.ts';
+import { type Facts, type Goal, type ItemName, itemNames, type Measurement } from './measurement.ts';
 import { rounded } from './runner.ts';
 
 /** The results of one item in one run. */
@@ -37,35 +37,33 @@ export async function writeReport(folder: string, results: readonly ItemResult[]
   await writeFile(file, `${JSON.stringify(all, undefined, 2)}\n`);
   await writeFile(join(folder, 'results.md'), summary(all));
   await writeFile(join(folder, 'details.md'), markdown(all));
+  const measurements = headlinesOf(all).map((each) => ({ ...each, what: each.headline ?? each.what }));
+  await writeFile(join(folder, 'results.svg'), plot({ title: 'Main figures', measurements }));
   for (const each of all.filter(isDrawn)) await writeFile(join(folder, `${each.item}.svg`), plot(each));
 }
 
-/** The newer result of each item, in the order of the earlier ones, new items at the end. */
+/** The newer result of each item, in the order in which items run. Each new figure remembers the one that it replaces. */
 export function merged(before: readonly ItemResult[], news: readonly ItemResult[]): readonly ItemResult[] {
-  const byItem = new Map([...before, ...news].map((each) => [each.item, each]));
-  return [...byItem.values()];
+  return itemNames.flatMap((name) => {
+    const [old, fresh] = [before, news].map((results) => results.find(({ item }) => item === name));
+    if (fresh === undefined) return old ?? [];
+    const measurements = fresh.measurements.map((each) => {
+      const was = old?.measurements.find(
+        ({ what, ceiling }) => what === each.what && ceiling?.what === each.ceiling?.what,
+      );
+      return was === undefined ? each : { ...each, before: was.ratio ?? was.value };
+    });
+    return { ...fresh, measurements };
+  });
 }
 
 /** The goal in words. */
 export function goalText(goal: Goal | undefined): string {
   if (goal === undefined) return '';
-  const bound = 'atLeast' in goal ? `≥ ${goal.atLeast}` : `≤ ${goal.atMost}`;
-  return goal.of === 'ratio' ? `${bound} × baseline` : bound;
+  return goal.of === 'ratio' ? `${boundText(goal)} × baseline` : boundText(goal);
 }
 
-/** The figures that users ask for first. Of several sizes, the page shows the largest, which is measured last. */
-const headlines: readonly (readonly [ItemName, RegExp, string])[] = [
-  ['first-packet', /^pod bound .*p50$/, 'Pod start: until its first packet is answered, median'],
-  ['cni', /^CNI ADD, one after the other, p50$/, 'Pod start: the CNI call, median'],
-  ['pods', /^pods\/s /, 'New pods that the controller serves'],
-  ['data-path', /^one node: TCP$/, 'TCP within a node, userspace datapath'],
-  ['data-path', /^two nodes: TCP$/, 'TCP between nodes, userspace datapath'],
-  ['data-path', /^through a Service: TCP$/, 'TCP through a Service, userspace datapath'],
-  ['memory', /in place: resident memory$/, 'Memory of a controller'],
-  ['restart', /first new pod served$/, 'Restart of a controller, until it serves a new pod'],
-  ['economy', /for a NetworkPolicy$/, "ovn-northd's processor time for a new NetworkPolicy"],
-  ['economy', /for a Subnet$/, "ovn-northd's processor time for a new Subnet"],
-];
+const boundText = (goal: Goal): string => ('atLeast' in goal ? `≥ ${goal.atLeast}` : `≤ ${goal.atMost}`);
 
 /** Longer notes hold profiles and log excerpts, which stay in results.json. */
 const longestNote = 350;
@@ -76,50 +74,42 @@ const table = (head: readonly string[], rows: readonly (readonly string[])[]): s
 const baselineText = ({ ceiling, unit }: Measurement): string =>
   ceiling === undefined ? '' : `${rounded(ceiling.value)} ${unit}: ${ceiling.what}`;
 
-function headlineRows(measurements: readonly Measurement[]): readonly (readonly string[])[] {
-  return headlines.flatMap(([item, pattern, label]) => {
-    const found = measurements.findLast((each) => each.item === item && pattern.test(each.what));
-    if (found === undefined) return [];
-    const pods = /([\d,]+) pods in place/.exec(found.what)?.[1] ?? found.sizes.ECONOMY_PORTS?.toLocaleString('en');
-    const size = pods === undefined ? '' : `, beside ${pods} pods`;
-    return [[`${label}${size}`, `${rounded(found.value)} ${found.unit}`, baselineText(found), `\`${item}\``]];
-  });
-}
+/** The lowest and the highest ratio of the rounds. */
+const spreadText = ({ ratios = [] }: Measurement): string =>
+  ratios.length < 2 ? '' : `${rounded(Math.min(...ratios))} to ${rounded(Math.max(...ratios))}`;
 
-/** The items whose plots the first page shows. */
-const charted: readonly ItemName[] = ['first-packet', 'data-path', 'restart'];
+const verdictText = ({ verdict }: Measurement): string => ({ met: 'met', missed: '**missed**', shown: '' })[verdict];
 
-/** The first page: the main figures, in which areas goals are missed, and a few plots. */
+const headlinesOf = (results: readonly ItemResult[]): readonly Measurement[] =>
+  results.flatMap(({ measurements }) => measurements).filter(({ headline }) => headline !== undefined);
+
+/** The first page: the main figures, and how to read them. */
 export function summary(results: readonly ItemResult[]): string {
-  const measured = results.filter(({ item }) => item !== 'profile');
-  const number = ({ measurements }: ItemResult, verdict: string) =>
-    measurements.filter((each) => each.verdict === verdict).length;
-  const goals = measured.map((each) => {
-    const [met, missed] = [number(each, 'met'), number(each, 'missed')];
-    const verdict = met + missed === 0 ? 'no goals' : `${met} of ${met + missed}`;
-    return [
-      `[${each.title}](details.md#${anchor(each.title)})`,
-      each.failure ? `${verdict}; not measured to its end` : verdict,
-      `\`${each.item}\``,
-    ];
-  });
-  const machines = [...new Set(measured.map(({ machine }) => factsText(machine)))];
+  const rows = results.flatMap((result) =>
+    headlinesOf([result]).map((each) => [
+      `[${each.headline}](details.md#${anchor(result.title)})`,
+      `${rounded(each.value)} ${each.unit}`,
+      baselineText(each),
+      `**${rounded(each.ratio ?? Number.NaN)}**`,
+      spreadText(each),
+      each.goal === undefined ? '' : `${boundText(each.goal)}: ${verdictText(each)}`,
+    ]),
+  );
+  const machines = [...new Set(results.map(({ machine }) => factsText(machine)))];
+  const broken = results.filter(({ failure }) => failure !== undefined).map(({ item }) => `\`${item}\``);
   return `${[
     '# Benchmarks',
-    `What \`make bench\` measured last, on this machine: ${machines.join('; and ')}. A baseline is the same work with less or none of Subnetes, ` +
-      'measured in the same run. [details.md](details.md) has every figure with its date, commit and sizes. Made by test/bench; do not edit.',
-    table(
-      ['what', 'measured', 'baseline', '`make bench ONLY=`'],
-      headlineRows(results.flatMap((each) => each.measurements)),
-    ),
-    '## Goals',
-    'The project sets itself goals for many figures. [The missed ones](details.md#goals) are listed with their values.',
-    table(['area', 'goals met', '`make bench ONLY=`'], goals),
-    '## Compared with the baselines',
-    'Each bar is a figure divided by its baseline. Green met its goal, red missed it, and grey has none.',
-    ...measured
-      .filter((each) => charted.includes(each.item) && isDrawn(each))
-      .map(({ title, item }) => `![${title}](${item}.svg)`),
+    table(['what', 'measured', 'baseline', 'ratio', 'spread', 'goal'], rows),
+    ...(broken.length === 0 ? [] : [`**Not measured to their end:** ${broken.join(', ')}.`]),
+    '![Each figure divided by its baseline](results.svg)',
+    '## How to read this',
+    [
+      '- `make bench` measures each figure and its baseline in the same run. Compare the ratios: the other numbers depend on the machine.',
+      "- The spread is the lowest and the highest ratio of that run's rounds. A ratio within 5 % of its goal meets it.",
+      '- [Large clusters](../scale.md) explains the missed goals, and how far figures from a guest carry over to hardware.',
+      '- [details.md](details.md) has all figures with their dates, commits and sizes, each beside that of the run before.',
+    ].join('\n'),
+    `Measured on: ${machines.join('; and ')}. Made by test/bench; do not edit.`,
   ].join('\n\n')}\n`;
 }
 
@@ -144,6 +134,7 @@ export function markdown(results: readonly ItemResult[]): string {
   return `${[
     '# All figures of `make bench`',
     '[results.md](results.md) has the main figures. Numbers depend on the machine, which each section names. ' +
+      'The column "before" has the ratio of the run before, or its value where there is no baseline. ' +
       '[results.json](results.json) also has profiles and the longer notes. Made by test/bench; do not edit.',
     '## Goals',
     `${goals.length - missed.length} of ${goals.length} goals are met.${missed.length === 0 ? '' : ' Missed:'}`,
@@ -168,27 +159,25 @@ function section(result: ItemResult): string {
     busyCores > quietCores
       ? ` **Beside other load:** ${busyCores.toFixed(1)} cores were busy before it began.`
       : ` ${busyCores.toFixed(1)} cores were busy before it began.`;
-  const rows = measurements.map(
-    (each) =>
-      `| ${[
-        each.what,
-        `${rounded(each.value)} ${each.unit}`,
-        baselineText(each),
-        each.ratio === undefined ? '' : rounded(each.ratio),
-        goalText(each.goal),
-        each.verdict === 'shown' ? '' : each.verdict === 'met' ? 'met' : '**missed**',
-      ].join(' | ')} |`,
-  );
+  const rows = measurements.map((each) => [
+    each.what,
+    `${rounded(each.value)} ${each.unit}`,
+    baselineText(each),
+    each.ratio === undefined ? '' : rounded(each.ratio),
+    spreadText(each),
+    each.before === undefined ? '' : rounded(each.before),
+    each.goal === undefined ? '' : `${goalText(each.goal)}: ${verdictText(each)}`,
+  ]);
   const notes = measurements.flatMap(({ what, note }) => (note === undefined ? [] : [`- ${what}: ${shortNote(note)}`]));
   return [
     `## ${title}`,
-    `${at.slice(0, 16)}Z, commit ${commit}, ${Math.round(seconds)} s; ${factsText(machine)}.${load}`,
+    `\`make bench ONLY=${item}\`, ${at.slice(0, 16)}Z, commit ${commit}, ${Math.round(seconds)} s; ${factsText(machine)}.${load}`,
     ...(failure === undefined ? [] : [`**Not measured to its end:** ${failure}`]),
     ...(rows.length === 0
       ? []
       : [
           `Sizes: ${factsText(sizes)}. Programs: ${factsText(versions)}.`,
-          ['| what | measured | baseline | ratio | goal | verdict |', '|---|---|---|---|---|---|', ...rows].join('\n'),
+          table(['what', 'measured', 'baseline', 'ratio', 'spread', 'before', 'goal'], rows),
         ]),
     ...(notes.length === 0 ? [] : [notes.join('\n')]),
     ...(isDrawn(result) ? [`![${title}](${item}.svg)`] : []),
@@ -201,7 +190,7 @@ const isDrawn = ({ measurements }: ItemResult): boolean => measurements.some(({ 
 const bar = { height: 18, gap: 10, left: 430, width: 380, text: 12 } as const;
 
 /** Bars of the ratios to the ceilings (its line at 1). */
-export function plot({ title, measurements }: ItemResult): string {
+export function plot({ title, measurements }: Pick<ItemResult, 'title' | 'measurements'>): string {
   const drawn = measurements.flatMap((each) =>
     each.ratio === undefined || !Number.isFinite(each.ratio) ? [] : [{ ...each, ratio: each.ratio }],
   );
