@@ -41,6 +41,10 @@ spec:
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
+        - name: Range
+          type: string
+          jsonPath: .status.hybridOverlay.cidr
+          priority: 1
         - name: Datapath
           type: string
           jsonPath: .status.datapath
@@ -299,6 +303,31 @@ spec:
                       type: string
                       description: Why the node cannot encrypt, or what failed.
                       maxLength: 1024
+                hybridOverlay:
+                  type: object
+                  description: The node's VXLAN device of the hybrid overlay, once it works.
+                  properties:
+                    address:
+                      type: string
+                      description: The address from which it sends.
+                      maxLength: 15
+                    mac:
+                      type: string
+                      description: Its MAC address.
+                      maxLength: 17
+                    cidr:
+                      type: string
+                      description: The node's range.
+                      maxLength: 18
+                    vni:
+                      type: integer
+                      description: The VXLAN network identifier.
+                      minimum: 1
+                  required:
+                    - address
+                    - mac
+                    - cidr
+                    - vni
                 awaitsTunnels:
                   type: boolean
                   description: True while the node waits for the NetworkConfig and has never had tunnels, so that encryption can begin in Enforced.

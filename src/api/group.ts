@@ -46,3 +46,9 @@ export const defaultName = 'default';
 
 /** The label of the Nodes that run a BGP speaker. The controller writes it. */
 export const speakerLabel = `${group}/bgp-speaker`;
+
+/** The label of Linux nodes that another network plugin serves, whatever its value. Nothing of Subnetes runs there. */
+export const foreignLabel = `${group}/foreign`;
+
+/** The label by which a kubelet names its operating system. A node on which it is not `linux` is foreign, too. */
+export const osLabel = 'kubernetes.io/os';

@@ -18,6 +18,10 @@ export interface NetworkConfigSpecProps {
    */
   readonly encryption?: 'Enabled' | 'Disabled';
   /**
+   * Plain VXLAN to nodes that run no OVN, such as Windows nodes, and to other endpoints; absent means none.
+   */
+  readonly hybridOverlay?: HybridOverlayProps;
+  /**
    * The MTU of the network between the nodes, tunnel headers included; absent means it is found on the nodes.
    */
   readonly mtu?: number;
@@ -69,6 +73,58 @@ export interface NetworkConfigSpecProps {
    * Where the OVN databases are; absent means the controller's and agents' own settings.
    */
   readonly database?: NetworkConfigDatabaseProps;
+}
+
+/**
+ * Plain VXLAN to nodes that run no OVN, such as Windows nodes, and to other endpoints; absent means none.
+ */
+export interface HybridOverlayProps {
+  /**
+   * The program that runs on the foreign nodes, whose annotations the controller reads and writes; absent means only endpoints.
+   */
+  readonly agent?: 'Flannel' | 'OVNKubernetes';
+  /**
+   * The Subnet that contains the podCIDRs of all nodes. Default: "default".
+   */
+  readonly subnet?: string;
+  /**
+   * The VXLAN network identifier; absent means 4096, or 4097 with the agent OVNKubernetes.
+   */
+  readonly vni?: number;
+  /**
+   * The UDP port of VXLAN. Default: 4789.
+   */
+  readonly port?: number;
+  /**
+   * VXLAN endpoints without a Node, such as hardware VTEPs.
+   */
+  readonly endpoints?: readonly HybridOverlayEndpointProps[];
+  /**
+   * Allowed: the hybrid overlay, which is never encrypted, may be used together with encryption; absent means Denied.
+   */
+  readonly clearTraffic?: 'Allowed' | 'Denied';
+}
+
+/**
+ * One VXLAN endpoint.
+ */
+export interface HybridOverlayEndpointProps {
+  /**
+   * The name of the endpoint in messages.
+   */
+  readonly name: string;
+  /**
+   * The IPv4 address to which nodes send VXLAN, and from which they accept it.
+   */
+  readonly address: string;
+  /**
+   * The MAC address of the endpoint's router in the VNI.
+   */
+  readonly mac: string;
+  /**
+   * The IPv4 ranges behind the endpoint, inside the shared Subnet.
+   */
+  readonly cidrs: readonly string[];
 }
 
 /**

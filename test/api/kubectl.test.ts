@@ -175,7 +175,7 @@ describe('kubectl', function () {
     assert.match((await get('vnode'))[0] ?? '', /^NAME +TUNNEL +PORTS +OVS +OVN +READY +REASON +AGE$/);
     assert.match(
       (await get('vconf'))[0] ?? '',
-      /^NAME +ENCAPSULATION +MTU +ENCRYPTION +PAIRS +SCHEMA +READY +REASON +AGE$/,
+      /^NAME +ENCAPSULATION +MTU +ENCRYPTION +PAIRS +HYBRID +SCHEMA +READY +REASON +AGE$/,
     );
   });
 

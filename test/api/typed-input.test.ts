@@ -312,6 +312,14 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
     {
       encapsulation: 'Geneve',
       encryption: 'Enabled',
+      hybridOverlay: {
+        agent: 'Flannel',
+        subnet: 'default',
+        vni: 4096,
+        port: 4789,
+        endpoints: [{ name: 'rack-1', address: '192.0.2.9', mac: '0a:00:00:00:00:50', cidrs: ['10.244.200.0/24'] }],
+        clearTraffic: 'Allowed',
+      },
       mtu: 1500,
       podCidrs: ['10.244.0.0/16'],
       joinCidrs: ['100.64.0.0/16'],

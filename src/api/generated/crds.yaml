@@ -6658,6 +6658,10 @@ spec:
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
+        - name: Range
+          type: string
+          jsonPath: .status.hybridOverlay.cidr
+          priority: 1
         - name: Datapath
           type: string
           jsonPath: .status.datapath
@@ -6916,6 +6920,31 @@ spec:
                       type: string
                       description: Why the node cannot encrypt, or what failed.
                       maxLength: 1024
+                hybridOverlay:
+                  type: object
+                  description: The node's VXLAN device of the hybrid overlay, once it works.
+                  properties:
+                    address:
+                      type: string
+                      description: The address from which it sends.
+                      maxLength: 15
+                    mac:
+                      type: string
+                      description: Its MAC address.
+                      maxLength: 17
+                    cidr:
+                      type: string
+                      description: The node's range.
+                      maxLength: 18
+                    vni:
+                      type: integer
+                      description: The VXLAN network identifier.
+                      minimum: 1
+                  required:
+                    - address
+                    - mac
+                    - cidr
+                    - vni
                 awaitsTunnels:
                   type: boolean
                   description: True while the node waits for the NetworkConfig and has never had tunnels, so that encryption can begin in Enforced.
@@ -7726,6 +7755,9 @@ spec:
         - name: Pairs
           type: string
           jsonPath: .status.encryption.pairs
+        - name: Hybrid
+          type: string
+          jsonPath: .status.hybridOverlay.connected
         - name: Schema
           type: string
           jsonPath: .status.databaseSchema
@@ -7794,6 +7826,129 @@ spec:
                   enum:
                     - Enabled
                     - Disabled
+                hybridOverlay:
+                  type: object
+                  description: Plain VXLAN to nodes that run no OVN, such as Windows nodes, and to other endpoints; absent means none.
+                  properties:
+                    agent:
+                      type: string
+                      description: The program that runs on the foreign nodes, whose annotations the controller reads and writes; absent means only endpoints.
+                      enum:
+                        - Flannel
+                        - OVNKubernetes
+                    subnet:
+                      type: string
+                      description: The Subnet that contains the podCIDRs of all nodes.
+                      default: default
+                      maxLength: 63
+                      x-kubernetes-validations:
+                        - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                          message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                          messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                    vni:
+                      type: integer
+                      description: The VXLAN network identifier; absent means 4096, or 4097 with the agent OVNKubernetes.
+                      minimum: 1
+                      maximum: 16777215
+                    port:
+                      type: integer
+                      description: The UDP port of VXLAN.
+                      default: 4789
+                      minimum: 1
+                      maximum: 65535
+                    endpoints:
+                      type: array
+                      description: VXLAN endpoints without a Node, such as hardware VTEPs.
+                      minItems: 1
+                      maxItems: 64
+                      items:
+                        type: object
+                        description: One VXLAN endpoint.
+                        properties:
+                          name:
+                            type: string
+                            description: The name of the endpoint in messages.
+                            maxLength: 63
+                            x-kubernetes-validations:
+                              - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                                message: "is not a name: write lower-case letters, digits and dashes, for example backup-1"
+                                messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
+                          address:
+                            type: string
+                            description: The IPv4 address to which nodes send VXLAN, and from which they accept it.
+                            maxLength: 64
+                            x-kubernetes-validations:
+                              - rule: isIP(self)
+                                message: "is not an IP address: write one address, for example 10.1.0.10 or fd00:10:1::10"
+                                messageExpression: "self.matches(r'[\\s,;]') ? \"has a blank, a comma or a semicolon: write one address without blanks, for example 10.1.0.10; in a list, write each address as an entry of its own\" : self.contains('/') ? \"has a prefix length: write the address alone, for example 10.1.0.10 instead of 10.1.0.10/24\" : !self.contains(':') && self.matches('(^|[./-])0[0-9]') ? \"has a number with a leading zero: write it without, for example 10.1.0.5 instead of 10.1.0.05\" : self.contains('%') ? \"has a zone: write the address alone, for example fe80::1 instead of fe80::1%eth0\" : \"is not an IP address: write one address, for example 10.1.0.10 or fd00:10:1::10\""
+                              - rule: "!isIP(self) || ip.isCanonical(self)"
+                                message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::10 instead of FD00:10:1:0::0010"
+                              - rule: "!isIP(self) || ip(self).isGlobalUnicast()"
+                                message: "is a loopback, link-local, multicast, broadcast or unspecified address: write a unicast address, for example 10.1.0.10 or fd00:10:1::10"
+                          mac:
+                            type: string
+                            description: The MAC address of the endpoint's router in the VNI.
+                            maxLength: 32
+                            x-kubernetes-validations:
+                              - rule: self.matches('^[0-9a-f]{2}(:[0-9a-f]{2}){5}$')
+                                message: "is not a MAC address: write six pairs of hexadecimal digits in lower case with colons between them, for example 0a:00:00:00:00:50"
+                                messageExpression: "self.matches('^[0-9A-Fa-f]{2}([:-][0-9A-Fa-f]{2}){5}$') ? 'is not in the usual form: write ' + self.lowerAscii().replace('-', ':') : \"is not a MAC address: write six pairs of hexadecimal digits in lower case with colons between them, for example 0a:00:00:00:00:50\""
+                              - rule: "!self.matches('^[0-9a-f][13579bdf](:[0-9a-f]{2}){5}$') && self != '00:00:00:00:00:00'"
+                                message: "is a group address or zero: write a unicast MAC address, whose second digit is even, for example 0a:00:00:00:00:50"
+                          cidrs:
+                            type: array
+                            description: The IPv4 ranges behind the endpoint, inside the shared Subnet.
+                            minItems: 1
+                            maxItems: 16
+                            items:
+                              type: string
+                              description: An IPv4 or IPv6 network in canonical form, for example 10.1.0.0/24 or fd00:10:1::/64.
+                              maxLength: 64
+                              x-kubernetes-validations:
+                                - rule: isCIDR(self)
+                                  message: "is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64"
+                                  messageExpression: "self.matches(r'[\\s,;]') ? \"has a blank, a comma or a semicolon: write one network without blanks, for example 10.1.0.0/24; in a list, write each network as an entry of its own\" : isIP(self) ? \"has no prefix length: write a network, for example 10.1.0.0/24; a single address is 10.1.0.5/32 or fd00:10:1::5/128\" : !self.contains(':') && self.matches('(^|[./-])0[0-9]') ? \"has a number with a leading zero: write it without, for example 10.1.0.0/24 instead of 010.1.0.0/24\" : self.matches('/[0-9]+[.]') ? \"has a netmask: write the prefix length instead, for example /24 instead of /255.255.255.0\" : \"is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64\""
+                                - rule: "!isCIDR(self) || cidr(self) == cidr(self).masked()"
+                                  message: "has host bits set: write the network itself, for example 10.1.0.0/24 instead of 10.1.0.5/24"
+                                - rule: "!isCIDR(self) || string(cidr(self)) == self"
+                                  message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
+                            x-kubernetes-list-type: atomic
+                        required:
+                          - name
+                          - address
+                          - mac
+                          - cidrs
+                        x-kubernetes-validations:
+                          - rule: "!self.address.contains(':')"
+                            fieldPath: .address
+                            message: "is an IPv6 address, and the hybrid overlay has only IPv4: write an IPv4 address"
+                          - rule: self.cidrs.all(c, !c.contains(':'))
+                            fieldPath: .cidrs
+                            message: "has an IPv6 range, and the hybrid overlay has only IPv4: remove that range"
+                      x-kubernetes-list-type: map
+                      x-kubernetes-list-map-keys:
+                        - name
+                      x-kubernetes-validations:
+                        - rule: self.all(a, self.exists_one(b, b.address == a.address))
+                          message: "has one address twice: write one entry with all ranges of that endpoint"
+                    clearTraffic:
+                      type: string
+                      description: "Allowed: the hybrid overlay, which is never encrypted, may be used together with encryption; absent means Denied."
+                      enum:
+                        - Allowed
+                        - Denied
+                  x-kubernetes-validations:
+                    - rule: has(self.agent) || has(self.endpoints)
+                      message: "connects nothing: add agent (Flannel or OVNKubernetes) or endpoints"
+                    - rule: "!has(self.vni) || !has(self.agent) || self.agent != 'OVNKubernetes'"
+                      fieldPath: .vni
+                      message: "is always 4097 with the agent OVNKubernetes: remove vni"
+                    - rule: "!(self.port in [6081, 4790, 14789, 51880, 51881])"
+                      fieldPath: .port
+                      message: "is a port of Geneve, mirrors, EVPN or encryption: write another one, for example 4789 or 8472"
+                    - rule: self.subnet == oldSelf.subnet
+                      fieldPath: .subnet
+                      message: "can't be changed, because pods have addresses from the nodes' ranges in it: remove hybridOverlay, and add it again"
                 mtu:
                   type: integer
                   description: The MTU of the network between the nodes, tunnel headers included; absent means it is found on the nodes.
@@ -8152,6 +8307,12 @@ spec:
                 - rule: "!has(self.podCidrs) || !has(self.serviceCidrs) || !(self.podCidrs + self.serviceCidrs).all(c, isCIDR(c)) || self.podCidrs.all(a, self.serviceCidrs.all(b, !cidr(a).containsCIDR(b) && !cidr(b).containsCIDR(a)))"
                   fieldPath: .podCidrs
                   message: "overlaps serviceCidrs: choose ranges that have no address in common"
+                - rule: "!has(self.hybridOverlay) || self.hybridOverlay.port != 4789 || self.encapsulation != 'VXLAN'"
+                  fieldPath: .hybridOverlay
+                  message: "needs UDP port 4789, and so does encapsulation VXLAN: write encapsulation: Geneve, or another hybridOverlay.port"
+                - rule: "!has(self.hybridOverlay) || !has(self.encryption) || self.encryption != 'Enabled' || (has(self.hybridOverlay.clearTraffic) && self.hybridOverlay.clearTraffic == 'Allowed')"
+                  fieldPath: .hybridOverlay
+                  message: "is never encrypted, and encryption is Enabled: add hybridOverlay.clearTraffic: Allowed to accept clear traffic with foreign nodes, or remove one of the two"
                 - rule: "!has(self.serviceCidrs) || !(self.serviceCidrs + self.joinCidrs).all(c, isCIDR(c)) || self.serviceCidrs.all(a, self.joinCidrs.all(b, !cidr(a).containsCIDR(b) && !cidr(b).containsCIDR(a)))"
                   fieldPath: .serviceCidrs
                   message: "overlaps joinCidrs: choose ranges that have no address in common"
@@ -8297,6 +8458,104 @@ spec:
                     - revision
                     - generations
                     - rotatedAt
+                hybridOverlay:
+                  type: object
+                  description: The hybrid overlay as it is in effect, which agents follow; absent while there is none.
+                  properties:
+                    subnet:
+                      type: string
+                      description: The shared Subnet.
+                      maxLength: 63
+                    vni:
+                      type: integer
+                      description: The VXLAN network identifier.
+                      minimum: 1
+                    port:
+                      type: integer
+                      description: The UDP port.
+                      minimum: 1
+                    connected:
+                      type: string
+                      description: How many foreign nodes and endpoints are connected, of how many.
+                      maxLength: 32
+                    peers:
+                      type: array
+                      description: The connected foreign nodes and endpoints.
+                      maxItems: 1000
+                      items:
+                        type: object
+                        description: One foreign node or endpoint.
+                        properties:
+                          name:
+                            type: string
+                            description: The name of the Node, or endpoint/ and the name of the endpoint.
+                            maxLength: 253
+                          address:
+                            type: string
+                            description: Its address.
+                            maxLength: 15
+                          mac:
+                            type: string
+                            description: The MAC address of its router.
+                            maxLength: 17
+                          cidrs:
+                            type: array
+                            description: Its ranges.
+                            maxItems: 16
+                            items:
+                              type: string
+                              maxLength: 18
+                            x-kubernetes-list-type: atomic
+                        required:
+                          - name
+                          - address
+                          - mac
+                          - cidrs
+                      x-kubernetes-list-type: atomic
+                    nodeCidrs:
+                      type: array
+                      description: The podCIDRs of the nodes with Subnetes, joined where they are adjacent.
+                      maxItems: 5000
+                      items:
+                        type: string
+                        maxLength: 18
+                      x-kubernetes-list-type: atomic
+                    omitted:
+                      type: array
+                      description: The first nodes and endpoints that are left out.
+                      maxItems: 32
+                      items:
+                        type: object
+                        description: One node or endpoint.
+                        properties:
+                          name:
+                            type: string
+                            description: Its name, as in peers.
+                            maxLength: 253
+                          reason:
+                            type: string
+                            description: Why it is left out.
+                            enum:
+                              - NoPodCIDR
+                              - NotAnnounced
+                              - RangeInUse
+                              - Overlap
+                              - TooManyPeers
+                          message:
+                            type: string
+                            description: The cause and the cure.
+                            maxLength: 1024
+                        required:
+                          - name
+                          - reason
+                          - message
+                      x-kubernetes-list-type: atomic
+                  required:
+                    - subnet
+                    - vni
+                    - port
+                    - peers
+                    - nodeCidrs
                 defaultsCreated:
                   type: boolean
                   description: Whether the controller has created the Vpc and the Subnet named default, which it does once.

@@ -285,6 +285,7 @@ export const specDefaults: { readonly [K in KindName]: DefaultsTree } = {
     },
     fields: {
       encapsulation: { value: 'Geneve' },
+      hybridOverlay: { fields: { subnet: { value: 'default' }, port: { value: 4789 } } },
       podCidrs: { value: ['10.244.0.0/16', 'fd00:10:244::/64'] },
       joinCidrs: { value: ['100.64.0.0/16', 'fd00:100:64::/112'] },
       quarantineSeconds: { value: 30 },
@@ -337,7 +338,7 @@ export const specFields: { readonly [K in KindName]: string } = {
   NodeKey: 'address generation keys publicKey',
   NodeFlows: 'intervalMilliseconds',
   NetworkConfig:
-    'bfd clusterServices collectors connectionsPerPod database dns encapsulation encryption flowHistoryMinutes joinCidrs key matchExpressions matchLabels minRxMilliseconds minTxMilliseconds mirroring mtu multiplier name namespace namespaceSelector nodeInterfaces nodeLocalCidrs northbound operator podCidrs quarantineSeconds retentionSeconds service serviceCidrs southbound tlsSecret values',
+    'address agent bfd cidrs clearTraffic clusterServices collectors connectionsPerPod database dns encapsulation encryption endpoints flowHistoryMinutes hybridOverlay joinCidrs key mac matchExpressions matchLabels minRxMilliseconds minTxMilliseconds mirroring mtu multiplier name namespace namespaceSelector nodeInterfaces nodeLocalCidrs northbound operator podCidrs port quarantineSeconds retentionSeconds service serviceCidrs southbound subnet tlsSecret values vni',
   Inspection:
     'flows follow from kind name namespace object packet pod port protocol selector sinceSeconds to verdict vpc',
 };

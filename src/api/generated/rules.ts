@@ -1193,9 +1193,65 @@ const tree119: RuleTree = {
 const tree120: RuleTree = { nullHint: true, fields: { localASN: tree105 } };
 const tree121: RuleTree = { fields: { tunnel: tree117, providerNetworks: tree119, bgp: tree120 } };
 const tree122: RuleTree = { fields: { names: tree43, expired: tree43 } };
-const tree123: RuleTree = { fields: { service: tree18 } };
-const tree124: RuleTree = { fields: { collectors: tree12, namespaceSelector: tree37 } };
+const tree123: RuleTree = {
+  rules: [
+    {
+      rule: "!self.address.contains(':')",
+      fieldPath: '.address',
+      message: 'is an IPv6 address, and the hybrid overlay has only IPv4: write an IPv4 address',
+    },
+    {
+      rule: "self.cidrs.all(c, !c.contains(':'))",
+      fieldPath: '.cidrs',
+      message: 'has an IPv6 range, and the hybrid overlay has only IPv4: remove that range',
+    },
+  ],
+  fields: { name: tree5, address: tree24, mac: tree62, cidrs: tree12 },
+};
+const tree124: RuleTree = {
+  rules: [
+    {
+      rule: 'self.all(a, self.exists_one(b, b.address == a.address))',
+      message: 'has one address twice: write one entry with all ranges of that endpoint',
+    },
+    {
+      rule: 'self.all(a, self.exists_one(b, b.name == a.name))',
+      message: 'holds two entries with the same name: give each its own',
+    },
+  ],
+  items: tree123,
+};
 const tree125: RuleTree = {
+  rules: [
+    {
+      rule: 'has(self.agent) || has(self.endpoints)',
+      message: 'connects nothing: add agent (Flannel or OVNKubernetes) or endpoints',
+    },
+    {
+      rule: "!has(self.vni) || !has(self.agent) || self.agent != 'OVNKubernetes'",
+      fieldPath: '.vni',
+      message: 'is always 4097 with the agent OVNKubernetes: remove vni',
+    },
+    {
+      rule: '!(self.port in [6081, 4790, 14789, 51880, 51881])',
+      fieldPath: '.port',
+      message: 'is a port of Geneve, mirrors, EVPN or encryption: write another one, for example 4789 or 8472',
+    },
+  ],
+  changes: [
+    {
+      rule: 'self.subnet == oldSelf.subnet',
+      fieldPath: '.subnet',
+      message:
+        "can't be changed, because pods have addresses from the nodes' ranges in it: remove hybridOverlay, and add it again",
+    },
+  ],
+  nullHint: true,
+  fields: { subnet: tree17, endpoints: tree124 },
+};
+const tree126: RuleTree = { fields: { service: tree18 } };
+const tree127: RuleTree = { fields: { collectors: tree12, namespaceSelector: tree37 } };
+const tree128: RuleTree = {
   rules: [
     {
       rule: "self.matches('^(ssl|tcp):([A-Za-z0-9._-]+|\\\\[[0-9a-fA-F:.]+\\\\]):[0-9]{1,5}$') || self.matches('^unix:/[^ ]+$')",
@@ -1210,9 +1266,9 @@ const tree125: RuleTree = {
     },
   ],
 };
-const tree126: RuleTree = { items: tree125 };
-const tree127: RuleTree = { nullHint: true, fields: { northbound: tree126, southbound: tree126, tlsSecret: tree63 } };
-const tree128: RuleTree = {
+const tree129: RuleTree = { items: tree128 };
+const tree130: RuleTree = { nullHint: true, fields: { northbound: tree129, southbound: tree129, tlsSecret: tree63 } };
+const tree131: RuleTree = {
   rules: [
     {
       rule: '!has(self.podCidrs) || !(self.podCidrs + self.joinCidrs).all(c, isCIDR(c)) || self.podCidrs.all(a, self.joinCidrs.all(b, !cidr(a).containsCIDR(b) && !cidr(b).containsCIDR(a)))',
@@ -1225,23 +1281,36 @@ const tree128: RuleTree = {
       message: 'overlaps serviceCidrs: choose ranges that have no address in common',
     },
     {
+      rule: "!has(self.hybridOverlay) || self.hybridOverlay.port != 4789 || self.encapsulation != 'VXLAN'",
+      fieldPath: '.hybridOverlay',
+      message:
+        'needs UDP port 4789, and so does encapsulation VXLAN: write encapsulation: Geneve, or another hybridOverlay.port',
+    },
+    {
+      rule: "!has(self.hybridOverlay) || !has(self.encryption) || self.encryption != 'Enabled' || (has(self.hybridOverlay.clearTraffic) && self.hybridOverlay.clearTraffic == 'Allowed')",
+      fieldPath: '.hybridOverlay',
+      message:
+        'is never encrypted, and encryption is Enabled: add hybridOverlay.clearTraffic: Allowed to accept clear traffic with foreign nodes, or remove one of the two',
+    },
+    {
       rule: '!has(self.serviceCidrs) || !(self.serviceCidrs + self.joinCidrs).all(c, isCIDR(c)) || self.serviceCidrs.all(a, self.joinCidrs.all(b, !cidr(a).containsCIDR(b) && !cidr(b).containsCIDR(a)))',
       fieldPath: '.serviceCidrs',
       message: 'overlaps joinCidrs: choose ranges that have no address in common',
     },
   ],
   fields: {
+    hybridOverlay: tree125,
     podCidrs: tree2,
     joinCidrs: tree2,
     nodeLocalCidrs: tree12,
     serviceCidrs: tree2,
     clusterServices: tree19,
-    dns: tree123,
-    mirroring: tree124,
-    database: tree127,
+    dns: tree126,
+    mirroring: tree127,
+    database: tree130,
   },
 };
-const tree129: RuleTree = {
+const tree132: RuleTree = {
   rules: [
     { rule: 'has(self.pod) != has(self.from)', message: 'write exactly one of pod and from' },
     {
@@ -1252,13 +1321,13 @@ const tree129: RuleTree = {
   nullHint: true,
   fields: { pod: tree63, namespace: tree17, from: tree24, to: tree24 },
 };
-const tree130: RuleTree = {
+const tree133: RuleTree = {
   rules: [{ rule: 'has(self.sinceSeconds) || has(self.follow)', message: 'write follow: true, sinceSeconds, or both' }],
   nullHint: true,
   fields: { follow: tree9, namespace: tree17, pod: tree63, vpc: tree17 },
 };
-const tree131: RuleTree = { nullHint: true, fields: { namespace: tree17, name: tree63 } };
-const tree132: RuleTree = {
+const tree134: RuleTree = { nullHint: true, fields: { namespace: tree17, name: tree63 } };
+const tree135: RuleTree = {
   rules: [
     {
       rule: 'has(self.flows) ? !has(self.packet) && !has(self.object) : has(self.packet) != has(self.object)',
@@ -1266,7 +1335,7 @@ const tree132: RuleTree = {
     },
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another Inspection" }],
-  fields: { packet: tree129, flows: tree130, object: tree131 },
+  fields: { packet: tree132, flows: tree133, object: tree134 },
 };
 
 /** The CEL rules of each kind, at the place in the object where they are evaluated. */
@@ -1382,7 +1451,7 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
         message: 'the name of the only NetworkConfig is default: write metadata.name: default',
       },
     ],
-    fields: { spec: tree128 },
+    fields: { spec: tree131 },
   },
-  Inspection: { fields: { spec: tree132 } },
+  Inspection: { fields: { spec: tree135 } },
 };

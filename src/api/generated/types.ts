@@ -2148,6 +2148,10 @@ export interface NodeNetworkStatus {
    */
   readonly encryption?: NodeNetworkEncryption;
   /**
+   * The node's VXLAN device of the hybrid overlay, once it works.
+   */
+  readonly hybridOverlay?: NodeNetworkHybridOverlay;
+  /**
    * True while the node waits for the NetworkConfig and has never had tunnels, so that encryption can begin in Enforced.
    */
   readonly awaitsTunnels?: boolean;
@@ -2277,6 +2281,28 @@ export interface NodeNetworkKey {
    * The public key of WireGuard, in Base64.
    */
   readonly publicKey: string;
+}
+
+/**
+ * The node's VXLAN device of the hybrid overlay, once it works.
+ */
+export interface NodeNetworkHybridOverlay {
+  /**
+   * The address from which it sends.
+   */
+  readonly address: string;
+  /**
+   * Its MAC address.
+   */
+  readonly mac: string;
+  /**
+   * The node's range.
+   */
+  readonly cidr: string;
+  /**
+   * The VXLAN network identifier.
+   */
+  readonly vni: number;
 }
 
 /**
@@ -2633,6 +2659,10 @@ export interface NetworkConfigSpec {
    */
   readonly encryption?: 'Enabled' | 'Disabled';
   /**
+   * Plain VXLAN to nodes that run no OVN, such as Windows nodes, and to other endpoints; absent means none.
+   */
+  readonly hybridOverlay?: HybridOverlay;
+  /**
    * The MTU of the network between the nodes, tunnel headers included; absent means it is found on the nodes.
    */
   readonly mtu?: number;
@@ -2684,6 +2714,58 @@ export interface NetworkConfigSpec {
    * Where the OVN databases are; absent means the controller's and agents' own settings.
    */
   readonly database?: NetworkConfigDatabase;
+}
+
+/**
+ * Plain VXLAN to nodes that run no OVN, such as Windows nodes, and to other endpoints; absent means none.
+ */
+export interface HybridOverlay {
+  /**
+   * The program that runs on the foreign nodes, whose annotations the controller reads and writes; absent means only endpoints.
+   */
+  readonly agent?: 'Flannel' | 'OVNKubernetes';
+  /**
+   * The Subnet that contains the podCIDRs of all nodes. Default: "default".
+   */
+  readonly subnet: string;
+  /**
+   * The VXLAN network identifier; absent means 4096, or 4097 with the agent OVNKubernetes.
+   */
+  readonly vni?: number;
+  /**
+   * The UDP port of VXLAN. Default: 4789.
+   */
+  readonly port: number;
+  /**
+   * VXLAN endpoints without a Node, such as hardware VTEPs.
+   */
+  readonly endpoints?: readonly HybridOverlayEndpoint[];
+  /**
+   * Allowed: the hybrid overlay, which is never encrypted, may be used together with encryption; absent means Denied.
+   */
+  readonly clearTraffic?: 'Allowed' | 'Denied';
+}
+
+/**
+ * One VXLAN endpoint.
+ */
+export interface HybridOverlayEndpoint {
+  /**
+   * The name of the endpoint in messages.
+   */
+  readonly name: string;
+  /**
+   * The IPv4 address to which nodes send VXLAN, and from which they accept it.
+   */
+  readonly address: string;
+  /**
+   * The MAC address of the endpoint's router in the VNI.
+   */
+  readonly mac: string;
+  /**
+   * The IPv4 ranges behind the endpoint, inside the shared Subnet.
+   */
+  readonly cidrs: readonly string[];
 }
 
 /**
@@ -2775,6 +2857,10 @@ export interface NetworkConfigStatus {
    */
   readonly encryption?: NetworkConfigEncryption;
   /**
+   * The hybrid overlay as it is in effect, which agents follow; absent while there is none.
+   */
+  readonly hybridOverlay?: HybridOverlayStatus;
+  /**
    * Whether the controller has created the Vpc and the Subnet named default, which it does once.
    */
   readonly defaultsCreated?: boolean;
@@ -2834,6 +2920,80 @@ export interface NetworkConfigFailingPair {
    * The likely cause.
    */
   readonly reason: string;
+}
+
+/**
+ * The hybrid overlay as it is in effect, which agents follow; absent while there is none.
+ */
+export interface HybridOverlayStatus {
+  /**
+   * The shared Subnet.
+   */
+  readonly subnet: string;
+  /**
+   * The VXLAN network identifier.
+   */
+  readonly vni: number;
+  /**
+   * The UDP port.
+   */
+  readonly port: number;
+  /**
+   * How many foreign nodes and endpoints are connected, of how many.
+   */
+  readonly connected?: string;
+  /**
+   * The connected foreign nodes and endpoints.
+   */
+  readonly peers: readonly HybridOverlayPeer[];
+  /**
+   * The podCIDRs of the nodes with Subnetes, joined where they are adjacent.
+   */
+  readonly nodeCidrs: readonly string[];
+  /**
+   * The first nodes and endpoints that are left out.
+   */
+  readonly omitted?: readonly HybridOverlayOmission[];
+}
+
+/**
+ * One foreign node or endpoint.
+ */
+export interface HybridOverlayPeer {
+  /**
+   * The name of the Node, or endpoint/ and the name of the endpoint.
+   */
+  readonly name: string;
+  /**
+   * Its address.
+   */
+  readonly address: string;
+  /**
+   * The MAC address of its router.
+   */
+  readonly mac: string;
+  /**
+   * Its ranges.
+   */
+  readonly cidrs: readonly string[];
+}
+
+/**
+ * One node or endpoint.
+ */
+export interface HybridOverlayOmission {
+  /**
+   * Its name, as in peers.
+   */
+  readonly name: string;
+  /**
+   * Why it is left out.
+   */
+  readonly reason: 'NoPodCIDR' | 'NotAnnounced' | 'RangeInUse' | 'Overlap' | 'TooManyPeers';
+  /**
+   * The cause and the cure.
+   */
+  readonly message: string;
 }
 
 /**

@@ -25881,6 +25881,34 @@ const schema29 = {
       properties: {
         encapsulation: { type: 'string', enum: ['Geneve', 'VXLAN'] },
         encryption: { type: 'string', enum: ['Enabled', 'Disabled'] },
+        hybridOverlay: {
+          type: 'object',
+          properties: {
+            agent: { type: 'string', enum: ['Flannel', 'OVNKubernetes'] },
+            subnet: { type: 'string', maxLength: 63 },
+            vni: { type: 'integer', minimum: 1, maximum: 16777215 },
+            port: { type: 'integer', minimum: 1, maximum: 65535 },
+            endpoints: {
+              type: 'array',
+              minItems: 1,
+              maxItems: 64,
+              items: {
+                type: 'object',
+                properties: {
+                  name: { type: 'string', maxLength: 63 },
+                  address: { type: 'string', maxLength: 64 },
+                  mac: { type: 'string', maxLength: 32 },
+                  cidrs: { type: 'array', minItems: 1, maxItems: 16, items: { type: 'string', maxLength: 64 } },
+                },
+                required: ['name', 'address', 'mac', 'cidrs'],
+                additionalProperties: false,
+              },
+            },
+            clearTraffic: { type: 'string', enum: ['Allowed', 'Denied'] },
+          },
+          required: ['subnet', 'port'],
+          additionalProperties: false,
+        },
         mtu: { type: 'integer', minimum: 1280, maximum: 9216 },
         podCidrs: { type: 'array', minItems: 1, maxItems: 2, items: { type: 'string', maxLength: 64 } },
         joinCidrs: { type: 'array', minItems: 1, maxItems: 2, items: { type: 'string', maxLength: 64 } },
@@ -26257,31 +26285,31 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
-        if (data3.mtu !== undefined) {
-          const data6 = data3.mtu;
-          if (!(typeof data6 == 'number' && !(data6 % 1) && !isNaN(data6) && isFinite(data6))) {
-            const err17 = {
-              instancePath: instancePath + '/spec/mtu',
-              schemaPath: '#/properties/spec/properties/mtu/type',
-              keyword: 'type',
-              params: { type: 'integer' },
-              message: 'must be integer',
-            };
-            if (vErrors === null) {
-              vErrors = [err17];
-            } else {
-              vErrors.push(err17);
+        if (data3.hybridOverlay !== undefined) {
+          const data6 = data3.hybridOverlay;
+          if (data6 && typeof data6 == 'object' && !Array.isArray(data6)) {
+            if (data6.subnet === undefined) {
+              const err17 = {
+                instancePath: instancePath + '/spec/hybridOverlay',
+                schemaPath: '#/properties/spec/properties/hybridOverlay/required',
+                keyword: 'required',
+                params: { missingProperty: 'subnet' },
+                message: "must have required property '" + 'subnet' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err17];
+              } else {
+                vErrors.push(err17);
+              }
+              errors++;
             }
-            errors++;
-          }
-          if (typeof data6 == 'number' && isFinite(data6)) {
-            if (data6 > 9216 || isNaN(data6)) {
+            if (data6.port === undefined) {
               const err18 = {
-                instancePath: instancePath + '/spec/mtu',
-                schemaPath: '#/properties/spec/properties/mtu/maximum',
-                keyword: 'maximum',
-                params: { comparison: '<=', limit: 9216 },
-                message: 'must be <= 9216',
+                instancePath: instancePath + '/spec/hybridOverlay',
+                schemaPath: '#/properties/spec/properties/hybridOverlay/required',
+                keyword: 'required',
+                params: { missingProperty: 'port' },
+                message: "must have required property '" + 'port' + "'",
               };
               if (vErrors === null) {
                 vErrors = [err18];
@@ -26290,67 +26318,75 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data6 < 1280 || isNaN(data6)) {
-              const err19 = {
-                instancePath: instancePath + '/spec/mtu',
-                schemaPath: '#/properties/spec/properties/mtu/minimum',
-                keyword: 'minimum',
-                params: { comparison: '>=', limit: 1280 },
-                message: 'must be >= 1280',
-              };
-              if (vErrors === null) {
-                vErrors = [err19];
-              } else {
-                vErrors.push(err19);
+            for (const key2 in data6) {
+              if (
+                !(
+                  key2 === 'agent' ||
+                  key2 === 'subnet' ||
+                  key2 === 'vni' ||
+                  key2 === 'port' ||
+                  key2 === 'endpoints' ||
+                  key2 === 'clearTraffic'
+                )
+              ) {
+                const err19 = {
+                  instancePath: instancePath + '/spec/hybridOverlay',
+                  schemaPath: '#/properties/spec/properties/hybridOverlay/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key2 },
+                  message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err19];
+                } else {
+                  vErrors.push(err19);
+                }
+                errors++;
               }
-              errors++;
             }
-          }
-        }
-        if (data3.podCidrs !== undefined) {
-          const data7 = data3.podCidrs;
-          if (Array.isArray(data7)) {
-            if (data7.length > 2) {
-              const err20 = {
-                instancePath: instancePath + '/spec/podCidrs',
-                schemaPath: '#/properties/spec/properties/podCidrs/maxItems',
-                keyword: 'maxItems',
-                params: { limit: 2 },
-                message: 'must NOT have more than 2 items',
-              };
-              if (vErrors === null) {
-                vErrors = [err20];
-              } else {
-                vErrors.push(err20);
+            if (data6.agent !== undefined) {
+              const data7 = data6.agent;
+              if (typeof data7 !== 'string') {
+                const err20 = {
+                  instancePath: instancePath + '/spec/hybridOverlay/agent',
+                  schemaPath: '#/properties/spec/properties/hybridOverlay/properties/agent/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err20];
+                } else {
+                  vErrors.push(err20);
+                }
+                errors++;
               }
-              errors++;
-            }
-            if (data7.length < 1) {
-              const err21 = {
-                instancePath: instancePath + '/spec/podCidrs',
-                schemaPath: '#/properties/spec/properties/podCidrs/minItems',
-                keyword: 'minItems',
-                params: { limit: 1 },
-                message: 'must NOT have fewer than 1 items',
-              };
-              if (vErrors === null) {
-                vErrors = [err21];
-              } else {
-                vErrors.push(err21);
+              if (!(data7 === 'Flannel' || data7 === 'OVNKubernetes')) {
+                const err21 = {
+                  instancePath: instancePath + '/spec/hybridOverlay/agent',
+                  schemaPath: '#/properties/spec/properties/hybridOverlay/properties/agent/enum',
+                  keyword: 'enum',
+                  params: { allowedValues: schema29.properties.spec.properties.hybridOverlay.properties.agent.enum },
+                  message: 'must be equal to one of the allowed values',
+                };
+                if (vErrors === null) {
+                  vErrors = [err21];
+                } else {
+                  vErrors.push(err21);
+                }
+                errors++;
               }
-              errors++;
             }
-            const len0 = data7.length;
-            for (let i0 = 0; i0 < len0; i0++) {
-              const data8 = data7[i0];
+            if (data6.subnet !== undefined) {
+              const data8 = data6.subnet;
               if (typeof data8 === 'string') {
-                if (data8.length > 64) {
+                if (data8.length > 63) {
                   const err22 = {
-                    instancePath: instancePath + '/spec/podCidrs/' + i0,
-                    schemaPath: '#/properties/spec/properties/podCidrs/items/maxLength',
+                    instancePath: instancePath + '/spec/hybridOverlay/subnet',
+                    schemaPath: '#/properties/spec/properties/hybridOverlay/properties/subnet/maxLength',
                     keyword: 'maxLength',
-                    params: { limit: 64 },
-                    message: 'must NOT have more than 64 characters',
+                    params: { limit: 63 },
+                    message: 'must NOT have more than 63 characters',
                   };
                   if (vErrors === null) {
                     vErrors = [err22];
@@ -26361,8 +26397,8 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                 }
               } else {
                 const err23 = {
-                  instancePath: instancePath + '/spec/podCidrs/' + i0,
-                  schemaPath: '#/properties/spec/properties/podCidrs/items/type',
+                  instancePath: instancePath + '/spec/hybridOverlay/subnet',
+                  schemaPath: '#/properties/spec/properties/hybridOverlay/properties/subnet/type',
                   keyword: 'type',
                   params: { type: 'string' },
                   message: 'must be string',
@@ -26375,135 +26411,131 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-          } else {
-            const err24 = {
-              instancePath: instancePath + '/spec/podCidrs',
-              schemaPath: '#/properties/spec/properties/podCidrs/type',
-              keyword: 'type',
-              params: { type: 'array' },
-              message: 'must be array',
-            };
-            if (vErrors === null) {
-              vErrors = [err24];
-            } else {
-              vErrors.push(err24);
-            }
-            errors++;
-          }
-        }
-        if (data3.joinCidrs !== undefined) {
-          const data9 = data3.joinCidrs;
-          if (Array.isArray(data9)) {
-            if (data9.length > 2) {
-              const err25 = {
-                instancePath: instancePath + '/spec/joinCidrs',
-                schemaPath: '#/properties/spec/properties/joinCidrs/maxItems',
-                keyword: 'maxItems',
-                params: { limit: 2 },
-                message: 'must NOT have more than 2 items',
-              };
-              if (vErrors === null) {
-                vErrors = [err25];
-              } else {
-                vErrors.push(err25);
-              }
-              errors++;
-            }
-            if (data9.length < 1) {
-              const err26 = {
-                instancePath: instancePath + '/spec/joinCidrs',
-                schemaPath: '#/properties/spec/properties/joinCidrs/minItems',
-                keyword: 'minItems',
-                params: { limit: 1 },
-                message: 'must NOT have fewer than 1 items',
-              };
-              if (vErrors === null) {
-                vErrors = [err26];
-              } else {
-                vErrors.push(err26);
-              }
-              errors++;
-            }
-            const len1 = data9.length;
-            for (let i1 = 0; i1 < len1; i1++) {
-              const data10 = data9[i1];
-              if (typeof data10 === 'string') {
-                if (data10.length > 64) {
-                  const err27 = {
-                    instancePath: instancePath + '/spec/joinCidrs/' + i1,
-                    schemaPath: '#/properties/spec/properties/joinCidrs/items/maxLength',
-                    keyword: 'maxLength',
-                    params: { limit: 64 },
-                    message: 'must NOT have more than 64 characters',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err27];
-                  } else {
-                    vErrors.push(err27);
-                  }
-                  errors++;
-                }
-              } else {
-                const err28 = {
-                  instancePath: instancePath + '/spec/joinCidrs/' + i1,
-                  schemaPath: '#/properties/spec/properties/joinCidrs/items/type',
+            if (data6.vni !== undefined) {
+              const data9 = data6.vni;
+              if (!(typeof data9 == 'number' && !(data9 % 1) && !isNaN(data9) && isFinite(data9))) {
+                const err24 = {
+                  instancePath: instancePath + '/spec/hybridOverlay/vni',
+                  schemaPath: '#/properties/spec/properties/hybridOverlay/properties/vni/type',
                   keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err28];
+                  vErrors = [err24];
                 } else {
-                  vErrors.push(err28);
+                  vErrors.push(err24);
                 }
                 errors++;
               }
-            }
-          } else {
-            const err29 = {
-              instancePath: instancePath + '/spec/joinCidrs',
-              schemaPath: '#/properties/spec/properties/joinCidrs/type',
-              keyword: 'type',
-              params: { type: 'array' },
-              message: 'must be array',
-            };
-            if (vErrors === null) {
-              vErrors = [err29];
-            } else {
-              vErrors.push(err29);
-            }
-            errors++;
-          }
-        }
-        if (data3.nodeLocalCidrs !== undefined) {
-          const data11 = data3.nodeLocalCidrs;
-          if (Array.isArray(data11)) {
-            if (data11.length > 16) {
-              const err30 = {
-                instancePath: instancePath + '/spec/nodeLocalCidrs',
-                schemaPath: '#/properties/spec/properties/nodeLocalCidrs/maxItems',
-                keyword: 'maxItems',
-                params: { limit: 16 },
-                message: 'must NOT have more than 16 items',
-              };
-              if (vErrors === null) {
-                vErrors = [err30];
-              } else {
-                vErrors.push(err30);
+              if (typeof data9 == 'number' && isFinite(data9)) {
+                if (data9 > 16777215 || isNaN(data9)) {
+                  const err25 = {
+                    instancePath: instancePath + '/spec/hybridOverlay/vni',
+                    schemaPath: '#/properties/spec/properties/hybridOverlay/properties/vni/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 16777215 },
+                    message: 'must be <= 16777215',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err25];
+                  } else {
+                    vErrors.push(err25);
+                  }
+                  errors++;
+                }
+                if (data9 < 1 || isNaN(data9)) {
+                  const err26 = {
+                    instancePath: instancePath + '/spec/hybridOverlay/vni',
+                    schemaPath: '#/properties/spec/properties/hybridOverlay/properties/vni/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 1 },
+                    message: 'must be >= 1',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err26];
+                  } else {
+                    vErrors.push(err26);
+                  }
+                  errors++;
+                }
               }
-              errors++;
             }
-            const len2 = data11.length;
-            for (let i2 = 0; i2 < len2; i2++) {
-              const data12 = data11[i2];
-              if (typeof data12 === 'string') {
-                if (data12.length > 64) {
-                  const err31 = {
-                    instancePath: instancePath + '/spec/nodeLocalCidrs/' + i2,
-                    schemaPath: '#/properties/spec/properties/nodeLocalCidrs/items/maxLength',
-                    keyword: 'maxLength',
+            if (data6.port !== undefined) {
+              const data10 = data6.port;
+              if (!(typeof data10 == 'number' && !(data10 % 1) && !isNaN(data10) && isFinite(data10))) {
+                const err27 = {
+                  instancePath: instancePath + '/spec/hybridOverlay/port',
+                  schemaPath: '#/properties/spec/properties/hybridOverlay/properties/port/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err27];
+                } else {
+                  vErrors.push(err27);
+                }
+                errors++;
+              }
+              if (typeof data10 == 'number' && isFinite(data10)) {
+                if (data10 > 65535 || isNaN(data10)) {
+                  const err28 = {
+                    instancePath: instancePath + '/spec/hybridOverlay/port',
+                    schemaPath: '#/properties/spec/properties/hybridOverlay/properties/port/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 65535 },
+                    message: 'must be <= 65535',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err28];
+                  } else {
+                    vErrors.push(err28);
+                  }
+                  errors++;
+                }
+                if (data10 < 1 || isNaN(data10)) {
+                  const err29 = {
+                    instancePath: instancePath + '/spec/hybridOverlay/port',
+                    schemaPath: '#/properties/spec/properties/hybridOverlay/properties/port/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 1 },
+                    message: 'must be >= 1',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err29];
+                  } else {
+                    vErrors.push(err29);
+                  }
+                  errors++;
+                }
+              }
+            }
+            if (data6.endpoints !== undefined) {
+              const data11 = data6.endpoints;
+              if (Array.isArray(data11)) {
+                if (data11.length > 64) {
+                  const err30 = {
+                    instancePath: instancePath + '/spec/hybridOverlay/endpoints',
+                    schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/maxItems',
+                    keyword: 'maxItems',
                     params: { limit: 64 },
-                    message: 'must NOT have more than 64 characters',
+                    message: 'must NOT have more than 64 items',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err30];
+                  } else {
+                    vErrors.push(err30);
+                  }
+                  errors++;
+                }
+                if (data11.length < 1) {
+                  const err31 = {
+                    instancePath: instancePath + '/spec/hybridOverlay/endpoints',
+                    schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/minItems',
+                    keyword: 'minItems',
+                    params: { limit: 1 },
+                    message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
                     vErrors = [err31];
@@ -26512,282 +26544,292 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-              } else {
-                const err32 = {
-                  instancePath: instancePath + '/spec/nodeLocalCidrs/' + i2,
-                  schemaPath: '#/properties/spec/properties/nodeLocalCidrs/items/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
-                };
-                if (vErrors === null) {
-                  vErrors = [err32];
-                } else {
-                  vErrors.push(err32);
-                }
-                errors++;
-              }
-            }
-          } else {
-            const err33 = {
-              instancePath: instancePath + '/spec/nodeLocalCidrs',
-              schemaPath: '#/properties/spec/properties/nodeLocalCidrs/type',
-              keyword: 'type',
-              params: { type: 'array' },
-              message: 'must be array',
-            };
-            if (vErrors === null) {
-              vErrors = [err33];
-            } else {
-              vErrors.push(err33);
-            }
-            errors++;
-          }
-        }
-        if (data3.serviceCidrs !== undefined) {
-          const data13 = data3.serviceCidrs;
-          if (Array.isArray(data13)) {
-            if (data13.length > 2) {
-              const err34 = {
-                instancePath: instancePath + '/spec/serviceCidrs',
-                schemaPath: '#/properties/spec/properties/serviceCidrs/maxItems',
-                keyword: 'maxItems',
-                params: { limit: 2 },
-                message: 'must NOT have more than 2 items',
-              };
-              if (vErrors === null) {
-                vErrors = [err34];
-              } else {
-                vErrors.push(err34);
-              }
-              errors++;
-            }
-            if (data13.length < 1) {
-              const err35 = {
-                instancePath: instancePath + '/spec/serviceCidrs',
-                schemaPath: '#/properties/spec/properties/serviceCidrs/minItems',
-                keyword: 'minItems',
-                params: { limit: 1 },
-                message: 'must NOT have fewer than 1 items',
-              };
-              if (vErrors === null) {
-                vErrors = [err35];
-              } else {
-                vErrors.push(err35);
-              }
-              errors++;
-            }
-            const len3 = data13.length;
-            for (let i3 = 0; i3 < len3; i3++) {
-              const data14 = data13[i3];
-              if (typeof data14 === 'string') {
-                if (data14.length > 64) {
-                  const err36 = {
-                    instancePath: instancePath + '/spec/serviceCidrs/' + i3,
-                    schemaPath: '#/properties/spec/properties/serviceCidrs/items/maxLength',
-                    keyword: 'maxLength',
-                    params: { limit: 64 },
-                    message: 'must NOT have more than 64 characters',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err36];
+                const len0 = data11.length;
+                for (let i0 = 0; i0 < len0; i0++) {
+                  const data12 = data11[i0];
+                  if (data12 && typeof data12 == 'object' && !Array.isArray(data12)) {
+                    if (data12.name === undefined) {
+                      const err32 = {
+                        instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0,
+                        schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/required',
+                        keyword: 'required',
+                        params: { missingProperty: 'name' },
+                        message: "must have required property '" + 'name' + "'",
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err32];
+                      } else {
+                        vErrors.push(err32);
+                      }
+                      errors++;
+                    }
+                    if (data12.address === undefined) {
+                      const err33 = {
+                        instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0,
+                        schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/required',
+                        keyword: 'required',
+                        params: { missingProperty: 'address' },
+                        message: "must have required property '" + 'address' + "'",
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err33];
+                      } else {
+                        vErrors.push(err33);
+                      }
+                      errors++;
+                    }
+                    if (data12.mac === undefined) {
+                      const err34 = {
+                        instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0,
+                        schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/required',
+                        keyword: 'required',
+                        params: { missingProperty: 'mac' },
+                        message: "must have required property '" + 'mac' + "'",
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err34];
+                      } else {
+                        vErrors.push(err34);
+                      }
+                      errors++;
+                    }
+                    if (data12.cidrs === undefined) {
+                      const err35 = {
+                        instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0,
+                        schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/required',
+                        keyword: 'required',
+                        params: { missingProperty: 'cidrs' },
+                        message: "must have required property '" + 'cidrs' + "'",
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err35];
+                      } else {
+                        vErrors.push(err35);
+                      }
+                      errors++;
+                    }
+                    for (const key3 in data12) {
+                      if (!(key3 === 'name' || key3 === 'address' || key3 === 'mac' || key3 === 'cidrs')) {
+                        const err36 = {
+                          instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0,
+                          schemaPath:
+                            '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/additionalProperties',
+                          keyword: 'additionalProperties',
+                          params: { additionalProperty: key3 },
+                          message: 'must NOT have additional properties',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err36];
+                        } else {
+                          vErrors.push(err36);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data12.name !== undefined) {
+                      const data13 = data12.name;
+                      if (typeof data13 === 'string') {
+                        if (data13.length > 63) {
+                          const err37 = {
+                            instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/name',
+                            schemaPath:
+                              '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/name/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 63 },
+                            message: 'must NOT have more than 63 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err37];
+                          } else {
+                            vErrors.push(err37);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err38 = {
+                          instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/name',
+                          schemaPath:
+                            '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/name/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err38];
+                        } else {
+                          vErrors.push(err38);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data12.address !== undefined) {
+                      const data14 = data12.address;
+                      if (typeof data14 === 'string') {
+                        if (data14.length > 64) {
+                          const err39 = {
+                            instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/address',
+                            schemaPath:
+                              '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/address/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 64 },
+                            message: 'must NOT have more than 64 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err39];
+                          } else {
+                            vErrors.push(err39);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err40 = {
+                          instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/address',
+                          schemaPath:
+                            '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/address/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err40];
+                        } else {
+                          vErrors.push(err40);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data12.mac !== undefined) {
+                      const data15 = data12.mac;
+                      if (typeof data15 === 'string') {
+                        if (data15.length > 32) {
+                          const err41 = {
+                            instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/mac',
+                            schemaPath:
+                              '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/mac/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err41];
+                          } else {
+                            vErrors.push(err41);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err42 = {
+                          instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/mac',
+                          schemaPath:
+                            '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/mac/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err42];
+                        } else {
+                          vErrors.push(err42);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data12.cidrs !== undefined) {
+                      const data16 = data12.cidrs;
+                      if (Array.isArray(data16)) {
+                        if (data16.length > 16) {
+                          const err43 = {
+                            instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/cidrs',
+                            schemaPath:
+                              '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/cidrs/maxItems',
+                            keyword: 'maxItems',
+                            params: { limit: 16 },
+                            message: 'must NOT have more than 16 items',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err43];
+                          } else {
+                            vErrors.push(err43);
+                          }
+                          errors++;
+                        }
+                        if (data16.length < 1) {
+                          const err44 = {
+                            instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/cidrs',
+                            schemaPath:
+                              '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/cidrs/minItems',
+                            keyword: 'minItems',
+                            params: { limit: 1 },
+                            message: 'must NOT have fewer than 1 items',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err44];
+                          } else {
+                            vErrors.push(err44);
+                          }
+                          errors++;
+                        }
+                        const len1 = data16.length;
+                        for (let i1 = 0; i1 < len1; i1++) {
+                          const data17 = data16[i1];
+                          if (typeof data17 === 'string') {
+                            if (data17.length > 64) {
+                              const err45 = {
+                                instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/cidrs/' + i1,
+                                schemaPath:
+                                  '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/cidrs/items/maxLength',
+                                keyword: 'maxLength',
+                                params: { limit: 64 },
+                                message: 'must NOT have more than 64 characters',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err45];
+                              } else {
+                                vErrors.push(err45);
+                              }
+                              errors++;
+                            }
+                          } else {
+                            const err46 = {
+                              instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/cidrs/' + i1,
+                              schemaPath:
+                                '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/cidrs/items/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err46];
+                            } else {
+                              vErrors.push(err46);
+                            }
+                            errors++;
+                          }
+                        }
+                      } else {
+                        const err47 = {
+                          instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/cidrs',
+                          schemaPath:
+                            '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/cidrs/type',
+                          keyword: 'type',
+                          params: { type: 'array' },
+                          message: 'must be array',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err47];
+                        } else {
+                          vErrors.push(err47);
+                        }
+                        errors++;
+                      }
+                    }
                   } else {
-                    vErrors.push(err36);
-                  }
-                  errors++;
-                }
-              } else {
-                const err37 = {
-                  instancePath: instancePath + '/spec/serviceCidrs/' + i3,
-                  schemaPath: '#/properties/spec/properties/serviceCidrs/items/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
-                };
-                if (vErrors === null) {
-                  vErrors = [err37];
-                } else {
-                  vErrors.push(err37);
-                }
-                errors++;
-              }
-            }
-          } else {
-            const err38 = {
-              instancePath: instancePath + '/spec/serviceCidrs',
-              schemaPath: '#/properties/spec/properties/serviceCidrs/type',
-              keyword: 'type',
-              params: { type: 'array' },
-              message: 'must be array',
-            };
-            if (vErrors === null) {
-              vErrors = [err38];
-            } else {
-              vErrors.push(err38);
-            }
-            errors++;
-          }
-        }
-        if (data3.quarantineSeconds !== undefined) {
-          const data15 = data3.quarantineSeconds;
-          if (!(typeof data15 == 'number' && !(data15 % 1) && !isNaN(data15) && isFinite(data15))) {
-            const err39 = {
-              instancePath: instancePath + '/spec/quarantineSeconds',
-              schemaPath: '#/properties/spec/properties/quarantineSeconds/type',
-              keyword: 'type',
-              params: { type: 'integer' },
-              message: 'must be integer',
-            };
-            if (vErrors === null) {
-              vErrors = [err39];
-            } else {
-              vErrors.push(err39);
-            }
-            errors++;
-          }
-          if (typeof data15 == 'number' && isFinite(data15)) {
-            if (data15 > 86400 || isNaN(data15)) {
-              const err40 = {
-                instancePath: instancePath + '/spec/quarantineSeconds',
-                schemaPath: '#/properties/spec/properties/quarantineSeconds/maximum',
-                keyword: 'maximum',
-                params: { comparison: '<=', limit: 86400 },
-                message: 'must be <= 86400',
-              };
-              if (vErrors === null) {
-                vErrors = [err40];
-              } else {
-                vErrors.push(err40);
-              }
-              errors++;
-            }
-            if (data15 < 0 || isNaN(data15)) {
-              const err41 = {
-                instancePath: instancePath + '/spec/quarantineSeconds',
-                schemaPath: '#/properties/spec/properties/quarantineSeconds/minimum',
-                keyword: 'minimum',
-                params: { comparison: '>=', limit: 0 },
-                message: 'must be >= 0',
-              };
-              if (vErrors === null) {
-                vErrors = [err41];
-              } else {
-                vErrors.push(err41);
-              }
-              errors++;
-            }
-          }
-        }
-        if (data3.connectionsPerPod !== undefined) {
-          const data16 = data3.connectionsPerPod;
-          if (!(typeof data16 == 'number' && !(data16 % 1) && !isNaN(data16) && isFinite(data16))) {
-            const err42 = {
-              instancePath: instancePath + '/spec/connectionsPerPod',
-              schemaPath: '#/properties/spec/properties/connectionsPerPod/type',
-              keyword: 'type',
-              params: { type: 'integer' },
-              message: 'must be integer',
-            };
-            if (vErrors === null) {
-              vErrors = [err42];
-            } else {
-              vErrors.push(err42);
-            }
-            errors++;
-          }
-          if (typeof data16 == 'number' && isFinite(data16)) {
-            if (data16 > 100000000 || isNaN(data16)) {
-              const err43 = {
-                instancePath: instancePath + '/spec/connectionsPerPod',
-                schemaPath: '#/properties/spec/properties/connectionsPerPod/maximum',
-                keyword: 'maximum',
-                params: { comparison: '<=', limit: 100000000 },
-                message: 'must be <= 100000000',
-              };
-              if (vErrors === null) {
-                vErrors = [err43];
-              } else {
-                vErrors.push(err43);
-              }
-              errors++;
-            }
-            if (data16 < 0 || isNaN(data16)) {
-              const err44 = {
-                instancePath: instancePath + '/spec/connectionsPerPod',
-                schemaPath: '#/properties/spec/properties/connectionsPerPod/minimum',
-                keyword: 'minimum',
-                params: { comparison: '>=', limit: 0 },
-                message: 'must be >= 0',
-              };
-              if (vErrors === null) {
-                vErrors = [err44];
-              } else {
-                vErrors.push(err44);
-              }
-              errors++;
-            }
-          }
-        }
-        if (data3.clusterServices !== undefined) {
-          const data17 = data3.clusterServices;
-          if (Array.isArray(data17)) {
-            if (data17.length > 16) {
-              const err45 = {
-                instancePath: instancePath + '/spec/clusterServices',
-                schemaPath: '#/properties/spec/properties/clusterServices/maxItems',
-                keyword: 'maxItems',
-                params: { limit: 16 },
-                message: 'must NOT have more than 16 items',
-              };
-              if (vErrors === null) {
-                vErrors = [err45];
-              } else {
-                vErrors.push(err45);
-              }
-              errors++;
-            }
-            const len4 = data17.length;
-            for (let i4 = 0; i4 < len4; i4++) {
-              const data18 = data17[i4];
-              if (data18 && typeof data18 == 'object' && !Array.isArray(data18)) {
-                if (data18.namespace === undefined) {
-                  const err46 = {
-                    instancePath: instancePath + '/spec/clusterServices/' + i4,
-                    schemaPath: '#/properties/spec/properties/clusterServices/items/required',
-                    keyword: 'required',
-                    params: { missingProperty: 'namespace' },
-                    message: "must have required property '" + 'namespace' + "'",
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err46];
-                  } else {
-                    vErrors.push(err46);
-                  }
-                  errors++;
-                }
-                if (data18.name === undefined) {
-                  const err47 = {
-                    instancePath: instancePath + '/spec/clusterServices/' + i4,
-                    schemaPath: '#/properties/spec/properties/clusterServices/items/required',
-                    keyword: 'required',
-                    params: { missingProperty: 'name' },
-                    message: "must have required property '" + 'name' + "'",
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err47];
-                  } else {
-                    vErrors.push(err47);
-                  }
-                  errors++;
-                }
-                for (const key2 in data18) {
-                  if (!(key2 === 'namespace' || key2 === 'name')) {
                     const err48 = {
-                      instancePath: instancePath + '/spec/clusterServices/' + i4,
-                      schemaPath: '#/properties/spec/properties/clusterServices/items/additionalProperties',
-                      keyword: 'additionalProperties',
-                      params: { additionalProperty: key2 },
-                      message: 'must NOT have additional properties',
+                      instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0,
+                      schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/type',
+                      keyword: 'type',
+                      params: { type: 'object' },
+                      message: 'must be object',
                     };
                     if (vErrors === null) {
                       vErrors = [err48];
@@ -26797,116 +26839,113 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data18.namespace !== undefined) {
-                  const data19 = data18.namespace;
-                  if (typeof data19 === 'string') {
-                    if (data19.length > 63) {
-                      const err49 = {
-                        instancePath: instancePath + '/spec/clusterServices/' + i4 + '/namespace',
-                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err49];
-                      } else {
-                        vErrors.push(err49);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err50 = {
-                      instancePath: instancePath + '/spec/clusterServices/' + i4 + '/namespace',
-                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err50];
-                    } else {
-                      vErrors.push(err50);
-                    }
-                    errors++;
-                  }
-                }
-                if (data18.name !== undefined) {
-                  const data20 = data18.name;
-                  if (typeof data20 === 'string') {
-                    if (data20.length > 63) {
-                      const err51 = {
-                        instancePath: instancePath + '/spec/clusterServices/' + i4 + '/name',
-                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err51];
-                      } else {
-                        vErrors.push(err51);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err52 = {
-                      instancePath: instancePath + '/spec/clusterServices/' + i4 + '/name',
-                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err52];
-                    } else {
-                      vErrors.push(err52);
-                    }
-                    errors++;
-                  }
-                }
               } else {
-                const err53 = {
-                  instancePath: instancePath + '/spec/clusterServices/' + i4,
-                  schemaPath: '#/properties/spec/properties/clusterServices/items/type',
+                const err49 = {
+                  instancePath: instancePath + '/spec/hybridOverlay/endpoints',
+                  schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/type',
                   keyword: 'type',
-                  params: { type: 'object' },
-                  message: 'must be object',
+                  params: { type: 'array' },
+                  message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err53];
+                  vErrors = [err49];
                 } else {
-                  vErrors.push(err53);
+                  vErrors.push(err49);
+                }
+                errors++;
+              }
+            }
+            if (data6.clearTraffic !== undefined) {
+              const data18 = data6.clearTraffic;
+              if (typeof data18 !== 'string') {
+                const err50 = {
+                  instancePath: instancePath + '/spec/hybridOverlay/clearTraffic',
+                  schemaPath: '#/properties/spec/properties/hybridOverlay/properties/clearTraffic/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err50];
+                } else {
+                  vErrors.push(err50);
+                }
+                errors++;
+              }
+              if (!(data18 === 'Allowed' || data18 === 'Denied')) {
+                const err51 = {
+                  instancePath: instancePath + '/spec/hybridOverlay/clearTraffic',
+                  schemaPath: '#/properties/spec/properties/hybridOverlay/properties/clearTraffic/enum',
+                  keyword: 'enum',
+                  params: {
+                    allowedValues: schema29.properties.spec.properties.hybridOverlay.properties.clearTraffic.enum,
+                  },
+                  message: 'must be equal to one of the allowed values',
+                };
+                if (vErrors === null) {
+                  vErrors = [err51];
+                } else {
+                  vErrors.push(err51);
                 }
                 errors++;
               }
             }
           } else {
-            const err54 = {
-              instancePath: instancePath + '/spec/clusterServices',
-              schemaPath: '#/properties/spec/properties/clusterServices/type',
+            const err52 = {
+              instancePath: instancePath + '/spec/hybridOverlay',
+              schemaPath: '#/properties/spec/properties/hybridOverlay/type',
               keyword: 'type',
-              params: { type: 'array' },
-              message: 'must be array',
+              params: { type: 'object' },
+              message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err54];
+              vErrors = [err52];
             } else {
-              vErrors.push(err54);
+              vErrors.push(err52);
             }
             errors++;
           }
         }
-        if (data3.dns !== undefined) {
-          const data21 = data3.dns;
-          if (data21 && typeof data21 == 'object' && !Array.isArray(data21)) {
-            if (data21.service === undefined) {
+        if (data3.mtu !== undefined) {
+          const data19 = data3.mtu;
+          if (!(typeof data19 == 'number' && !(data19 % 1) && !isNaN(data19) && isFinite(data19))) {
+            const err53 = {
+              instancePath: instancePath + '/spec/mtu',
+              schemaPath: '#/properties/spec/properties/mtu/type',
+              keyword: 'type',
+              params: { type: 'integer' },
+              message: 'must be integer',
+            };
+            if (vErrors === null) {
+              vErrors = [err53];
+            } else {
+              vErrors.push(err53);
+            }
+            errors++;
+          }
+          if (typeof data19 == 'number' && isFinite(data19)) {
+            if (data19 > 9216 || isNaN(data19)) {
+              const err54 = {
+                instancePath: instancePath + '/spec/mtu',
+                schemaPath: '#/properties/spec/properties/mtu/maximum',
+                keyword: 'maximum',
+                params: { comparison: '<=', limit: 9216 },
+                message: 'must be <= 9216',
+              };
+              if (vErrors === null) {
+                vErrors = [err54];
+              } else {
+                vErrors.push(err54);
+              }
+              errors++;
+            }
+            if (data19 < 1280 || isNaN(data19)) {
               const err55 = {
-                instancePath: instancePath + '/spec/dns',
-                schemaPath: '#/properties/spec/properties/dns/required',
-                keyword: 'required',
-                params: { missingProperty: 'service' },
-                message: "must have required property '" + 'service' + "'",
+                instancePath: instancePath + '/spec/mtu',
+                schemaPath: '#/properties/spec/properties/mtu/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 1280 },
+                message: 'must be >= 1280',
               };
               if (vErrors === null) {
                 vErrors = [err55];
@@ -26915,13 +26954,18 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data21.retentionSeconds === undefined) {
+          }
+        }
+        if (data3.podCidrs !== undefined) {
+          const data20 = data3.podCidrs;
+          if (Array.isArray(data20)) {
+            if (data20.length > 2) {
               const err56 = {
-                instancePath: instancePath + '/spec/dns',
-                schemaPath: '#/properties/spec/properties/dns/required',
-                keyword: 'required',
-                params: { missingProperty: 'retentionSeconds' },
-                message: "must have required property '" + 'retentionSeconds' + "'",
+                instancePath: instancePath + '/spec/podCidrs',
+                schemaPath: '#/properties/spec/properties/podCidrs/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 2 },
+                message: 'must NOT have more than 2 items',
               };
               if (vErrors === null) {
                 vErrors = [err56];
@@ -26930,33 +26974,32 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            for (const key3 in data21) {
-              if (!(key3 === 'service' || key3 === 'retentionSeconds')) {
-                const err57 = {
-                  instancePath: instancePath + '/spec/dns',
-                  schemaPath: '#/properties/spec/properties/dns/additionalProperties',
-                  keyword: 'additionalProperties',
-                  params: { additionalProperty: key3 },
-                  message: 'must NOT have additional properties',
-                };
-                if (vErrors === null) {
-                  vErrors = [err57];
-                } else {
-                  vErrors.push(err57);
-                }
-                errors++;
+            if (data20.length < 1) {
+              const err57 = {
+                instancePath: instancePath + '/spec/podCidrs',
+                schemaPath: '#/properties/spec/properties/podCidrs/minItems',
+                keyword: 'minItems',
+                params: { limit: 1 },
+                message: 'must NOT have fewer than 1 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err57];
+              } else {
+                vErrors.push(err57);
               }
+              errors++;
             }
-            if (data21.service !== undefined) {
-              const data22 = data21.service;
-              if (data22 && typeof data22 == 'object' && !Array.isArray(data22)) {
-                if (data22.namespace === undefined) {
+            const len2 = data20.length;
+            for (let i2 = 0; i2 < len2; i2++) {
+              const data21 = data20[i2];
+              if (typeof data21 === 'string') {
+                if (data21.length > 64) {
                   const err58 = {
-                    instancePath: instancePath + '/spec/dns/service',
-                    schemaPath: '#/properties/spec/properties/dns/properties/service/required',
-                    keyword: 'required',
-                    params: { missingProperty: 'namespace' },
-                    message: "must have required property '" + 'namespace' + "'",
+                    instancePath: instancePath + '/spec/podCidrs/' + i2,
+                    schemaPath: '#/properties/spec/properties/podCidrs/items/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 64 },
+                    message: 'must NOT have more than 64 characters',
                   };
                   if (vErrors === null) {
                     vErrors = [err58];
@@ -26965,148 +27008,151 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data22.name === undefined) {
-                  const err59 = {
-                    instancePath: instancePath + '/spec/dns/service',
-                    schemaPath: '#/properties/spec/properties/dns/properties/service/required',
-                    keyword: 'required',
-                    params: { missingProperty: 'name' },
-                    message: "must have required property '" + 'name' + "'",
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err59];
-                  } else {
-                    vErrors.push(err59);
-                  }
-                  errors++;
-                }
-                for (const key4 in data22) {
-                  if (!(key4 === 'namespace' || key4 === 'name')) {
-                    const err60 = {
-                      instancePath: instancePath + '/spec/dns/service',
-                      schemaPath: '#/properties/spec/properties/dns/properties/service/additionalProperties',
-                      keyword: 'additionalProperties',
-                      params: { additionalProperty: key4 },
-                      message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err60];
-                    } else {
-                      vErrors.push(err60);
-                    }
-                    errors++;
-                  }
-                }
-                if (data22.namespace !== undefined) {
-                  const data23 = data22.namespace;
-                  if (typeof data23 === 'string') {
-                    if (data23.length > 63) {
-                      const err61 = {
-                        instancePath: instancePath + '/spec/dns/service/namespace',
-                        schemaPath:
-                          '#/properties/spec/properties/dns/properties/service/properties/namespace/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err61];
-                      } else {
-                        vErrors.push(err61);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err62 = {
-                      instancePath: instancePath + '/spec/dns/service/namespace',
-                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/namespace/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err62];
-                    } else {
-                      vErrors.push(err62);
-                    }
-                    errors++;
-                  }
-                }
-                if (data22.name !== undefined) {
-                  const data24 = data22.name;
-                  if (typeof data24 === 'string') {
-                    if (data24.length > 63) {
-                      const err63 = {
-                        instancePath: instancePath + '/spec/dns/service/name',
-                        schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err63];
-                      } else {
-                        vErrors.push(err63);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err64 = {
-                      instancePath: instancePath + '/spec/dns/service/name',
-                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err64];
-                    } else {
-                      vErrors.push(err64);
-                    }
-                    errors++;
-                  }
-                }
               } else {
-                const err65 = {
-                  instancePath: instancePath + '/spec/dns/service',
-                  schemaPath: '#/properties/spec/properties/dns/properties/service/type',
+                const err59 = {
+                  instancePath: instancePath + '/spec/podCidrs/' + i2,
+                  schemaPath: '#/properties/spec/properties/podCidrs/items/type',
                   keyword: 'type',
-                  params: { type: 'object' },
-                  message: 'must be object',
+                  params: { type: 'string' },
+                  message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err65];
+                  vErrors = [err59];
                 } else {
-                  vErrors.push(err65);
+                  vErrors.push(err59);
                 }
                 errors++;
               }
             }
-            if (data21.retentionSeconds !== undefined) {
-              const data25 = data21.retentionSeconds;
-              if (!(typeof data25 == 'number' && !(data25 % 1) && !isNaN(data25) && isFinite(data25))) {
-                const err66 = {
-                  instancePath: instancePath + '/spec/dns/retentionSeconds',
-                  schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/type',
+          } else {
+            const err60 = {
+              instancePath: instancePath + '/spec/podCidrs',
+              schemaPath: '#/properties/spec/properties/podCidrs/type',
+              keyword: 'type',
+              params: { type: 'array' },
+              message: 'must be array',
+            };
+            if (vErrors === null) {
+              vErrors = [err60];
+            } else {
+              vErrors.push(err60);
+            }
+            errors++;
+          }
+        }
+        if (data3.joinCidrs !== undefined) {
+          const data22 = data3.joinCidrs;
+          if (Array.isArray(data22)) {
+            if (data22.length > 2) {
+              const err61 = {
+                instancePath: instancePath + '/spec/joinCidrs',
+                schemaPath: '#/properties/spec/properties/joinCidrs/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 2 },
+                message: 'must NOT have more than 2 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err61];
+              } else {
+                vErrors.push(err61);
+              }
+              errors++;
+            }
+            if (data22.length < 1) {
+              const err62 = {
+                instancePath: instancePath + '/spec/joinCidrs',
+                schemaPath: '#/properties/spec/properties/joinCidrs/minItems',
+                keyword: 'minItems',
+                params: { limit: 1 },
+                message: 'must NOT have fewer than 1 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err62];
+              } else {
+                vErrors.push(err62);
+              }
+              errors++;
+            }
+            const len3 = data22.length;
+            for (let i3 = 0; i3 < len3; i3++) {
+              const data23 = data22[i3];
+              if (typeof data23 === 'string') {
+                if (data23.length > 64) {
+                  const err63 = {
+                    instancePath: instancePath + '/spec/joinCidrs/' + i3,
+                    schemaPath: '#/properties/spec/properties/joinCidrs/items/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 64 },
+                    message: 'must NOT have more than 64 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err63];
+                  } else {
+                    vErrors.push(err63);
+                  }
+                  errors++;
+                }
+              } else {
+                const err64 = {
+                  instancePath: instancePath + '/spec/joinCidrs/' + i3,
+                  schemaPath: '#/properties/spec/properties/joinCidrs/items/type',
                   keyword: 'type',
-                  params: { type: 'integer' },
-                  message: 'must be integer',
+                  params: { type: 'string' },
+                  message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err66];
+                  vErrors = [err64];
                 } else {
-                  vErrors.push(err66);
+                  vErrors.push(err64);
                 }
                 errors++;
               }
-              if (typeof data25 == 'number' && isFinite(data25)) {
-                if (data25 > 604800 || isNaN(data25)) {
+            }
+          } else {
+            const err65 = {
+              instancePath: instancePath + '/spec/joinCidrs',
+              schemaPath: '#/properties/spec/properties/joinCidrs/type',
+              keyword: 'type',
+              params: { type: 'array' },
+              message: 'must be array',
+            };
+            if (vErrors === null) {
+              vErrors = [err65];
+            } else {
+              vErrors.push(err65);
+            }
+            errors++;
+          }
+        }
+        if (data3.nodeLocalCidrs !== undefined) {
+          const data24 = data3.nodeLocalCidrs;
+          if (Array.isArray(data24)) {
+            if (data24.length > 16) {
+              const err66 = {
+                instancePath: instancePath + '/spec/nodeLocalCidrs',
+                schemaPath: '#/properties/spec/properties/nodeLocalCidrs/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 16 },
+                message: 'must NOT have more than 16 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err66];
+              } else {
+                vErrors.push(err66);
+              }
+              errors++;
+            }
+            const len4 = data24.length;
+            for (let i4 = 0; i4 < len4; i4++) {
+              const data25 = data24[i4];
+              if (typeof data25 === 'string') {
+                if (data25.length > 64) {
                   const err67 = {
-                    instancePath: instancePath + '/spec/dns/retentionSeconds',
-                    schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/maximum',
-                    keyword: 'maximum',
-                    params: { comparison: '<=', limit: 604800 },
-                    message: 'must be <= 604800',
+                    instancePath: instancePath + '/spec/nodeLocalCidrs/' + i4,
+                    schemaPath: '#/properties/spec/properties/nodeLocalCidrs/items/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 64 },
+                    message: 'must NOT have more than 64 characters',
                   };
                   if (vErrors === null) {
                     vErrors = [err67];
@@ -27115,30 +27161,29 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data25 < 60 || isNaN(data25)) {
-                  const err68 = {
-                    instancePath: instancePath + '/spec/dns/retentionSeconds',
-                    schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/minimum',
-                    keyword: 'minimum',
-                    params: { comparison: '>=', limit: 60 },
-                    message: 'must be >= 60',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err68];
-                  } else {
-                    vErrors.push(err68);
-                  }
-                  errors++;
+              } else {
+                const err68 = {
+                  instancePath: instancePath + '/spec/nodeLocalCidrs/' + i4,
+                  schemaPath: '#/properties/spec/properties/nodeLocalCidrs/items/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err68];
+                } else {
+                  vErrors.push(err68);
                 }
+                errors++;
               }
             }
           } else {
             const err69 = {
-              instancePath: instancePath + '/spec/dns',
-              schemaPath: '#/properties/spec/properties/dns/type',
+              instancePath: instancePath + '/spec/nodeLocalCidrs',
+              schemaPath: '#/properties/spec/properties/nodeLocalCidrs/type',
               keyword: 'type',
-              params: { type: 'object' },
-              message: 'must be object',
+              params: { type: 'array' },
+              message: 'must be array',
             };
             if (vErrors === null) {
               vErrors = [err69];
@@ -27148,31 +27193,31 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
-        if (data3.flowHistoryMinutes !== undefined) {
-          const data26 = data3.flowHistoryMinutes;
-          if (!(typeof data26 == 'number' && !(data26 % 1) && !isNaN(data26) && isFinite(data26))) {
-            const err70 = {
-              instancePath: instancePath + '/spec/flowHistoryMinutes',
-              schemaPath: '#/properties/spec/properties/flowHistoryMinutes/type',
-              keyword: 'type',
-              params: { type: 'integer' },
-              message: 'must be integer',
-            };
-            if (vErrors === null) {
-              vErrors = [err70];
-            } else {
-              vErrors.push(err70);
+        if (data3.serviceCidrs !== undefined) {
+          const data26 = data3.serviceCidrs;
+          if (Array.isArray(data26)) {
+            if (data26.length > 2) {
+              const err70 = {
+                instancePath: instancePath + '/spec/serviceCidrs',
+                schemaPath: '#/properties/spec/properties/serviceCidrs/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 2 },
+                message: 'must NOT have more than 2 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err70];
+              } else {
+                vErrors.push(err70);
+              }
+              errors++;
             }
-            errors++;
-          }
-          if (typeof data26 == 'number' && isFinite(data26)) {
-            if (data26 > 60 || isNaN(data26)) {
+            if (data26.length < 1) {
               const err71 = {
-                instancePath: instancePath + '/spec/flowHistoryMinutes',
-                schemaPath: '#/properties/spec/properties/flowHistoryMinutes/maximum',
-                keyword: 'maximum',
-                params: { comparison: '<=', limit: 60 },
-                message: 'must be <= 60',
+                instancePath: instancePath + '/spec/serviceCidrs',
+                schemaPath: '#/properties/spec/properties/serviceCidrs/minItems',
+                keyword: 'minItems',
+                params: { limit: 1 },
+                message: 'must NOT have fewer than 1 items',
               };
               if (vErrors === null) {
                 vErrors = [err71];
@@ -27181,178 +27226,186 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data26 < 1 || isNaN(data26)) {
-              const err72 = {
-                instancePath: instancePath + '/spec/flowHistoryMinutes',
-                schemaPath: '#/properties/spec/properties/flowHistoryMinutes/minimum',
-                keyword: 'minimum',
-                params: { comparison: '>=', limit: 1 },
-                message: 'must be >= 1',
+            const len5 = data26.length;
+            for (let i5 = 0; i5 < len5; i5++) {
+              const data27 = data26[i5];
+              if (typeof data27 === 'string') {
+                if (data27.length > 64) {
+                  const err72 = {
+                    instancePath: instancePath + '/spec/serviceCidrs/' + i5,
+                    schemaPath: '#/properties/spec/properties/serviceCidrs/items/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 64 },
+                    message: 'must NOT have more than 64 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err72];
+                  } else {
+                    vErrors.push(err72);
+                  }
+                  errors++;
+                }
+              } else {
+                const err73 = {
+                  instancePath: instancePath + '/spec/serviceCidrs/' + i5,
+                  schemaPath: '#/properties/spec/properties/serviceCidrs/items/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err73];
+                } else {
+                  vErrors.push(err73);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err74 = {
+              instancePath: instancePath + '/spec/serviceCidrs',
+              schemaPath: '#/properties/spec/properties/serviceCidrs/type',
+              keyword: 'type',
+              params: { type: 'array' },
+              message: 'must be array',
+            };
+            if (vErrors === null) {
+              vErrors = [err74];
+            } else {
+              vErrors.push(err74);
+            }
+            errors++;
+          }
+        }
+        if (data3.quarantineSeconds !== undefined) {
+          const data28 = data3.quarantineSeconds;
+          if (!(typeof data28 == 'number' && !(data28 % 1) && !isNaN(data28) && isFinite(data28))) {
+            const err75 = {
+              instancePath: instancePath + '/spec/quarantineSeconds',
+              schemaPath: '#/properties/spec/properties/quarantineSeconds/type',
+              keyword: 'type',
+              params: { type: 'integer' },
+              message: 'must be integer',
+            };
+            if (vErrors === null) {
+              vErrors = [err75];
+            } else {
+              vErrors.push(err75);
+            }
+            errors++;
+          }
+          if (typeof data28 == 'number' && isFinite(data28)) {
+            if (data28 > 86400 || isNaN(data28)) {
+              const err76 = {
+                instancePath: instancePath + '/spec/quarantineSeconds',
+                schemaPath: '#/properties/spec/properties/quarantineSeconds/maximum',
+                keyword: 'maximum',
+                params: { comparison: '<=', limit: 86400 },
+                message: 'must be <= 86400',
               };
               if (vErrors === null) {
-                vErrors = [err72];
+                vErrors = [err76];
               } else {
-                vErrors.push(err72);
+                vErrors.push(err76);
+              }
+              errors++;
+            }
+            if (data28 < 0 || isNaN(data28)) {
+              const err77 = {
+                instancePath: instancePath + '/spec/quarantineSeconds',
+                schemaPath: '#/properties/spec/properties/quarantineSeconds/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 0 },
+                message: 'must be >= 0',
+              };
+              if (vErrors === null) {
+                vErrors = [err77];
+              } else {
+                vErrors.push(err77);
               }
               errors++;
             }
           }
         }
-        if (data3.bfd !== undefined) {
-          const data27 = data3.bfd;
-          if (data27 && typeof data27 == 'object' && !Array.isArray(data27)) {
-            if (data27.minRxMilliseconds === undefined) {
-              const err73 = {
-                instancePath: instancePath + '/spec/bfd',
-                schemaPath: '#/properties/spec/properties/bfd/required',
-                keyword: 'required',
-                params: { missingProperty: 'minRxMilliseconds' },
-                message: "must have required property '" + 'minRxMilliseconds' + "'",
+        if (data3.connectionsPerPod !== undefined) {
+          const data29 = data3.connectionsPerPod;
+          if (!(typeof data29 == 'number' && !(data29 % 1) && !isNaN(data29) && isFinite(data29))) {
+            const err78 = {
+              instancePath: instancePath + '/spec/connectionsPerPod',
+              schemaPath: '#/properties/spec/properties/connectionsPerPod/type',
+              keyword: 'type',
+              params: { type: 'integer' },
+              message: 'must be integer',
+            };
+            if (vErrors === null) {
+              vErrors = [err78];
+            } else {
+              vErrors.push(err78);
+            }
+            errors++;
+          }
+          if (typeof data29 == 'number' && isFinite(data29)) {
+            if (data29 > 100000000 || isNaN(data29)) {
+              const err79 = {
+                instancePath: instancePath + '/spec/connectionsPerPod',
+                schemaPath: '#/properties/spec/properties/connectionsPerPod/maximum',
+                keyword: 'maximum',
+                params: { comparison: '<=', limit: 100000000 },
+                message: 'must be <= 100000000',
               };
               if (vErrors === null) {
-                vErrors = [err73];
+                vErrors = [err79];
               } else {
-                vErrors.push(err73);
+                vErrors.push(err79);
               }
               errors++;
             }
-            if (data27.minTxMilliseconds === undefined) {
-              const err74 = {
-                instancePath: instancePath + '/spec/bfd',
-                schemaPath: '#/properties/spec/properties/bfd/required',
-                keyword: 'required',
-                params: { missingProperty: 'minTxMilliseconds' },
-                message: "must have required property '" + 'minTxMilliseconds' + "'",
+            if (data29 < 0 || isNaN(data29)) {
+              const err80 = {
+                instancePath: instancePath + '/spec/connectionsPerPod',
+                schemaPath: '#/properties/spec/properties/connectionsPerPod/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 0 },
+                message: 'must be >= 0',
               };
               if (vErrors === null) {
-                vErrors = [err74];
+                vErrors = [err80];
               } else {
-                vErrors.push(err74);
+                vErrors.push(err80);
               }
               errors++;
             }
-            if (data27.multiplier === undefined) {
-              const err75 = {
-                instancePath: instancePath + '/spec/bfd',
-                schemaPath: '#/properties/spec/properties/bfd/required',
-                keyword: 'required',
-                params: { missingProperty: 'multiplier' },
-                message: "must have required property '" + 'multiplier' + "'",
+          }
+        }
+        if (data3.clusterServices !== undefined) {
+          const data30 = data3.clusterServices;
+          if (Array.isArray(data30)) {
+            if (data30.length > 16) {
+              const err81 = {
+                instancePath: instancePath + '/spec/clusterServices',
+                schemaPath: '#/properties/spec/properties/clusterServices/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 16 },
+                message: 'must NOT have more than 16 items',
               };
               if (vErrors === null) {
-                vErrors = [err75];
+                vErrors = [err81];
               } else {
-                vErrors.push(err75);
+                vErrors.push(err81);
               }
               errors++;
             }
-            for (const key5 in data27) {
-              if (!(key5 === 'minRxMilliseconds' || key5 === 'minTxMilliseconds' || key5 === 'multiplier')) {
-                const err76 = {
-                  instancePath: instancePath + '/spec/bfd',
-                  schemaPath: '#/properties/spec/properties/bfd/additionalProperties',
-                  keyword: 'additionalProperties',
-                  params: { additionalProperty: key5 },
-                  message: 'must NOT have additional properties',
-                };
-                if (vErrors === null) {
-                  vErrors = [err76];
-                } else {
-                  vErrors.push(err76);
-                }
-                errors++;
-              }
-            }
-            if (data27.minRxMilliseconds !== undefined) {
-              const data28 = data27.minRxMilliseconds;
-              if (!(typeof data28 == 'number' && !(data28 % 1) && !isNaN(data28) && isFinite(data28))) {
-                const err77 = {
-                  instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
-                  schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/type',
-                  keyword: 'type',
-                  params: { type: 'integer' },
-                  message: 'must be integer',
-                };
-                if (vErrors === null) {
-                  vErrors = [err77];
-                } else {
-                  vErrors.push(err77);
-                }
-                errors++;
-              }
-              if (typeof data28 == 'number' && isFinite(data28)) {
-                if (data28 > 60000 || isNaN(data28)) {
-                  const err78 = {
-                    instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/maximum',
-                    keyword: 'maximum',
-                    params: { comparison: '<=', limit: 60000 },
-                    message: 'must be <= 60000',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err78];
-                  } else {
-                    vErrors.push(err78);
-                  }
-                  errors++;
-                }
-                if (data28 < 100 || isNaN(data28)) {
-                  const err79 = {
-                    instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/minimum',
-                    keyword: 'minimum',
-                    params: { comparison: '>=', limit: 100 },
-                    message: 'must be >= 100',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err79];
-                  } else {
-                    vErrors.push(err79);
-                  }
-                  errors++;
-                }
-              }
-            }
-            if (data27.minTxMilliseconds !== undefined) {
-              const data29 = data27.minTxMilliseconds;
-              if (!(typeof data29 == 'number' && !(data29 % 1) && !isNaN(data29) && isFinite(data29))) {
-                const err80 = {
-                  instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                  schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/type',
-                  keyword: 'type',
-                  params: { type: 'integer' },
-                  message: 'must be integer',
-                };
-                if (vErrors === null) {
-                  vErrors = [err80];
-                } else {
-                  vErrors.push(err80);
-                }
-                errors++;
-              }
-              if (typeof data29 == 'number' && isFinite(data29)) {
-                if (data29 > 60000 || isNaN(data29)) {
-                  const err81 = {
-                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/maximum',
-                    keyword: 'maximum',
-                    params: { comparison: '<=', limit: 60000 },
-                    message: 'must be <= 60000',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err81];
-                  } else {
-                    vErrors.push(err81);
-                  }
-                  errors++;
-                }
-                if (data29 < 100 || isNaN(data29)) {
+            const len6 = data30.length;
+            for (let i6 = 0; i6 < len6; i6++) {
+              const data31 = data30[i6];
+              if (data31 && typeof data31 == 'object' && !Array.isArray(data31)) {
+                if (data31.namespace === undefined) {
                   const err82 = {
-                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/minimum',
-                    keyword: 'minimum',
-                    params: { comparison: '>=', limit: 100 },
-                    message: 'must be >= 100',
+                    instancePath: instancePath + '/spec/clusterServices/' + i6,
+                    schemaPath: '#/properties/spec/properties/clusterServices/items/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'namespace' },
+                    message: "must have required property '" + 'namespace' + "'",
                   };
                   if (vErrors === null) {
                     vErrors = [err82];
@@ -27361,118 +27414,113 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-              }
-            }
-            if (data27.multiplier !== undefined) {
-              const data30 = data27.multiplier;
-              if (!(typeof data30 == 'number' && !(data30 % 1) && !isNaN(data30) && isFinite(data30))) {
-                const err83 = {
-                  instancePath: instancePath + '/spec/bfd/multiplier',
-                  schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/type',
-                  keyword: 'type',
-                  params: { type: 'integer' },
-                  message: 'must be integer',
-                };
-                if (vErrors === null) {
-                  vErrors = [err83];
-                } else {
-                  vErrors.push(err83);
-                }
-                errors++;
-              }
-              if (typeof data30 == 'number' && isFinite(data30)) {
-                if (data30 > 20 || isNaN(data30)) {
-                  const err84 = {
-                    instancePath: instancePath + '/spec/bfd/multiplier',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/maximum',
-                    keyword: 'maximum',
-                    params: { comparison: '<=', limit: 20 },
-                    message: 'must be <= 20',
+                if (data31.name === undefined) {
+                  const err83 = {
+                    instancePath: instancePath + '/spec/clusterServices/' + i6,
+                    schemaPath: '#/properties/spec/properties/clusterServices/items/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'name' },
+                    message: "must have required property '" + 'name' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err84];
+                    vErrors = [err83];
                   } else {
-                    vErrors.push(err84);
+                    vErrors.push(err83);
                   }
                   errors++;
                 }
-                if (data30 < 2 || isNaN(data30)) {
-                  const err85 = {
-                    instancePath: instancePath + '/spec/bfd/multiplier',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/minimum',
-                    keyword: 'minimum',
-                    params: { comparison: '>=', limit: 2 },
-                    message: 'must be >= 2',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err85];
-                  } else {
-                    vErrors.push(err85);
+                for (const key4 in data31) {
+                  if (!(key4 === 'namespace' || key4 === 'name')) {
+                    const err84 = {
+                      instancePath: instancePath + '/spec/clusterServices/' + i6,
+                      schemaPath: '#/properties/spec/properties/clusterServices/items/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key4 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err84];
+                    } else {
+                      vErrors.push(err84);
+                    }
+                    errors++;
                   }
-                  errors++;
                 }
-              }
-            }
-          } else {
-            const err86 = {
-              instancePath: instancePath + '/spec/bfd',
-              schemaPath: '#/properties/spec/properties/bfd/type',
-              keyword: 'type',
-              params: { type: 'object' },
-              message: 'must be object',
-            };
-            if (vErrors === null) {
-              vErrors = [err86];
-            } else {
-              vErrors.push(err86);
-            }
-            errors++;
-          }
-        }
-        if (data3.mirroring !== undefined) {
-          const data31 = data3.mirroring;
-          if (data31 && typeof data31 == 'object' && !Array.isArray(data31)) {
-            if (data31.nodeInterfaces === undefined) {
-              const err87 = {
-                instancePath: instancePath + '/spec/mirroring',
-                schemaPath: '#/properties/spec/properties/mirroring/required',
-                keyword: 'required',
-                params: { missingProperty: 'nodeInterfaces' },
-                message: "must have required property '" + 'nodeInterfaces' + "'",
-              };
-              if (vErrors === null) {
-                vErrors = [err87];
+                if (data31.namespace !== undefined) {
+                  const data32 = data31.namespace;
+                  if (typeof data32 === 'string') {
+                    if (data32.length > 63) {
+                      const err85 = {
+                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
+                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err85];
+                      } else {
+                        vErrors.push(err85);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err86 = {
+                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
+                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err86];
+                    } else {
+                      vErrors.push(err86);
+                    }
+                    errors++;
+                  }
+                }
+                if (data31.name !== undefined) {
+                  const data33 = data31.name;
+                  if (typeof data33 === 'string') {
+                    if (data33.length > 63) {
+                      const err87 = {
+                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
+                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err87];
+                      } else {
+                        vErrors.push(err87);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err88 = {
+                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
+                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err88];
+                    } else {
+                      vErrors.push(err88);
+                    }
+                    errors++;
+                  }
+                }
               } else {
-                vErrors.push(err87);
-              }
-              errors++;
-            }
-            for (const key6 in data31) {
-              if (!(key6 === 'nodeInterfaces' || key6 === 'collectors' || key6 === 'namespaceSelector')) {
-                const err88 = {
-                  instancePath: instancePath + '/spec/mirroring',
-                  schemaPath: '#/properties/spec/properties/mirroring/additionalProperties',
-                  keyword: 'additionalProperties',
-                  params: { additionalProperty: key6 },
-                  message: 'must NOT have additional properties',
-                };
-                if (vErrors === null) {
-                  vErrors = [err88];
-                } else {
-                  vErrors.push(err88);
-                }
-                errors++;
-              }
-            }
-            if (data31.nodeInterfaces !== undefined) {
-              const data32 = data31.nodeInterfaces;
-              if (typeof data32 !== 'string') {
                 const err89 = {
-                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
-                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/type',
+                  instancePath: instancePath + '/spec/clusterServices/' + i6,
+                  schemaPath: '#/properties/spec/properties/clusterServices/items/type',
                   keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
+                  params: { type: 'object' },
+                  message: 'must be object',
                 };
                 if (vErrors === null) {
                   vErrors = [err89];
@@ -27481,133 +27529,113 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                 }
                 errors++;
               }
-              if (!(data32 === 'Allowed' || data32 === 'Denied')) {
-                const err90 = {
-                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
-                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/enum',
-                  keyword: 'enum',
-                  params: {
-                    allowedValues: schema29.properties.spec.properties.mirroring.properties.nodeInterfaces.enum,
-                  },
-                  message: 'must be equal to one of the allowed values',
+            }
+          } else {
+            const err90 = {
+              instancePath: instancePath + '/spec/clusterServices',
+              schemaPath: '#/properties/spec/properties/clusterServices/type',
+              keyword: 'type',
+              params: { type: 'array' },
+              message: 'must be array',
+            };
+            if (vErrors === null) {
+              vErrors = [err90];
+            } else {
+              vErrors.push(err90);
+            }
+            errors++;
+          }
+        }
+        if (data3.dns !== undefined) {
+          const data34 = data3.dns;
+          if (data34 && typeof data34 == 'object' && !Array.isArray(data34)) {
+            if (data34.service === undefined) {
+              const err91 = {
+                instancePath: instancePath + '/spec/dns',
+                schemaPath: '#/properties/spec/properties/dns/required',
+                keyword: 'required',
+                params: { missingProperty: 'service' },
+                message: "must have required property '" + 'service' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err91];
+              } else {
+                vErrors.push(err91);
+              }
+              errors++;
+            }
+            if (data34.retentionSeconds === undefined) {
+              const err92 = {
+                instancePath: instancePath + '/spec/dns',
+                schemaPath: '#/properties/spec/properties/dns/required',
+                keyword: 'required',
+                params: { missingProperty: 'retentionSeconds' },
+                message: "must have required property '" + 'retentionSeconds' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err92];
+              } else {
+                vErrors.push(err92);
+              }
+              errors++;
+            }
+            for (const key5 in data34) {
+              if (!(key5 === 'service' || key5 === 'retentionSeconds')) {
+                const err93 = {
+                  instancePath: instancePath + '/spec/dns',
+                  schemaPath: '#/properties/spec/properties/dns/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key5 },
+                  message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err90];
+                  vErrors = [err93];
                 } else {
-                  vErrors.push(err90);
+                  vErrors.push(err93);
                 }
                 errors++;
               }
             }
-            if (data31.collectors !== undefined) {
-              const data33 = data31.collectors;
-              if (Array.isArray(data33)) {
-                if (data33.length > 32) {
-                  const err91 = {
-                    instancePath: instancePath + '/spec/mirroring/collectors',
-                    schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/maxItems',
-                    keyword: 'maxItems',
-                    params: { limit: 32 },
-                    message: 'must NOT have more than 32 items',
+            if (data34.service !== undefined) {
+              const data35 = data34.service;
+              if (data35 && typeof data35 == 'object' && !Array.isArray(data35)) {
+                if (data35.namespace === undefined) {
+                  const err94 = {
+                    instancePath: instancePath + '/spec/dns/service',
+                    schemaPath: '#/properties/spec/properties/dns/properties/service/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'namespace' },
+                    message: "must have required property '" + 'namespace' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err91];
+                    vErrors = [err94];
                   } else {
-                    vErrors.push(err91);
+                    vErrors.push(err94);
                   }
                   errors++;
                 }
-                const len5 = data33.length;
-                for (let i5 = 0; i5 < len5; i5++) {
-                  const data34 = data33[i5];
-                  if (typeof data34 === 'string') {
-                    if (data34.length > 64) {
-                      const err92 = {
-                        instancePath: instancePath + '/spec/mirroring/collectors/' + i5,
-                        schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/items/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 64 },
-                        message: 'must NOT have more than 64 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err92];
-                      } else {
-                        vErrors.push(err92);
-                      }
-                      errors++;
-                    }
+                if (data35.name === undefined) {
+                  const err95 = {
+                    instancePath: instancePath + '/spec/dns/service',
+                    schemaPath: '#/properties/spec/properties/dns/properties/service/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'name' },
+                    message: "must have required property '" + 'name' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err95];
                   } else {
-                    const err93 = {
-                      instancePath: instancePath + '/spec/mirroring/collectors/' + i5,
-                      schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/items/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err93];
-                    } else {
-                      vErrors.push(err93);
-                    }
-                    errors++;
+                    vErrors.push(err95);
                   }
+                  errors++;
                 }
-                let i6 = data33.length;
-                let j0;
-                if (i6 > 1) {
-                  const indices0 = {};
-                  for (; i6--; ) {
-                    const item0 = data33[i6];
-                    if (typeof item0 !== 'string') {
-                      continue;
-                    }
-                    if (typeof indices0[item0] == 'number') {
-                      j0 = indices0[item0];
-                      const err94 = {
-                        instancePath: instancePath + '/spec/mirroring/collectors',
-                        schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/uniqueItems',
-                        keyword: 'uniqueItems',
-                        params: { i: i6, j: j0 },
-                        message: 'must NOT have duplicate items (items ## ' + j0 + ' and ' + i6 + ' are identical)',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err94];
-                      } else {
-                        vErrors.push(err94);
-                      }
-                      errors++;
-                      break;
-                    }
-                    indices0[item0] = i6;
-                  }
-                }
-              } else {
-                const err95 = {
-                  instancePath: instancePath + '/spec/mirroring/collectors',
-                  schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/type',
-                  keyword: 'type',
-                  params: { type: 'array' },
-                  message: 'must be array',
-                };
-                if (vErrors === null) {
-                  vErrors = [err95];
-                } else {
-                  vErrors.push(err95);
-                }
-                errors++;
-              }
-            }
-            if (data31.namespaceSelector !== undefined) {
-              const data35 = data31.namespaceSelector;
-              if (data35 && typeof data35 == 'object' && !Array.isArray(data35)) {
-                for (const key7 in data35) {
-                  if (!(key7 === 'matchLabels' || key7 === 'matchExpressions')) {
+                for (const key6 in data35) {
+                  if (!(key6 === 'namespace' || key6 === 'name')) {
                     const err96 = {
-                      instancePath: instancePath + '/spec/mirroring/namespaceSelector',
-                      schemaPath:
-                        '#/properties/spec/properties/mirroring/properties/namespaceSelector/additionalProperties',
+                      instancePath: instancePath + '/spec/dns/service',
+                      schemaPath: '#/properties/spec/properties/dns/properties/service/additionalProperties',
                       keyword: 'additionalProperties',
-                      params: { additionalProperty: key7 },
+                      params: { additionalProperty: key6 },
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
@@ -27618,17 +27646,17 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data35.matchLabels !== undefined) {
-                  const data36 = data35.matchLabels;
-                  if (data36 && typeof data36 == 'object' && !Array.isArray(data36)) {
-                    if (Object.keys(data36).length > 32) {
+                if (data35.namespace !== undefined) {
+                  const data36 = data35.namespace;
+                  if (typeof data36 === 'string') {
+                    if (data36.length > 63) {
                       const err97 = {
-                        instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchLabels',
+                        instancePath: instancePath + '/spec/dns/service/namespace',
                         schemaPath:
-                          '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/maxProperties',
-                        keyword: 'maxProperties',
-                        params: { limit: 32 },
-                        message: 'must NOT have more than 32 properties',
+                          '#/properties/spec/properties/dns/properties/service/properties/namespace/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
                       };
                       if (vErrors === null) {
                         vErrors = [err97];
@@ -27637,56 +27665,47 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                       }
                       errors++;
                     }
-                    for (const key8 in data36) {
-                      const data37 = data36[key8];
-                      if (typeof data37 === 'string') {
-                        if (data37.length > 63) {
-                          const err98 = {
-                            instancePath:
-                              instancePath +
-                              '/spec/mirroring/namespaceSelector/matchLabels/' +
-                              key8.replace(/~/g, '~0').replace(/\//g, '~1'),
-                            schemaPath:
-                              '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/additionalProperties/maxLength',
-                            keyword: 'maxLength',
-                            params: { limit: 63 },
-                            message: 'must NOT have more than 63 characters',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err98];
-                          } else {
-                            vErrors.push(err98);
-                          }
-                          errors++;
-                        }
+                  } else {
+                    const err98 = {
+                      instancePath: instancePath + '/spec/dns/service/namespace',
+                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/namespace/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err98];
+                    } else {
+                      vErrors.push(err98);
+                    }
+                    errors++;
+                  }
+                }
+                if (data35.name !== undefined) {
+                  const data37 = data35.name;
+                  if (typeof data37 === 'string') {
+                    if (data37.length > 63) {
+                      const err99 = {
+                        instancePath: instancePath + '/spec/dns/service/name',
+                        schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err99];
                       } else {
-                        const err99 = {
-                          instancePath:
-                            instancePath +
-                            '/spec/mirroring/namespaceSelector/matchLabels/' +
-                            key8.replace(/~/g, '~0').replace(/\//g, '~1'),
-                          schemaPath:
-                            '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/additionalProperties/type',
-                          keyword: 'type',
-                          params: { type: 'string' },
-                          message: 'must be string',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err99];
-                        } else {
-                          vErrors.push(err99);
-                        }
-                        errors++;
+                        vErrors.push(err99);
                       }
+                      errors++;
                     }
                   } else {
                     const err100 = {
-                      instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchLabels',
-                      schemaPath:
-                        '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/type',
+                      instancePath: instancePath + '/spec/dns/service/name',
+                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/type',
                       keyword: 'type',
-                      params: { type: 'object' },
-                      message: 'must be object',
+                      params: { type: 'string' },
+                      message: 'must be string',
                     };
                     if (vErrors === null) {
                       vErrors = [err100];
@@ -27696,11 +27715,641 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data35.matchExpressions !== undefined) {
-                  const data38 = data35.matchExpressions;
-                  if (Array.isArray(data38)) {
-                    if (data38.length > 16) {
-                      const err101 = {
+              } else {
+                const err101 = {
+                  instancePath: instancePath + '/spec/dns/service',
+                  schemaPath: '#/properties/spec/properties/dns/properties/service/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err101];
+                } else {
+                  vErrors.push(err101);
+                }
+                errors++;
+              }
+            }
+            if (data34.retentionSeconds !== undefined) {
+              const data38 = data34.retentionSeconds;
+              if (!(typeof data38 == 'number' && !(data38 % 1) && !isNaN(data38) && isFinite(data38))) {
+                const err102 = {
+                  instancePath: instancePath + '/spec/dns/retentionSeconds',
+                  schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err102];
+                } else {
+                  vErrors.push(err102);
+                }
+                errors++;
+              }
+              if (typeof data38 == 'number' && isFinite(data38)) {
+                if (data38 > 604800 || isNaN(data38)) {
+                  const err103 = {
+                    instancePath: instancePath + '/spec/dns/retentionSeconds',
+                    schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 604800 },
+                    message: 'must be <= 604800',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err103];
+                  } else {
+                    vErrors.push(err103);
+                  }
+                  errors++;
+                }
+                if (data38 < 60 || isNaN(data38)) {
+                  const err104 = {
+                    instancePath: instancePath + '/spec/dns/retentionSeconds',
+                    schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 60 },
+                    message: 'must be >= 60',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err104];
+                  } else {
+                    vErrors.push(err104);
+                  }
+                  errors++;
+                }
+              }
+            }
+          } else {
+            const err105 = {
+              instancePath: instancePath + '/spec/dns',
+              schemaPath: '#/properties/spec/properties/dns/type',
+              keyword: 'type',
+              params: { type: 'object' },
+              message: 'must be object',
+            };
+            if (vErrors === null) {
+              vErrors = [err105];
+            } else {
+              vErrors.push(err105);
+            }
+            errors++;
+          }
+        }
+        if (data3.flowHistoryMinutes !== undefined) {
+          const data39 = data3.flowHistoryMinutes;
+          if (!(typeof data39 == 'number' && !(data39 % 1) && !isNaN(data39) && isFinite(data39))) {
+            const err106 = {
+              instancePath: instancePath + '/spec/flowHistoryMinutes',
+              schemaPath: '#/properties/spec/properties/flowHistoryMinutes/type',
+              keyword: 'type',
+              params: { type: 'integer' },
+              message: 'must be integer',
+            };
+            if (vErrors === null) {
+              vErrors = [err106];
+            } else {
+              vErrors.push(err106);
+            }
+            errors++;
+          }
+          if (typeof data39 == 'number' && isFinite(data39)) {
+            if (data39 > 60 || isNaN(data39)) {
+              const err107 = {
+                instancePath: instancePath + '/spec/flowHistoryMinutes',
+                schemaPath: '#/properties/spec/properties/flowHistoryMinutes/maximum',
+                keyword: 'maximum',
+                params: { comparison: '<=', limit: 60 },
+                message: 'must be <= 60',
+              };
+              if (vErrors === null) {
+                vErrors = [err107];
+              } else {
+                vErrors.push(err107);
+              }
+              errors++;
+            }
+            if (data39 < 1 || isNaN(data39)) {
+              const err108 = {
+                instancePath: instancePath + '/spec/flowHistoryMinutes',
+                schemaPath: '#/properties/spec/properties/flowHistoryMinutes/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 1 },
+                message: 'must be >= 1',
+              };
+              if (vErrors === null) {
+                vErrors = [err108];
+              } else {
+                vErrors.push(err108);
+              }
+              errors++;
+            }
+          }
+        }
+        if (data3.bfd !== undefined) {
+          const data40 = data3.bfd;
+          if (data40 && typeof data40 == 'object' && !Array.isArray(data40)) {
+            if (data40.minRxMilliseconds === undefined) {
+              const err109 = {
+                instancePath: instancePath + '/spec/bfd',
+                schemaPath: '#/properties/spec/properties/bfd/required',
+                keyword: 'required',
+                params: { missingProperty: 'minRxMilliseconds' },
+                message: "must have required property '" + 'minRxMilliseconds' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err109];
+              } else {
+                vErrors.push(err109);
+              }
+              errors++;
+            }
+            if (data40.minTxMilliseconds === undefined) {
+              const err110 = {
+                instancePath: instancePath + '/spec/bfd',
+                schemaPath: '#/properties/spec/properties/bfd/required',
+                keyword: 'required',
+                params: { missingProperty: 'minTxMilliseconds' },
+                message: "must have required property '" + 'minTxMilliseconds' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err110];
+              } else {
+                vErrors.push(err110);
+              }
+              errors++;
+            }
+            if (data40.multiplier === undefined) {
+              const err111 = {
+                instancePath: instancePath + '/spec/bfd',
+                schemaPath: '#/properties/spec/properties/bfd/required',
+                keyword: 'required',
+                params: { missingProperty: 'multiplier' },
+                message: "must have required property '" + 'multiplier' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err111];
+              } else {
+                vErrors.push(err111);
+              }
+              errors++;
+            }
+            for (const key7 in data40) {
+              if (!(key7 === 'minRxMilliseconds' || key7 === 'minTxMilliseconds' || key7 === 'multiplier')) {
+                const err112 = {
+                  instancePath: instancePath + '/spec/bfd',
+                  schemaPath: '#/properties/spec/properties/bfd/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key7 },
+                  message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err112];
+                } else {
+                  vErrors.push(err112);
+                }
+                errors++;
+              }
+            }
+            if (data40.minRxMilliseconds !== undefined) {
+              const data41 = data40.minRxMilliseconds;
+              if (!(typeof data41 == 'number' && !(data41 % 1) && !isNaN(data41) && isFinite(data41))) {
+                const err113 = {
+                  instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
+                  schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err113];
+                } else {
+                  vErrors.push(err113);
+                }
+                errors++;
+              }
+              if (typeof data41 == 'number' && isFinite(data41)) {
+                if (data41 > 60000 || isNaN(data41)) {
+                  const err114 = {
+                    instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 60000 },
+                    message: 'must be <= 60000',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err114];
+                  } else {
+                    vErrors.push(err114);
+                  }
+                  errors++;
+                }
+                if (data41 < 100 || isNaN(data41)) {
+                  const err115 = {
+                    instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 100 },
+                    message: 'must be >= 100',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err115];
+                  } else {
+                    vErrors.push(err115);
+                  }
+                  errors++;
+                }
+              }
+            }
+            if (data40.minTxMilliseconds !== undefined) {
+              const data42 = data40.minTxMilliseconds;
+              if (!(typeof data42 == 'number' && !(data42 % 1) && !isNaN(data42) && isFinite(data42))) {
+                const err116 = {
+                  instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                  schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err116];
+                } else {
+                  vErrors.push(err116);
+                }
+                errors++;
+              }
+              if (typeof data42 == 'number' && isFinite(data42)) {
+                if (data42 > 60000 || isNaN(data42)) {
+                  const err117 = {
+                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 60000 },
+                    message: 'must be <= 60000',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err117];
+                  } else {
+                    vErrors.push(err117);
+                  }
+                  errors++;
+                }
+                if (data42 < 100 || isNaN(data42)) {
+                  const err118 = {
+                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 100 },
+                    message: 'must be >= 100',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err118];
+                  } else {
+                    vErrors.push(err118);
+                  }
+                  errors++;
+                }
+              }
+            }
+            if (data40.multiplier !== undefined) {
+              const data43 = data40.multiplier;
+              if (!(typeof data43 == 'number' && !(data43 % 1) && !isNaN(data43) && isFinite(data43))) {
+                const err119 = {
+                  instancePath: instancePath + '/spec/bfd/multiplier',
+                  schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err119];
+                } else {
+                  vErrors.push(err119);
+                }
+                errors++;
+              }
+              if (typeof data43 == 'number' && isFinite(data43)) {
+                if (data43 > 20 || isNaN(data43)) {
+                  const err120 = {
+                    instancePath: instancePath + '/spec/bfd/multiplier',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 20 },
+                    message: 'must be <= 20',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err120];
+                  } else {
+                    vErrors.push(err120);
+                  }
+                  errors++;
+                }
+                if (data43 < 2 || isNaN(data43)) {
+                  const err121 = {
+                    instancePath: instancePath + '/spec/bfd/multiplier',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 2 },
+                    message: 'must be >= 2',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err121];
+                  } else {
+                    vErrors.push(err121);
+                  }
+                  errors++;
+                }
+              }
+            }
+          } else {
+            const err122 = {
+              instancePath: instancePath + '/spec/bfd',
+              schemaPath: '#/properties/spec/properties/bfd/type',
+              keyword: 'type',
+              params: { type: 'object' },
+              message: 'must be object',
+            };
+            if (vErrors === null) {
+              vErrors = [err122];
+            } else {
+              vErrors.push(err122);
+            }
+            errors++;
+          }
+        }
+        if (data3.mirroring !== undefined) {
+          const data44 = data3.mirroring;
+          if (data44 && typeof data44 == 'object' && !Array.isArray(data44)) {
+            if (data44.nodeInterfaces === undefined) {
+              const err123 = {
+                instancePath: instancePath + '/spec/mirroring',
+                schemaPath: '#/properties/spec/properties/mirroring/required',
+                keyword: 'required',
+                params: { missingProperty: 'nodeInterfaces' },
+                message: "must have required property '" + 'nodeInterfaces' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err123];
+              } else {
+                vErrors.push(err123);
+              }
+              errors++;
+            }
+            for (const key8 in data44) {
+              if (!(key8 === 'nodeInterfaces' || key8 === 'collectors' || key8 === 'namespaceSelector')) {
+                const err124 = {
+                  instancePath: instancePath + '/spec/mirroring',
+                  schemaPath: '#/properties/spec/properties/mirroring/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key8 },
+                  message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err124];
+                } else {
+                  vErrors.push(err124);
+                }
+                errors++;
+              }
+            }
+            if (data44.nodeInterfaces !== undefined) {
+              const data45 = data44.nodeInterfaces;
+              if (typeof data45 !== 'string') {
+                const err125 = {
+                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
+                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err125];
+                } else {
+                  vErrors.push(err125);
+                }
+                errors++;
+              }
+              if (!(data45 === 'Allowed' || data45 === 'Denied')) {
+                const err126 = {
+                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
+                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/enum',
+                  keyword: 'enum',
+                  params: {
+                    allowedValues: schema29.properties.spec.properties.mirroring.properties.nodeInterfaces.enum,
+                  },
+                  message: 'must be equal to one of the allowed values',
+                };
+                if (vErrors === null) {
+                  vErrors = [err126];
+                } else {
+                  vErrors.push(err126);
+                }
+                errors++;
+              }
+            }
+            if (data44.collectors !== undefined) {
+              const data46 = data44.collectors;
+              if (Array.isArray(data46)) {
+                if (data46.length > 32) {
+                  const err127 = {
+                    instancePath: instancePath + '/spec/mirroring/collectors',
+                    schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/maxItems',
+                    keyword: 'maxItems',
+                    params: { limit: 32 },
+                    message: 'must NOT have more than 32 items',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err127];
+                  } else {
+                    vErrors.push(err127);
+                  }
+                  errors++;
+                }
+                const len7 = data46.length;
+                for (let i7 = 0; i7 < len7; i7++) {
+                  const data47 = data46[i7];
+                  if (typeof data47 === 'string') {
+                    if (data47.length > 64) {
+                      const err128 = {
+                        instancePath: instancePath + '/spec/mirroring/collectors/' + i7,
+                        schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/items/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 64 },
+                        message: 'must NOT have more than 64 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err128];
+                      } else {
+                        vErrors.push(err128);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err129 = {
+                      instancePath: instancePath + '/spec/mirroring/collectors/' + i7,
+                      schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/items/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err129];
+                    } else {
+                      vErrors.push(err129);
+                    }
+                    errors++;
+                  }
+                }
+                let i8 = data46.length;
+                let j0;
+                if (i8 > 1) {
+                  const indices0 = {};
+                  for (; i8--; ) {
+                    const item0 = data46[i8];
+                    if (typeof item0 !== 'string') {
+                      continue;
+                    }
+                    if (typeof indices0[item0] == 'number') {
+                      j0 = indices0[item0];
+                      const err130 = {
+                        instancePath: instancePath + '/spec/mirroring/collectors',
+                        schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/uniqueItems',
+                        keyword: 'uniqueItems',
+                        params: { i: i8, j: j0 },
+                        message: 'must NOT have duplicate items (items ## ' + j0 + ' and ' + i8 + ' are identical)',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err130];
+                      } else {
+                        vErrors.push(err130);
+                      }
+                      errors++;
+                      break;
+                    }
+                    indices0[item0] = i8;
+                  }
+                }
+              } else {
+                const err131 = {
+                  instancePath: instancePath + '/spec/mirroring/collectors',
+                  schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/type',
+                  keyword: 'type',
+                  params: { type: 'array' },
+                  message: 'must be array',
+                };
+                if (vErrors === null) {
+                  vErrors = [err131];
+                } else {
+                  vErrors.push(err131);
+                }
+                errors++;
+              }
+            }
+            if (data44.namespaceSelector !== undefined) {
+              const data48 = data44.namespaceSelector;
+              if (data48 && typeof data48 == 'object' && !Array.isArray(data48)) {
+                for (const key9 in data48) {
+                  if (!(key9 === 'matchLabels' || key9 === 'matchExpressions')) {
+                    const err132 = {
+                      instancePath: instancePath + '/spec/mirroring/namespaceSelector',
+                      schemaPath:
+                        '#/properties/spec/properties/mirroring/properties/namespaceSelector/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key9 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err132];
+                    } else {
+                      vErrors.push(err132);
+                    }
+                    errors++;
+                  }
+                }
+                if (data48.matchLabels !== undefined) {
+                  const data49 = data48.matchLabels;
+                  if (data49 && typeof data49 == 'object' && !Array.isArray(data49)) {
+                    if (Object.keys(data49).length > 32) {
+                      const err133 = {
+                        instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchLabels',
+                        schemaPath:
+                          '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/maxProperties',
+                        keyword: 'maxProperties',
+                        params: { limit: 32 },
+                        message: 'must NOT have more than 32 properties',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err133];
+                      } else {
+                        vErrors.push(err133);
+                      }
+                      errors++;
+                    }
+                    for (const key10 in data49) {
+                      const data50 = data49[key10];
+                      if (typeof data50 === 'string') {
+                        if (data50.length > 63) {
+                          const err134 = {
+                            instancePath:
+                              instancePath +
+                              '/spec/mirroring/namespaceSelector/matchLabels/' +
+                              key10.replace(/~/g, '~0').replace(/\//g, '~1'),
+                            schemaPath:
+                              '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/additionalProperties/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 63 },
+                            message: 'must NOT have more than 63 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err134];
+                          } else {
+                            vErrors.push(err134);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err135 = {
+                          instancePath:
+                            instancePath +
+                            '/spec/mirroring/namespaceSelector/matchLabels/' +
+                            key10.replace(/~/g, '~0').replace(/\//g, '~1'),
+                          schemaPath:
+                            '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/additionalProperties/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err135];
+                        } else {
+                          vErrors.push(err135);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err136 = {
+                      instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchLabels',
+                      schemaPath:
+                        '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/type',
+                      keyword: 'type',
+                      params: { type: 'object' },
+                      message: 'must be object',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err136];
+                    } else {
+                      vErrors.push(err136);
+                    }
+                    errors++;
+                  }
+                }
+                if (data48.matchExpressions !== undefined) {
+                  const data51 = data48.matchExpressions;
+                  if (Array.isArray(data51)) {
+                    if (data51.length > 16) {
+                      const err137 = {
                         instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions',
                         schemaPath:
                           '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/maxItems',
@@ -27709,19 +28358,19 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 16 items',
                       };
                       if (vErrors === null) {
-                        vErrors = [err101];
+                        vErrors = [err137];
                       } else {
-                        vErrors.push(err101);
+                        vErrors.push(err137);
                       }
                       errors++;
                     }
-                    const len6 = data38.length;
-                    for (let i7 = 0; i7 < len6; i7++) {
-                      const data39 = data38[i7];
-                      if (data39 && typeof data39 == 'object' && !Array.isArray(data39)) {
-                        if (data39.key === undefined) {
-                          const err102 = {
-                            instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i7,
+                    const len8 = data51.length;
+                    for (let i9 = 0; i9 < len8; i9++) {
+                      const data52 = data51[i9];
+                      if (data52 && typeof data52 == 'object' && !Array.isArray(data52)) {
+                        if (data52.key === undefined) {
+                          const err138 = {
+                            instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                             schemaPath:
                               '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/required',
                             keyword: 'required',
@@ -27729,15 +28378,15 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                             message: "must have required property '" + 'key' + "'",
                           };
                           if (vErrors === null) {
-                            vErrors = [err102];
+                            vErrors = [err138];
                           } else {
-                            vErrors.push(err102);
+                            vErrors.push(err138);
                           }
                           errors++;
                         }
-                        if (data39.operator === undefined) {
-                          const err103 = {
-                            instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i7,
+                        if (data52.operator === undefined) {
+                          const err139 = {
+                            instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                             schemaPath:
                               '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/required',
                             keyword: 'required',
@@ -27745,37 +28394,37 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                             message: "must have required property '" + 'operator' + "'",
                           };
                           if (vErrors === null) {
-                            vErrors = [err103];
+                            vErrors = [err139];
                           } else {
-                            vErrors.push(err103);
+                            vErrors.push(err139);
                           }
                           errors++;
                         }
-                        for (const key9 in data39) {
-                          if (!(key9 === 'key' || key9 === 'operator' || key9 === 'values')) {
-                            const err104 = {
-                              instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i7,
+                        for (const key11 in data52) {
+                          if (!(key11 === 'key' || key11 === 'operator' || key11 === 'values')) {
+                            const err140 = {
+                              instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                               schemaPath:
                                 '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/additionalProperties',
                               keyword: 'additionalProperties',
-                              params: { additionalProperty: key9 },
+                              params: { additionalProperty: key11 },
                               message: 'must NOT have additional properties',
                             };
                             if (vErrors === null) {
-                              vErrors = [err104];
+                              vErrors = [err140];
                             } else {
-                              vErrors.push(err104);
+                              vErrors.push(err140);
                             }
                             errors++;
                           }
                         }
-                        if (data39.key !== undefined) {
-                          const data40 = data39.key;
-                          if (typeof data40 === 'string') {
-                            if (data40.length > 317) {
-                              const err105 = {
+                        if (data52.key !== undefined) {
+                          const data53 = data52.key;
+                          if (typeof data53 === 'string') {
+                            if (data53.length > 317) {
+                              const err141 = {
                                 instancePath:
-                                  instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i7 + '/key',
+                                  instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
                                 schemaPath:
                                   '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/maxLength',
                                 keyword: 'maxLength',
@@ -27783,16 +28432,16 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 317 characters',
                               };
                               if (vErrors === null) {
-                                vErrors = [err105];
+                                vErrors = [err141];
                               } else {
-                                vErrors.push(err105);
+                                vErrors.push(err141);
                               }
                               errors++;
                             }
                           } else {
-                            const err106 = {
+                            const err142 = {
                               instancePath:
-                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i7 + '/key',
+                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
                               schemaPath:
                                 '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/type',
                               keyword: 'type',
@@ -27800,19 +28449,19 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err106];
+                              vErrors = [err142];
                             } else {
-                              vErrors.push(err106);
+                              vErrors.push(err142);
                             }
                             errors++;
                           }
                         }
-                        if (data39.operator !== undefined) {
-                          const data41 = data39.operator;
-                          if (typeof data41 !== 'string') {
-                            const err107 = {
+                        if (data52.operator !== undefined) {
+                          const data54 = data52.operator;
+                          if (typeof data54 !== 'string') {
+                            const err143 = {
                               instancePath:
-                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i7 + '/operator',
+                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/operator',
                               schemaPath:
                                 '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/operator/type',
                               keyword: 'type',
@@ -27820,18 +28469,18 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err107];
+                              vErrors = [err143];
                             } else {
-                              vErrors.push(err107);
+                              vErrors.push(err143);
                             }
                             errors++;
                           }
                           if (
-                            !(data41 === 'In' || data41 === 'NotIn' || data41 === 'Exists' || data41 === 'DoesNotExist')
+                            !(data54 === 'In' || data54 === 'NotIn' || data54 === 'Exists' || data54 === 'DoesNotExist')
                           ) {
-                            const err108 = {
+                            const err144 = {
                               instancePath:
-                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i7 + '/operator',
+                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/operator',
                               schemaPath:
                                 '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/operator/enum',
                               keyword: 'enum',
@@ -27843,20 +28492,20 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be equal to one of the allowed values',
                             };
                             if (vErrors === null) {
-                              vErrors = [err108];
+                              vErrors = [err144];
                             } else {
-                              vErrors.push(err108);
+                              vErrors.push(err144);
                             }
                             errors++;
                           }
                         }
-                        if (data39.values !== undefined) {
-                          const data42 = data39.values;
-                          if (Array.isArray(data42)) {
-                            if (data42.length > 32) {
-                              const err109 = {
+                        if (data52.values !== undefined) {
+                          const data55 = data52.values;
+                          if (Array.isArray(data55)) {
+                            if (data55.length > 32) {
+                              const err145 = {
                                 instancePath:
-                                  instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i7 + '/values',
+                                  instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/values',
                                 schemaPath:
                                   '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/values/maxItems',
                                 keyword: 'maxItems',
@@ -27864,24 +28513,24 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 32 items',
                               };
                               if (vErrors === null) {
-                                vErrors = [err109];
+                                vErrors = [err145];
                               } else {
-                                vErrors.push(err109);
+                                vErrors.push(err145);
                               }
                               errors++;
                             }
-                            const len7 = data42.length;
-                            for (let i8 = 0; i8 < len7; i8++) {
-                              const data43 = data42[i8];
-                              if (typeof data43 === 'string') {
-                                if (data43.length > 63) {
-                                  const err110 = {
+                            const len9 = data55.length;
+                            for (let i10 = 0; i10 < len9; i10++) {
+                              const data56 = data55[i10];
+                              if (typeof data56 === 'string') {
+                                if (data56.length > 63) {
+                                  const err146 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/mirroring/namespaceSelector/matchExpressions/' +
-                                      i7 +
+                                      i9 +
                                       '/values/' +
-                                      i8,
+                                      i10,
                                     schemaPath:
                                       '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/values/items/maxLength',
                                     keyword: 'maxLength',
@@ -27889,20 +28538,20 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 63 characters',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err110];
+                                    vErrors = [err146];
                                   } else {
-                                    vErrors.push(err110);
+                                    vErrors.push(err146);
                                   }
                                   errors++;
                                 }
                               } else {
-                                const err111 = {
+                                const err147 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/mirroring/namespaceSelector/matchExpressions/' +
-                                    i7 +
+                                    i9 +
                                     '/values/' +
-                                    i8,
+                                    i10,
                                   schemaPath:
                                     '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/values/items/type',
                                   keyword: 'type',
@@ -27910,17 +28559,17 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err111];
+                                  vErrors = [err147];
                                 } else {
-                                  vErrors.push(err111);
+                                  vErrors.push(err147);
                                 }
                                 errors++;
                               }
                             }
                           } else {
-                            const err112 = {
+                            const err148 = {
                               instancePath:
-                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i7 + '/values',
+                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/values',
                               schemaPath:
                                 '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/values/type',
                               keyword: 'type',
@@ -27928,16 +28577,16 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be array',
                             };
                             if (vErrors === null) {
-                              vErrors = [err112];
+                              vErrors = [err148];
                             } else {
-                              vErrors.push(err112);
+                              vErrors.push(err148);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err113 = {
-                          instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i7,
+                        const err149 = {
+                          instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                           schemaPath:
                             '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/type',
                           keyword: 'type',
@@ -27945,15 +28594,15 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be object',
                         };
                         if (vErrors === null) {
-                          vErrors = [err113];
+                          vErrors = [err149];
                         } else {
-                          vErrors.push(err113);
+                          vErrors.push(err149);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err114 = {
+                    const err150 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/type',
@@ -27962,15 +28611,15 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be array',
                     };
                     if (vErrors === null) {
-                      vErrors = [err114];
+                      vErrors = [err150];
                     } else {
-                      vErrors.push(err114);
+                      vErrors.push(err150);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err115 = {
+                const err151 = {
                   instancePath: instancePath + '/spec/mirroring/namespaceSelector',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/namespaceSelector/type',
                   keyword: 'type',
@@ -27978,15 +28627,15 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err115];
+                  vErrors = [err151];
                 } else {
-                  vErrors.push(err115);
+                  vErrors.push(err151);
                 }
                 errors++;
               }
             }
           } else {
-            const err116 = {
+            const err152 = {
               instancePath: instancePath + '/spec/mirroring',
               schemaPath: '#/properties/spec/properties/mirroring/type',
               keyword: 'type',
@@ -27994,38 +28643,38 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err116];
+              vErrors = [err152];
             } else {
-              vErrors.push(err116);
+              vErrors.push(err152);
             }
             errors++;
           }
         }
         if (data3.database !== undefined) {
-          const data44 = data3.database;
-          if (data44 && typeof data44 == 'object' && !Array.isArray(data44)) {
-            for (const key10 in data44) {
-              if (!(key10 === 'northbound' || key10 === 'southbound' || key10 === 'tlsSecret')) {
-                const err117 = {
+          const data57 = data3.database;
+          if (data57 && typeof data57 == 'object' && !Array.isArray(data57)) {
+            for (const key12 in data57) {
+              if (!(key12 === 'northbound' || key12 === 'southbound' || key12 === 'tlsSecret')) {
+                const err153 = {
                   instancePath: instancePath + '/spec/database',
                   schemaPath: '#/properties/spec/properties/database/additionalProperties',
                   keyword: 'additionalProperties',
-                  params: { additionalProperty: key10 },
+                  params: { additionalProperty: key12 },
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err117];
+                  vErrors = [err153];
                 } else {
-                  vErrors.push(err117);
+                  vErrors.push(err153);
                 }
                 errors++;
               }
             }
-            if (data44.northbound !== undefined) {
-              const data45 = data44.northbound;
-              if (Array.isArray(data45)) {
-                if (data45.length > 5) {
-                  const err118 = {
+            if (data57.northbound !== undefined) {
+              const data58 = data57.northbound;
+              if (Array.isArray(data58)) {
+                if (data58.length > 5) {
+                  const err154 = {
                     instancePath: instancePath + '/spec/database/northbound',
                     schemaPath: '#/properties/spec/properties/database/properties/northbound/maxItems',
                     keyword: 'maxItems',
@@ -28033,14 +28682,14 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 5 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err118];
+                    vErrors = [err154];
                   } else {
-                    vErrors.push(err118);
+                    vErrors.push(err154);
                   }
                   errors++;
                 }
-                if (data45.length < 1) {
-                  const err119 = {
+                if (data58.length < 1) {
+                  const err155 = {
                     instancePath: instancePath + '/spec/database/northbound',
                     schemaPath: '#/properties/spec/properties/database/properties/northbound/minItems',
                     keyword: 'minItems',
@@ -28048,49 +28697,49 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err119];
+                    vErrors = [err155];
                   } else {
-                    vErrors.push(err119);
+                    vErrors.push(err155);
                   }
                   errors++;
                 }
-                const len8 = data45.length;
-                for (let i9 = 0; i9 < len8; i9++) {
-                  const data46 = data45[i9];
-                  if (typeof data46 === 'string') {
-                    if (data46.length > 253) {
-                      const err120 = {
-                        instancePath: instancePath + '/spec/database/northbound/' + i9,
+                const len10 = data58.length;
+                for (let i11 = 0; i11 < len10; i11++) {
+                  const data59 = data58[i11];
+                  if (typeof data59 === 'string') {
+                    if (data59.length > 253) {
+                      const err156 = {
+                        instancePath: instancePath + '/spec/database/northbound/' + i11,
                         schemaPath: '#/properties/spec/properties/database/properties/northbound/items/maxLength',
                         keyword: 'maxLength',
                         params: { limit: 253 },
                         message: 'must NOT have more than 253 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err120];
+                        vErrors = [err156];
                       } else {
-                        vErrors.push(err120);
+                        vErrors.push(err156);
                       }
                       errors++;
                     }
                   } else {
-                    const err121 = {
-                      instancePath: instancePath + '/spec/database/northbound/' + i9,
+                    const err157 = {
+                      instancePath: instancePath + '/spec/database/northbound/' + i11,
                       schemaPath: '#/properties/spec/properties/database/properties/northbound/items/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err121];
+                      vErrors = [err157];
                     } else {
-                      vErrors.push(err121);
+                      vErrors.push(err157);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err122 = {
+                const err158 = {
                   instancePath: instancePath + '/spec/database/northbound',
                   schemaPath: '#/properties/spec/properties/database/properties/northbound/type',
                   keyword: 'type',
@@ -28098,18 +28747,18 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err122];
+                  vErrors = [err158];
                 } else {
-                  vErrors.push(err122);
+                  vErrors.push(err158);
                 }
                 errors++;
               }
             }
-            if (data44.southbound !== undefined) {
-              const data47 = data44.southbound;
-              if (Array.isArray(data47)) {
-                if (data47.length > 5) {
-                  const err123 = {
+            if (data57.southbound !== undefined) {
+              const data60 = data57.southbound;
+              if (Array.isArray(data60)) {
+                if (data60.length > 5) {
+                  const err159 = {
                     instancePath: instancePath + '/spec/database/southbound',
                     schemaPath: '#/properties/spec/properties/database/properties/southbound/maxItems',
                     keyword: 'maxItems',
@@ -28117,14 +28766,14 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 5 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err123];
+                    vErrors = [err159];
                   } else {
-                    vErrors.push(err123);
+                    vErrors.push(err159);
                   }
                   errors++;
                 }
-                if (data47.length < 1) {
-                  const err124 = {
+                if (data60.length < 1) {
+                  const err160 = {
                     instancePath: instancePath + '/spec/database/southbound',
                     schemaPath: '#/properties/spec/properties/database/properties/southbound/minItems',
                     keyword: 'minItems',
@@ -28132,49 +28781,49 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err124];
+                    vErrors = [err160];
                   } else {
-                    vErrors.push(err124);
+                    vErrors.push(err160);
                   }
                   errors++;
                 }
-                const len9 = data47.length;
-                for (let i10 = 0; i10 < len9; i10++) {
-                  const data48 = data47[i10];
-                  if (typeof data48 === 'string') {
-                    if (data48.length > 253) {
-                      const err125 = {
-                        instancePath: instancePath + '/spec/database/southbound/' + i10,
+                const len11 = data60.length;
+                for (let i12 = 0; i12 < len11; i12++) {
+                  const data61 = data60[i12];
+                  if (typeof data61 === 'string') {
+                    if (data61.length > 253) {
+                      const err161 = {
+                        instancePath: instancePath + '/spec/database/southbound/' + i12,
                         schemaPath: '#/properties/spec/properties/database/properties/southbound/items/maxLength',
                         keyword: 'maxLength',
                         params: { limit: 253 },
                         message: 'must NOT have more than 253 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err125];
+                        vErrors = [err161];
                       } else {
-                        vErrors.push(err125);
+                        vErrors.push(err161);
                       }
                       errors++;
                     }
                   } else {
-                    const err126 = {
-                      instancePath: instancePath + '/spec/database/southbound/' + i10,
+                    const err162 = {
+                      instancePath: instancePath + '/spec/database/southbound/' + i12,
                       schemaPath: '#/properties/spec/properties/database/properties/southbound/items/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err126];
+                      vErrors = [err162];
                     } else {
-                      vErrors.push(err126);
+                      vErrors.push(err162);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err127 = {
+                const err163 = {
                   instancePath: instancePath + '/spec/database/southbound',
                   schemaPath: '#/properties/spec/properties/database/properties/southbound/type',
                   keyword: 'type',
@@ -28182,18 +28831,18 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err127];
+                  vErrors = [err163];
                 } else {
-                  vErrors.push(err127);
+                  vErrors.push(err163);
                 }
                 errors++;
               }
             }
-            if (data44.tlsSecret !== undefined) {
-              const data49 = data44.tlsSecret;
-              if (typeof data49 === 'string') {
-                if (data49.length > 253) {
-                  const err128 = {
+            if (data57.tlsSecret !== undefined) {
+              const data62 = data57.tlsSecret;
+              if (typeof data62 === 'string') {
+                if (data62.length > 253) {
+                  const err164 = {
                     instancePath: instancePath + '/spec/database/tlsSecret',
                     schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/maxLength',
                     keyword: 'maxLength',
@@ -28201,14 +28850,14 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 253 characters',
                   };
                   if (vErrors === null) {
-                    vErrors = [err128];
+                    vErrors = [err164];
                   } else {
-                    vErrors.push(err128);
+                    vErrors.push(err164);
                   }
                   errors++;
                 }
               } else {
-                const err129 = {
+                const err165 = {
                   instancePath: instancePath + '/spec/database/tlsSecret',
                   schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/type',
                   keyword: 'type',
@@ -28216,15 +28865,15 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err129];
+                  vErrors = [err165];
                 } else {
-                  vErrors.push(err129);
+                  vErrors.push(err165);
                 }
                 errors++;
               }
             }
           } else {
-            const err130 = {
+            const err166 = {
               instancePath: instancePath + '/spec/database',
               schemaPath: '#/properties/spec/properties/database/type',
               keyword: 'type',
@@ -28232,15 +28881,15 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err130];
+              vErrors = [err166];
             } else {
-              vErrors.push(err130);
+              vErrors.push(err166);
             }
             errors++;
           }
         }
       } else {
-        const err131 = {
+        const err167 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -28248,17 +28897,17 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err131];
+          vErrors = [err167];
         } else {
-          vErrors.push(err131);
+          vErrors.push(err167);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data50 = data.status;
-      if (!(data50 && typeof data50 == 'object' && !Array.isArray(data50))) {
-        const err132 = {
+      const data63 = data.status;
+      if (!(data63 && typeof data63 == 'object' && !Array.isArray(data63))) {
+        const err168 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -28266,15 +28915,15 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err132];
+          vErrors = [err168];
         } else {
-          vErrors.push(err132);
+          vErrors.push(err168);
         }
         errors++;
       }
     }
   } else {
-    const err133 = {
+    const err169 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -28282,9 +28931,9 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err133];
+      vErrors = [err169];
     } else {
-      vErrors.push(err133);
+      vErrors.push(err169);
     }
     errors++;
   }

@@ -838,6 +838,29 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
     properties: {
       encapsulation: { type: 'string', enum: ['Geneve', 'VXLAN'] },
       encryption: { type: 'string', enum: ['Enabled', 'Disabled'] },
+      hybridOverlay: {
+        type: 'object',
+        properties: {
+          agent: { type: 'string', enum: ['Flannel', 'OVNKubernetes'] },
+          subnet: { type: 'string' },
+          vni: { type: 'integer' },
+          port: { type: 'integer' },
+          endpoints: {
+            type: 'array',
+            items: {
+              type: 'object',
+              properties: {
+                name: { type: 'string' },
+                address: { type: 'string' },
+                mac: { type: 'string' },
+                cidrs: { type: 'array', items: { type: 'string' } },
+              },
+            },
+            keys: ['name'],
+          },
+          clearTraffic: { type: 'string', enum: ['Allowed', 'Denied'] },
+        },
+      },
       mtu: { type: 'integer' },
       podCidrs: { type: 'array', items: { type: 'string' } },
       joinCidrs: { type: 'array', items: { type: 'string' } },
