@@ -226,6 +226,16 @@ spec:
                     - rule: self.subnet == oldSelf.subnet
                       fieldPath: .subnet
                       message: "can't be changed, because pods have addresses from the nodes' ranges in it: remove hybridOverlay, and add it again"
+                clusterName:
+                  type: string
+                  description: The name by which other clusters know this one; RemoteClusters need it.
+                  maxLength: 63
+                  x-kubernetes-validations:
+                    - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                      message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                      messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                    - rule: self == oldSelf
+                      message: "can't be changed, because other clusters know this one by it: delete all RemoteClusters, remove the field, and then write the new name"
                 mtu:
                   type: integer
                   description: The MTU of the network between the nodes, tunnel headers included; absent means it is found on the nodes.

@@ -93,6 +93,18 @@ spec:
                           message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::10 instead of FD00:10:1:0::0010"
                         - rule: "!isIP(self) || ip(self).isGlobalUnicast()"
                           message: "is a loopback, link-local, multicast, broadcast or unspecified address: write a unicast address, for example 10.1.0.10 or fd00:10:1::10"
+                    externalAddress:
+                      type: string
+                      description: The node's address as other clusters see it, for example behind one-to-one NAT; absent means the address of its tunnels.
+                      maxLength: 64
+                      x-kubernetes-validations:
+                        - rule: isIP(self)
+                          message: "is not an IP address: write one address, for example 10.1.0.10 or fd00:10:1::10"
+                          messageExpression: "self.matches(r'[\\s,;]') ? \"has a blank, a comma or a semicolon: write one address without blanks, for example 10.1.0.10; in a list, write each address as an entry of its own\" : self.contains('/') ? \"has a prefix length: write the address alone, for example 10.1.0.10 instead of 10.1.0.10/24\" : !self.contains(':') && self.matches('(^|[./-])0[0-9]') ? \"has a number with a leading zero: write it without, for example 10.1.0.5 instead of 10.1.0.05\" : self.contains('%') ? \"has a zone: write the address alone, for example fe80::1 instead of fe80::1%eth0\" : \"is not an IP address: write one address, for example 10.1.0.10 or fd00:10:1::10\""
+                        - rule: "!isIP(self) || ip.isCanonical(self)"
+                          message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::10 instead of FD00:10:1:0::0010"
+                        - rule: "!isIP(self) || ip(self).isGlobalUnicast()"
+                          message: "is a loopback, link-local, multicast, broadcast or unspecified address: write a unicast address, for example 10.1.0.10 or fd00:10:1::10"
                     encapsulation:
                       type: string
                       description: The encapsulation of the tunnels, which must be the same on all nodes; absent means spec.encapsulation of the NetworkConfig.
@@ -427,6 +439,48 @@ spec:
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys:
                     - name
+                border:
+                  type: object
+                  description: The node's part in links to other clusters; absent unless it is a border node.
+                  properties:
+                    publicKey:
+                      type: string
+                      description: Its public key of WireGuard for these links, in Base64.
+                      maxLength: 44
+                    problem:
+                      type: string
+                      description: Why the node cannot encrypt these links.
+                      maxLength: 1024
+                    peerings:
+                      type: array
+                      description: The VpcPeerings whose bridge is in place.
+                      maxItems: 256
+                      items:
+                        type: object
+                        description: One VpcPeering on this node.
+                        properties:
+                          name:
+                            type: string
+                            description: The VpcPeering.
+                            maxLength: 63
+                          reached:
+                            type: array
+                            description: The border nodes of the other cluster whose BFD session is up.
+                            maxItems: 5
+                            items:
+                              type: string
+                              description: An address.
+                              maxLength: 39
+                            x-kubernetes-list-type: atomic
+                          settled:
+                            type: boolean
+                            description: True once the node has had a session, or none, for five seconds.
+                        required:
+                          - name
+                          - reached
+                      x-kubernetes-list-type: atomic
+                  required:
+                    - peerings
                 foreignAddresses:
                   type: array
                   description: Addresses of External Subnets that hosts on the physical network have, so that no pod gets them.

@@ -26,6 +26,9 @@ spec:
         - name: Peer
           type: string
           jsonPath: .spec.peer
+        - name: Cluster
+          type: string
+          jsonPath: .spec.cluster
         - name: Ready
           type: string
           jsonPath: .status.conditions[?(@.type=="Ready")].status
@@ -35,6 +38,10 @@ spec:
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
+        - name: Active
+          type: string
+          jsonPath: .status.activeNode
+          priority: 1
         - name: Message
           type: string
           jsonPath: .status.conditions[?(@.type=="Ready")].message
@@ -47,7 +54,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: "Connects two Vpcs: their pods reach each other and the Services of both."
+          description: "Connects two Vpcs, of one cluster or of two: their pods reach each other."
           properties:
             apiVersion:
               type: string
@@ -81,6 +88,16 @@ spec:
                       messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                     - rule: self == oldSelf
                       message: "can't be changed: create a new VpcPeering"
+                cluster:
+                  type: string
+                  description: The RemoteCluster that has the second Vpc; absent means this cluster.
+                  maxLength: 63
+                  x-kubernetes-validations:
+                    - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                      message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                      messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                    - rule: self == oldSelf
+                      message: "can't be changed: create a new VpcPeering"
                 cidrs:
                   type: array
                   description: The ranges of vpc that peer can reach, by default all Subnets of vpc.
@@ -101,7 +118,7 @@ spec:
                   x-kubernetes-list-type: set
                 peerCidrs:
                   type: array
-                  description: The ranges of peer that vpc can reach, by default all Subnets of peer.
+                  description: The ranges of peer that vpc can reach, by default all Subnets of peer; required with cluster.
                   minItems: 1
                   maxItems: 16
                   items:
@@ -121,8 +138,17 @@ spec:
                 - vpc
                 - peer
               x-kubernetes-validations:
-                - rule: self.vpc != self.peer
+                - rule: has(self.cluster) || self.vpc != self.peer
                   message: "vpc and peer are the same: use two different Vpcs"
+                - rule: has(self.cluster) == has(oldSelf.cluster)
+                  fieldPath: .cluster
+                  message: "can't be added or removed: create a new VpcPeering"
+                - rule: "!has(self.cluster) || has(self.peerCidrs)"
+                  fieldPath: .peerCidrs
+                  message: "is needed with cluster: write the ranges of the Vpc in the other cluster, for example [10.2.0.0/16]"
+                - rule: "!has(self.cluster) || !has(self.peerCidrs) || self.peerCidrs.all(c, !c.endsWith('/0'))"
+                  fieldPath: .peerCidrs
+                  message: "holds a default route: write the ranges of the Vpc in the other cluster, for example [10.2.0.0/16]"
             status:
               type: object
               description: The observed state, written by the controller.
@@ -202,6 +228,74 @@ spec:
                     type: string
                     maxLength: 43
                   x-kubernetes-list-type: atomic
+                activeNode:
+                  type: string
+                  description: The border node that carries the traffic to the other cluster now.
+                  maxLength: 253
+                tunnel:
+                  type: object
+                  description: The tunnels to the other cluster, which agents read; absent unless both clusters consent.
+                  properties:
+                    key:
+                      type: integer
+                      description: The Geneve VNI, which follows from the names of both clusters and both Vpcs.
+                      minimum: 1
+                      maximum: 16777215
+                    mtu:
+                      type: integer
+                      description: The largest packet of a pod that passes.
+                      minimum: 576
+                      maximum: 65535
+                    encrypted:
+                      type: boolean
+                      description: True if the tunnels run inside WireGuard.
+                    nodes:
+                      type: array
+                      description: The border nodes of this cluster, in the order in which they take over.
+                      maxItems: 5
+                      items:
+                        type: object
+                        description: One border node.
+                        properties:
+                          name:
+                            type: string
+                            description: The node.
+                            maxLength: 253
+                          innerAddress:
+                            type: string
+                            description: Its address inside WireGuard.
+                            maxLength: 15
+                        required:
+                          - name
+                      x-kubernetes-list-type: atomic
+                    remotes:
+                      type: array
+                      description: The border nodes of the other cluster.
+                      maxItems: 5
+                      items:
+                        type: object
+                        description: One border node.
+                        properties:
+                          address:
+                            type: string
+                            description: The address at which it is reached.
+                            maxLength: 39
+                          innerAddress:
+                            type: string
+                            description: Its address inside WireGuard.
+                            maxLength: 15
+                          publicKey:
+                            type: string
+                            description: Its public key of WireGuard, in Base64.
+                            maxLength: 44
+                        required:
+                          - address
+                      x-kubernetes-list-type: atomic
+                  required:
+                    - key
+                    - mtu
+                    - nodes
+                    - remotes
               default:
                 conditions:
                   - type: Accepted

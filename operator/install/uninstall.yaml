@@ -21,6 +21,7 @@ rules:
     resources:
       - vpcs
       - vpcpeerings
+      - remoteclusters
       - subnets
       - ips
       - gateways

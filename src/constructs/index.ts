@@ -25,6 +25,7 @@ export { NodeNames, type NodeNamesProps, type NodeNamesSpecProps } from './node-
 export { NodeNetwork, type NodeNetworkProps, type NodeNetworkSpecProps } from './node-network.ts';
 export { ProviderNetwork, type ProviderNetworkProps, type ProviderNetworkSpecProps } from './provider-network.ts';
 export { QoSPolicy, type QoSPolicyProps, type QoSPolicySpecProps } from './qos-policy.ts';
+export { RemoteCluster, type RemoteClusterProps, type RemoteClusterSpecProps } from './remote-cluster.ts';
 export { SecurityGroup, type SecurityGroupProps, type SecurityGroupSpecProps } from './security-group.ts';
 export { Subnet, type SubnetProps, type SubnetSpecProps } from './subnet.ts';
 export { Vpc, type VpcProps, type VpcSpecProps } from './vpc.ts';

@@ -22,6 +22,10 @@ export interface NetworkConfigSpecProps {
    */
   readonly hybridOverlay?: HybridOverlayProps;
   /**
+   * The name by which other clusters know this one; RemoteClusters need it.
+   */
+  readonly clusterName?: string;
+  /**
    * The MTU of the network between the nodes, tunnel headers included; absent means it is found on the nodes.
    */
   readonly mtu?: number;

@@ -41,6 +41,10 @@ export interface NodeNetworkTunnelProps {
    */
   readonly address?: string;
   /**
+   * The node's address as other clusters see it, for example behind one-to-one NAT; absent means the address of its tunnels.
+   */
+  readonly externalAddress?: string;
+  /**
    * The encapsulation of the tunnels, which must be the same on all nodes; absent means spec.encapsulation of the NetworkConfig.
    */
   readonly encapsulation?: 'Geneve' | 'VXLAN';

@@ -4,6 +4,7 @@ import type { Construct } from 'constructs';
 import { apiVersion } from '../api/group.ts';
 
 import { NetworkResource } from './network-resource.ts';
+import type { RemoteCluster } from './remote-cluster.ts';
 import type { Vpc } from './vpc.ts';
 
 /**
@@ -19,11 +20,15 @@ export interface VpcPeeringSpecProps {
    */
   readonly peer: Vpc | string;
   /**
+   * The RemoteCluster that has the second Vpc; absent means this cluster.
+   */
+  readonly cluster?: RemoteCluster | string;
+  /**
    * The ranges of vpc that peer can reach, by default all Subnets of vpc.
    */
   readonly cidrs?: readonly string[];
   /**
-   * The ranges of peer that vpc can reach, by default all Subnets of peer.
+   * The ranges of peer that vpc can reach, by default all Subnets of peer; required with cluster.
    */
   readonly peerCidrs?: readonly string[];
 }
@@ -36,7 +41,7 @@ export interface VpcPeeringProps {
   readonly spec: VpcPeeringSpecProps;
 }
 
-/** Connects two Vpcs: their pods reach each other and the Services of both. */
+/** Connects two Vpcs, of one cluster or of two: their pods reach each other. */
 export class VpcPeering extends NetworkResource {
   /**
    * @param scope the chart that it belongs to

@@ -21,6 +21,7 @@ import { nodeNetwork } from './node-network/index.ts';
 import { podSet } from './pod-set/index.ts';
 import { providerNetwork } from './provider-network/index.ts';
 import { qosPolicy } from './qos-policy/index.ts';
+import { remoteCluster } from './remote-cluster/index.ts';
 import { securityGroup } from './security-group/index.ts';
 import { service } from './service/index.ts';
 import { subnet } from './subnet/index.ts';
@@ -31,6 +32,7 @@ import { vpcPeering } from './vpc-peering/index.ts';
 export const kinds = {
   Vpc: vpc,
   VpcPeering: vpcPeering,
+  RemoteCluster: remoteCluster,
   Subnet: subnet,
   IP: ip,
   Gateway: gateway,

@@ -63,6 +63,20 @@ const announces = (...all: readonly object[]) => peering({ announce: all });
 
 const cases: Readonly<Record<KindName, readonly Case[]>> = {
   VpcPeering: [
+    {
+      title: 'a Vpc of the same name in another cluster',
+      spec: { vpc: 'red', peer: 'red', cluster: 'west', peerCidrs: ['10.2.0.0/16'] },
+    },
+    {
+      title: 'another cluster without its ranges',
+      spec: { vpc: 'red', peer: 'green', cluster: 'west' },
+      says: ['spec.peerCidrs: Invalid value', 'is needed with cluster'],
+    },
+    {
+      title: 'a default route to another cluster',
+      spec: { vpc: 'red', peer: 'green', cluster: 'west', peerCidrs: ['0.0.0.0/0'] },
+      says: ['holds a default route'],
+    },
     { title: 'two Vpcs', spec: { vpc: 'red', peer: 'green', cidrs: ['10.1.0.0/24'], peerCidrs: ['fd03::/64'] } },
     { title: 'one Vpc twice', spec: { vpc: 'red', peer: 'red' }, says: ['use two different Vpcs'] },
   ],
@@ -1567,6 +1581,14 @@ const cases: Readonly<Record<KindName, readonly Case[]>> = {
   NodeFlows: [
     { title: 'an interval', spec: { intervalMilliseconds: 250 } },
     { title: 'no interval', spec: {}, says: ['spec.intervalMilliseconds: Required value'] },
+  ],
+  RemoteCluster: [
+    { title: 'a server and a Secret', spec: { server: 'https://west.example:6443', secret: 'cluster-west' } },
+    {
+      title: 'a server without TLS',
+      spec: { server: 'http://west.example', secret: 'cluster-west' },
+      says: ['is not the URL of an API server with TLS'],
+    },
   ],
   NodeKey: [
     { title: 'one key', spec: { address: '192.0.2.11', keys: [{ generation: 1, publicKey: `${'B'.repeat(42)}A=` }] } },

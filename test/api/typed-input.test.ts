@@ -83,7 +83,16 @@ const selector = {
 };
 const sink = (more: object) => ({ podSelector: selector, direction: 'Both', sink: more, expiresAfterSeconds: 60 });
 const complete: Readonly<Record<KindName, readonly object[]>> = {
-  VpcPeering: [{ vpc: 'red', peer: 'green', cidrs: ['10.1.0.0/24'], peerCidrs: ['10.3.0.0/24'] }],
+  VpcPeering: [{ vpc: 'red', peer: 'green', cidrs: ['10.1.0.0/24'], peerCidrs: ['10.3.0.0/24'], cluster: 'west' }],
+  RemoteCluster: [
+    {
+      server: 'https://west.example:6443',
+      secret: 'cluster-west',
+      mtu: 1400,
+      clearTraffic: 'Allowed',
+      placement: { nodeSelector: selector, replicas: 2, preferredNodes: ['n1'] },
+    },
+  ],
   Vpc: [
     {
       nodeAttachment: { cidrs: ['100.65.0.0/16'], interface: 'ovn1' },
@@ -296,7 +305,7 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
   ],
   NodeNetwork: [
     {
-      tunnel: { address: '10.0.0.1', encapsulation: 'Geneve' },
+      tunnel: { address: '10.0.0.1', externalAddress: '192.0.2.1', encapsulation: 'Geneve' },
       gateway: 'Allowed',
       hardwareOffload: 'Enabled',
       bgp: { localASN: 65101 },
@@ -312,6 +321,7 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
     {
       encapsulation: 'Geneve',
       encryption: 'Enabled',
+      clusterName: 'east',
       hybridOverlay: {
         agent: 'Flannel',
         subnet: 'default',

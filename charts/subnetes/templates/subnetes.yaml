@@ -33,6 +33,7 @@ rules:
     resources:
       - vpcs
       - vpcpeerings
+      - remoteclusters
       - subnets
       - ips
       - gateways
@@ -60,6 +61,7 @@ rules:
     resources:
       - vpcs/status
       - vpcpeerings/status
+      - remoteclusters/status
       - subnets/status
       - ips/status
       - gateways/status
@@ -281,6 +283,7 @@ rules:
     resources:
       - vpcs
       - vpcpeerings
+      - remoteclusters
       - subnets
       - ips
       - gateways
@@ -472,6 +475,7 @@ rules:
     resources:
       - vpcs
       - vpcpeerings
+      - remoteclusters
       - subnets
       - gateways
       - egresses

@@ -557,6 +557,9 @@ spec:
         - name: Peer
           type: string
           jsonPath: .spec.peer
+        - name: Cluster
+          type: string
+          jsonPath: .spec.cluster
         - name: Ready
           type: string
           jsonPath: .status.conditions[?(@.type=="Ready")].status
@@ -566,6 +569,10 @@ spec:
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
+        - name: Active
+          type: string
+          jsonPath: .status.activeNode
+          priority: 1
         - name: Message
           type: string
           jsonPath: .status.conditions[?(@.type=="Ready")].message
@@ -578,7 +585,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: "Connects two Vpcs: their pods reach each other and the Services of both."
+          description: "Connects two Vpcs, of one cluster or of two: their pods reach each other."
           properties:
             apiVersion:
               type: string
@@ -612,6 +619,16 @@ spec:
                       messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                     - rule: self == oldSelf
                       message: "can't be changed: create a new VpcPeering"
+                cluster:
+                  type: string
+                  description: The RemoteCluster that has the second Vpc; absent means this cluster.
+                  maxLength: 63
+                  x-kubernetes-validations:
+                    - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                      message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                      messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                    - rule: self == oldSelf
+                      message: "can't be changed: create a new VpcPeering"
                 cidrs:
                   type: array
                   description: The ranges of vpc that peer can reach, by default all Subnets of vpc.
@@ -632,7 +649,7 @@ spec:
                   x-kubernetes-list-type: set
                 peerCidrs:
                   type: array
-                  description: The ranges of peer that vpc can reach, by default all Subnets of peer.
+                  description: The ranges of peer that vpc can reach, by default all Subnets of peer; required with cluster.
                   minItems: 1
                   maxItems: 16
                   items:
@@ -652,8 +669,17 @@ spec:
                 - vpc
                 - peer
               x-kubernetes-validations:
-                - rule: self.vpc != self.peer
+                - rule: has(self.cluster) || self.vpc != self.peer
                   message: "vpc and peer are the same: use two different Vpcs"
+                - rule: has(self.cluster) == has(oldSelf.cluster)
+                  fieldPath: .cluster
+                  message: "can't be added or removed: create a new VpcPeering"
+                - rule: "!has(self.cluster) || has(self.peerCidrs)"
+                  fieldPath: .peerCidrs
+                  message: "is needed with cluster: write the ranges of the Vpc in the other cluster, for example [10.2.0.0/16]"
+                - rule: "!has(self.cluster) || !has(self.peerCidrs) || self.peerCidrs.all(c, !c.endsWith('/0'))"
+                  fieldPath: .peerCidrs
+                  message: "holds a default route: write the ranges of the Vpc in the other cluster, for example [10.2.0.0/16]"
             status:
               type: object
               description: The observed state, written by the controller.
@@ -733,6 +759,74 @@ spec:
                     type: string
                     maxLength: 43
                   x-kubernetes-list-type: atomic
+                activeNode:
+                  type: string
+                  description: The border node that carries the traffic to the other cluster now.
+                  maxLength: 253
+                tunnel:
+                  type: object
+                  description: The tunnels to the other cluster, which agents read; absent unless both clusters consent.
+                  properties:
+                    key:
+                      type: integer
+                      description: The Geneve VNI, which follows from the names of both clusters and both Vpcs.
+                      minimum: 1
+                      maximum: 16777215
+                    mtu:
+                      type: integer
+                      description: The largest packet of a pod that passes.
+                      minimum: 576
+                      maximum: 65535
+                    encrypted:
+                      type: boolean
+                      description: True if the tunnels run inside WireGuard.
+                    nodes:
+                      type: array
+                      description: The border nodes of this cluster, in the order in which they take over.
+                      maxItems: 5
+                      items:
+                        type: object
+                        description: One border node.
+                        properties:
+                          name:
+                            type: string
+                            description: The node.
+                            maxLength: 253
+                          innerAddress:
+                            type: string
+                            description: Its address inside WireGuard.
+                            maxLength: 15
+                        required:
+                          - name
+                      x-kubernetes-list-type: atomic
+                    remotes:
+                      type: array
+                      description: The border nodes of the other cluster.
+                      maxItems: 5
+                      items:
+                        type: object
+                        description: One border node.
+                        properties:
+                          address:
+                            type: string
+                            description: The address at which it is reached.
+                            maxLength: 39
+                          innerAddress:
+                            type: string
+                            description: Its address inside WireGuard.
+                            maxLength: 15
+                          publicKey:
+                            type: string
+                            description: Its public key of WireGuard, in Base64.
+                            maxLength: 44
+                        required:
+                          - address
+                      x-kubernetes-list-type: atomic
+                  required:
+                    - key
+                    - mtu
+                    - nodes
+                    - remotes
               default:
                 conditions:
                   - type: Accepted
@@ -760,6 +854,461 @@ spec:
           x-kubernetes-validations:
             - rule: self.metadata.name.size() <= 63 && !self.metadata.name.contains('.')
               message: "the name has more than 63 characters or a dot: choose a short name of letters, digits and dashes, for example red-green"
+---
+# Generated from crds/schemas by `make generate`: do not edit.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: remoteclusters.subnetes.io
+spec:
+  group: subnetes.io
+  names:
+    kind: RemoteCluster
+    listKind: RemoteClusterList
+    plural: remoteclusters
+    singular: remotecluster
+    shortNames:
+      - vclus
+    categories:
+      - subnetes
+  scope: Cluster
+  versions:
+    - name: v1alpha1
+      served: true
+      storage: true
+      additionalPrinterColumns:
+        - name: Server
+          type: string
+          jsonPath: .spec.server
+        - name: Nodes
+          type: string
+          jsonPath: .status.nodes
+        - name: Link
+          type: string
+          jsonPath: .status.link
+        - name: Ready
+          type: string
+          jsonPath: .status.conditions[?(@.type=="Ready")].status
+        - name: Reason
+          type: string
+          jsonPath: .status.conditions[?(@.type=="Ready")].reason
+        - name: Age
+          type: date
+          jsonPath: .metadata.creationTimestamp
+        - name: Message
+          type: string
+          jsonPath: .status.conditions[?(@.type=="Ready")].message
+          priority: 1
+      subresources:
+        status: {}
+      schema:
+        openAPIV3Schema:
+          type: object
+          description: Another cluster with Subnetes, whose Vpcs VpcPeerings can name; it has the clusterName of that cluster.
+          properties:
+            apiVersion:
+              type: string
+              description: subnetes.io/v1alpha1.
+            kind:
+              type: string
+              description: RemoteCluster.
+            metadata:
+              type: object
+            spec:
+              type: object
+              description: The desired state, written by the network admin.
+              properties:
+                server:
+                  type: string
+                  description: The URL of the API server of the other cluster.
+                  maxLength: 512
+                  x-kubernetes-validations:
+                    - rule: self.matches('^https://[^/?#@ ]+(/[^?# ]*)?$')
+                      message: "is not the URL of an API server with TLS: write https://HOST:PORT, for example https://west.example:6443"
+                secret:
+                  type: string
+                  description: The Secret in subnetes-system with token and ca.crt for that server.
+                  maxLength: 253
+                  x-kubernetes-validations:
+                    - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                      message: "is not a name: write lower-case letters, digits and dashes, for example web-0"
+                      messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example web-0\""
+                placement:
+                  type: object
+                  description: Which nodes may be border nodes; they must also be Ready and allow gateways.
+                  default:
+                    replicas: 2
+                  properties:
+                    nodeSelector:
+                      type: object
+                      description: Selects nodes by their labels; absent means all.
+                      properties:
+                        matchLabels:
+                          type: object
+                          description: Labels that an object must have with exactly these values.
+                          maxProperties: 32
+                          additionalProperties:
+                            type: string
+                            maxLength: 63
+                            x-kubernetes-validations:
+                              - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                          x-kubernetes-validations:
+                            - rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
+                              message: "has a key that no label can have: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                        matchExpressions:
+                          type: array
+                          description: Conditions that an object's labels must all meet.
+                          maxItems: 16
+                          items:
+                            type: object
+                            description: One condition on one label.
+                            properties:
+                              key:
+                                type: string
+                                description: The label's key.
+                                maxLength: 317
+                                x-kubernetes-validations:
+                                  - rule: self.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
+                                    message: "is not a label key: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                              operator:
+                                type: string
+                                description: How the label's value relates to the values.
+                                enum:
+                                  - In
+                                  - NotIn
+                                  - Exists
+                                  - DoesNotExist
+                              values:
+                                type: array
+                                description: The values of In and NotIn; absent otherwise.
+                                maxItems: 32
+                                items:
+                                  type: string
+                                  maxLength: 63
+                                  x-kubernetes-validations:
+                                    - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                      message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                                x-kubernetes-list-type: atomic
+                            required:
+                              - key
+                              - operator
+                            x-kubernetes-validations:
+                              - rule: "!(self.operator in ['In', 'NotIn']) || (has(self.values) && self.values.size() > 0)"
+                                message: "has no values, which In and NotIn need: add values, or write Exists or DoesNotExist"
+                              - rule: self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0
+                                message: "has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn"
+                          x-kubernetes-list-type: atomic
+                    replicas:
+                      type: integer
+                      description: The number of border nodes, the active one included.
+                      default: 2
+                      minimum: 1
+                      maximum: 5
+                    preferredNodes:
+                      type: array
+                      description: The preferred nodes, the most preferred first.
+                      maxItems: 5
+                      items:
+                        type: string
+                        description: "The name of a Kubernetes object: a DNS subdomain."
+                        maxLength: 253
+                        x-kubernetes-validations:
+                          - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                            message: "is not a name: write lower-case letters, digits and dashes, for example web-0"
+                            messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example web-0\""
+                      x-kubernetes-list-type: atomic
+                      x-kubernetes-validations:
+                        - rule: self.all(a, self.exists_one(b, b == a))
+                          message: "holds a node twice: write each once"
+                mtu:
+                  type: integer
+                  description: The MTU of the network between the clusters, tunnel headers included; absent means that of the network between the nodes.
+                  minimum: 1350
+                  maximum: 9216
+                clearTraffic:
+                  type: string
+                  description: "Allowed: while this cluster enforces encryption and the other one does not, the link carries clear packets; absent means Denied."
+                  enum:
+                    - Allowed
+                    - Denied
+              required:
+                - server
+                - secret
+            status:
+              type: object
+              description: The observed state, written by the controller.
+              properties:
+                conditions:
+                  type: array
+                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  maxItems: 8
+                  items:
+                    type: object
+                    description: One observation about the resource.
+                    properties:
+                      type:
+                        type: string
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        pattern: ^[A-Z][A-Za-z]*$
+                        minLength: 1
+                        maxLength: 63
+                      status:
+                        type: string
+                        description: True, False or Unknown.
+                        enum:
+                          - "True"
+                          - "False"
+                          - Unknown
+                      observedGeneration:
+                        type: integer
+                        description: The metadata.generation that this speaks of.
+                        format: int64
+                        minimum: 0
+                      lastTransitionTime:
+                        type: string
+                        description: When status last changed.
+                        format: date-time
+                      reason:
+                        type: string
+                        description: A documented CamelCase word for the cause.
+                        pattern: ^[A-Z][A-Za-z]*$
+                        minLength: 1
+                        maxLength: 63
+                      message:
+                        type: string
+                        description: "A sentence for people: what is wrong, because of which object, and what to do."
+                        maxLength: 1024
+                    required:
+                      - type
+                      - status
+                      - lastTransitionTime
+                      - reason
+                      - message
+                  x-kubernetes-list-type: map
+                  x-kubernetes-list-map-keys:
+                    - type
+                observedGeneration:
+                  type: integer
+                  description: The metadata.generation that the status speaks of.
+                  format: int64
+                  minimum: 0
+                nodes:
+                  type: array
+                  description: The border nodes of this cluster.
+                  maxItems: 5
+                  items:
+                    type: string
+                    description: A node.
+                    maxLength: 253
+                  x-kubernetes-list-type: atomic
+                link:
+                  type: string
+                  description: How packets travel between the clusters; absent while the two have not agreed.
+                  enum:
+                    - Clear
+                    - Encrypted
+                offer:
+                  type: object
+                  description: What this cluster tells the other one, whose controller reads it here.
+                  properties:
+                    cluster:
+                      type: string
+                      description: The clusterName of the cluster that makes the offer.
+                      maxLength: 63
+                    nodes:
+                      type: array
+                      description: Its border nodes.
+                      maxItems: 5
+                      items:
+                        type: object
+                        description: One border node.
+                        properties:
+                          address:
+                            type: string
+                            description: The address at which the other cluster reaches it.
+                            maxLength: 39
+                          publicKey:
+                            type: string
+                            description: Its public key of WireGuard for links between clusters, in Base64.
+                            maxLength: 44
+                        required:
+                          - address
+                      x-kubernetes-list-type: atomic
+                    mtu:
+                      type: integer
+                      description: The MTU of the network between the clusters, as this side knows it.
+                      minimum: 1280
+                      maximum: 65535
+                    encryption:
+                      type: string
+                      description: "Required: it takes an encrypted link only; Preferred: it also takes a clear one; absent means that it does not encrypt."
+                      enum:
+                        - Required
+                        - Preferred
+                    peerings:
+                      type: array
+                      description: Its VpcPeerings with the other cluster.
+                      maxItems: 64
+                      items:
+                        type: object
+                        description: One half of a peering.
+                        properties:
+                          vpc:
+                            type: string
+                            description: The Vpc in the cluster that makes the offer.
+                            maxLength: 63
+                          peer:
+                            type: string
+                            description: The Vpc in the other cluster.
+                            maxLength: 63
+                          cidrs:
+                            type: array
+                            description: The ranges of vpc that peer may reach.
+                            maxItems: 256
+                            items:
+                              type: string
+                              description: A range.
+                              maxLength: 43
+                            x-kubernetes-list-type: atomic
+                          peerCidrs:
+                            type: array
+                            description: The ranges that vpc sends to peer.
+                            maxItems: 16
+                            items:
+                              type: string
+                              description: A range.
+                              maxLength: 43
+                            x-kubernetes-list-type: atomic
+                          mtu:
+                            type: integer
+                            description: The largest packet that all pods of vpc can receive.
+                            minimum: 576
+                            maximum: 65535
+                        required:
+                          - vpc
+                          - peer
+                          - cidrs
+                          - peerCidrs
+                      x-kubernetes-list-type: atomic
+                  required:
+                    - cluster
+                    - nodes
+                    - peerings
+                heard:
+                  type: object
+                  description: The last valid offer of the other cluster.
+                  properties:
+                    cluster:
+                      type: string
+                      description: The clusterName of the cluster that makes the offer.
+                      maxLength: 63
+                    nodes:
+                      type: array
+                      description: Its border nodes.
+                      maxItems: 5
+                      items:
+                        type: object
+                        description: One border node.
+                        properties:
+                          address:
+                            type: string
+                            description: The address at which the other cluster reaches it.
+                            maxLength: 39
+                          publicKey:
+                            type: string
+                            description: Its public key of WireGuard for links between clusters, in Base64.
+                            maxLength: 44
+                        required:
+                          - address
+                      x-kubernetes-list-type: atomic
+                    mtu:
+                      type: integer
+                      description: The MTU of the network between the clusters, as this side knows it.
+                      minimum: 1280
+                      maximum: 65535
+                    encryption:
+                      type: string
+                      description: "Required: it takes an encrypted link only; Preferred: it also takes a clear one; absent means that it does not encrypt."
+                      enum:
+                        - Required
+                        - Preferred
+                    peerings:
+                      type: array
+                      description: Its VpcPeerings with the other cluster.
+                      maxItems: 64
+                      items:
+                        type: object
+                        description: One half of a peering.
+                        properties:
+                          vpc:
+                            type: string
+                            description: The Vpc in the cluster that makes the offer.
+                            maxLength: 63
+                          peer:
+                            type: string
+                            description: The Vpc in the other cluster.
+                            maxLength: 63
+                          cidrs:
+                            type: array
+                            description: The ranges of vpc that peer may reach.
+                            maxItems: 256
+                            items:
+                              type: string
+                              description: A range.
+                              maxLength: 43
+                            x-kubernetes-list-type: atomic
+                          peerCidrs:
+                            type: array
+                            description: The ranges that vpc sends to peer.
+                            maxItems: 16
+                            items:
+                              type: string
+                              description: A range.
+                              maxLength: 43
+                            x-kubernetes-list-type: atomic
+                          mtu:
+                            type: integer
+                            description: The largest packet that all pods of vpc can receive.
+                            minimum: 576
+                            maximum: 65535
+                        required:
+                          - vpc
+                          - peer
+                          - cidrs
+                          - peerCidrs
+                      x-kubernetes-list-type: atomic
+                  required:
+                    - cluster
+                    - nodes
+                    - peerings
+              default:
+                conditions:
+                  - type: Accepted
+                    status: Unknown
+                    reason: Pending
+                    message: Waiting for the Subnetes controller.
+                    lastTransitionTime: "1970-01-01T00:00:00Z"
+                  - type: ResolvedRefs
+                    status: Unknown
+                    reason: Pending
+                    message: Waiting for the Subnetes controller.
+                    lastTransitionTime: "1970-01-01T00:00:00Z"
+                  - type: Programmed
+                    status: Unknown
+                    reason: Pending
+                    message: Waiting for the Subnetes controller.
+                    lastTransitionTime: "1970-01-01T00:00:00Z"
+                  - type: Ready
+                    status: Unknown
+                    reason: Pending
+                    message: Waiting for the Subnetes controller.
+                    lastTransitionTime: "1970-01-01T00:00:00Z"
+          required:
+            - spec
+          x-kubernetes-validations:
+            - rule: self.metadata.name.size() <= 63 && !self.metadata.name.contains('.')
+              message: "the name has more than 63 characters or a dot: write the clusterName of the other cluster, for example west"
 ---
 # Generated from crds/schemas by `make generate`: do not edit.
 apiVersion: apiextensions.k8s.io/v1
@@ -6710,6 +7259,18 @@ spec:
                           message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::10 instead of FD00:10:1:0::0010"
                         - rule: "!isIP(self) || ip(self).isGlobalUnicast()"
                           message: "is a loopback, link-local, multicast, broadcast or unspecified address: write a unicast address, for example 10.1.0.10 or fd00:10:1::10"
+                    externalAddress:
+                      type: string
+                      description: The node's address as other clusters see it, for example behind one-to-one NAT; absent means the address of its tunnels.
+                      maxLength: 64
+                      x-kubernetes-validations:
+                        - rule: isIP(self)
+                          message: "is not an IP address: write one address, for example 10.1.0.10 or fd00:10:1::10"
+                          messageExpression: "self.matches(r'[\\s,;]') ? \"has a blank, a comma or a semicolon: write one address without blanks, for example 10.1.0.10; in a list, write each address as an entry of its own\" : self.contains('/') ? \"has a prefix length: write the address alone, for example 10.1.0.10 instead of 10.1.0.10/24\" : !self.contains(':') && self.matches('(^|[./-])0[0-9]') ? \"has a number with a leading zero: write it without, for example 10.1.0.5 instead of 10.1.0.05\" : self.contains('%') ? \"has a zone: write the address alone, for example fe80::1 instead of fe80::1%eth0\" : \"is not an IP address: write one address, for example 10.1.0.10 or fd00:10:1::10\""
+                        - rule: "!isIP(self) || ip.isCanonical(self)"
+                          message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::10 instead of FD00:10:1:0::0010"
+                        - rule: "!isIP(self) || ip(self).isGlobalUnicast()"
+                          message: "is a loopback, link-local, multicast, broadcast or unspecified address: write a unicast address, for example 10.1.0.10 or fd00:10:1::10"
                     encapsulation:
                       type: string
                       description: The encapsulation of the tunnels, which must be the same on all nodes; absent means spec.encapsulation of the NetworkConfig.
@@ -7044,6 +7605,48 @@ spec:
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys:
                     - name
+                border:
+                  type: object
+                  description: The node's part in links to other clusters; absent unless it is a border node.
+                  properties:
+                    publicKey:
+                      type: string
+                      description: Its public key of WireGuard for these links, in Base64.
+                      maxLength: 44
+                    problem:
+                      type: string
+                      description: Why the node cannot encrypt these links.
+                      maxLength: 1024
+                    peerings:
+                      type: array
+                      description: The VpcPeerings whose bridge is in place.
+                      maxItems: 256
+                      items:
+                        type: object
+                        description: One VpcPeering on this node.
+                        properties:
+                          name:
+                            type: string
+                            description: The VpcPeering.
+                            maxLength: 63
+                          reached:
+                            type: array
+                            description: The border nodes of the other cluster whose BFD session is up.
+                            maxItems: 5
+                            items:
+                              type: string
+                              description: An address.
+                              maxLength: 39
+                            x-kubernetes-list-type: atomic
+                          settled:
+                            type: boolean
+                            description: True once the node has had a session, or none, for five seconds.
+                        required:
+                          - name
+                          - reached
+                      x-kubernetes-list-type: atomic
+                  required:
+                    - peerings
                 foreignAddresses:
                   type: array
                   description: Addresses of External Subnets that hosts on the physical network have, so that no pod gets them.
@@ -7949,6 +8552,16 @@ spec:
                     - rule: self.subnet == oldSelf.subnet
                       fieldPath: .subnet
                       message: "can't be changed, because pods have addresses from the nodes' ranges in it: remove hybridOverlay, and add it again"
+                clusterName:
+                  type: string
+                  description: The name by which other clusters know this one; RemoteClusters need it.
+                  maxLength: 63
+                  x-kubernetes-validations:
+                    - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                      message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                      messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                    - rule: self == oldSelf
+                      message: "can't be changed, because other clusters know this one by it: delete all RemoteClusters, remove the field, and then write the new name"
                 mtu:
                   type: integer
                   description: The MTU of the network between the nodes, tunnel headers included; absent means it is found on the nodes.

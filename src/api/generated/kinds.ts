@@ -6,6 +6,7 @@ import type { KindDescriptor } from '../resource.ts';
 export const kindNames = [
   'Vpc',
   'VpcPeering',
+  'RemoteCluster',
   'Subnet',
   'IP',
   'Gateway',
@@ -47,6 +48,15 @@ export const kinds: { readonly [K in KindName]: KindDescriptor<K> } = {
     kind: 'VpcPeering',
     namespaced: false,
     shortNames: ['vpeer'],
+    owner: 'network-admin',
+  },
+  RemoteCluster: {
+    group: 'subnetes.io',
+    version: 'v1alpha1',
+    plural: 'remoteclusters',
+    kind: 'RemoteCluster',
+    namespaced: false,
+    shortNames: ['vclus'],
     owner: 'network-admin',
   },
   Subnet: {
@@ -220,6 +230,7 @@ export const withoutConditions: readonly string[] = ['NodeNames', 'NodeKey', 'No
 export const specDefaults: { readonly [K in KindName]: DefaultsTree } = {
   Vpc: { value: {}, fields: { nodeAttachment: { fields: { interface: { value: 'ovn0' } } } } },
   VpcPeering: {},
+  RemoteCluster: { fields: { placement: { value: { replicas: 2 }, fields: { replicas: { value: 2 } } } } },
   Subnet: {
     fields: {
       type: { value: 'Overlay' },
@@ -309,7 +320,9 @@ export const specDefaults: { readonly [K in KindName]: DefaultsTree } = {
 /** The names of all fields of each kind's spec, with blanks between them. */
 export const specFields: { readonly [K in KindName]: string } = {
   Vpc: 'action blackhole cidrs clusterServices destination destinations endPort interface multicast name namespace nextHops nodeAttachment policyRoutes port ports priority protocol servicesForNodes source sources staticRoutes',
-  VpcPeering: 'cidrs peer peerCidrs vpc',
+  VpcPeering: 'cidrs cluster peer peerCidrs vpc',
+  RemoteCluster:
+    'clearTraffic key matchExpressions matchLabels mtu nodeSelector operator placement preferredNodes replicas secret server values',
   Subnet:
     'addressesPerNamespace allowFrom allowedNamespaces burst cidr cidrs default dhcp dnsServers egress evpn excludes from gateways ingress isolation key leaseSeconds limits marking matchExpressions matchLabels maxIntervalSeconds minIntervalSeconds mode mtu name namespaceSelector ntpServers operator physical podSelector pools priority providerNetwork qos ranges rate retain routerAddresses routerAdvertisements searchDomains selector snat snatAddresses snatExceptions subnet type values virtualIPs vlan vni vpc',
   IP: 'addresses attachment destination device floating interface interfaces key kind mac matchExpressions matchLabels name nextHop node operator podSelector reclaimPolicy resource routes subnet target uid values vhostUser virtual volume',
@@ -333,12 +346,12 @@ export const specFields: { readonly [K in KindName]: string } = {
   FlowExport:
     'activeTimeoutSeconds address collectors content key matchExpressions matchLabels nodeSelector operator port protocol sampling values vpcs',
   NodeNetwork:
-    'address bgp encapsulation gateway hardwareOffload interface localASN name providerNetworks shared tunnel',
+    'address bgp encapsulation externalAddress gateway hardwareOffload interface localASN name providerNetworks shared tunnel',
   NodeNames: 'expired names',
   NodeKey: 'address generation keys publicKey',
   NodeFlows: 'intervalMilliseconds',
   NetworkConfig:
-    'address agent bfd cidrs clearTraffic clusterServices collectors connectionsPerPod database dns encapsulation encryption endpoints flowHistoryMinutes hybridOverlay joinCidrs key mac matchExpressions matchLabels minRxMilliseconds minTxMilliseconds mirroring mtu multiplier name namespace namespaceSelector nodeInterfaces nodeLocalCidrs northbound operator podCidrs port quarantineSeconds retentionSeconds service serviceCidrs southbound subnet tlsSecret values vni',
+    'address agent bfd cidrs clearTraffic clusterName clusterServices collectors connectionsPerPod database dns encapsulation encryption endpoints flowHistoryMinutes hybridOverlay joinCidrs key mac matchExpressions matchLabels minRxMilliseconds minTxMilliseconds mirroring mtu multiplier name namespace namespaceSelector nodeInterfaces nodeLocalCidrs northbound operator podCidrs port quarantineSeconds retentionSeconds service serviceCidrs southbound subnet tlsSecret values vni',
   Inspection:
     'flows follow from kind name namespace object packet pod port protocol selector sinceSeconds to verdict vpc',
 };

@@ -239,13 +239,102 @@ const tree21: RuleTree = {
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create a new VpcPeering" }],
 };
 const tree22: RuleTree = {
-  rules: [{ rule: 'self.vpc != self.peer', message: 'vpc and peer are the same: use two different Vpcs' }],
-  fields: { vpc: tree21, peer: tree21, cidrs: tree12, peerCidrs: tree12 },
+  rules: [
+    {
+      rule: 'has(self.cluster) || self.vpc != self.peer',
+      message: 'vpc and peer are the same: use two different Vpcs',
+    },
+    {
+      rule: '!has(self.cluster) || has(self.peerCidrs)',
+      fieldPath: '.peerCidrs',
+      message: 'is needed with cluster: write the ranges of the Vpc in the other cluster, for example [10.2.0.0/16]',
+    },
+    {
+      rule: "!has(self.cluster) || !has(self.peerCidrs) || self.peerCidrs.all(c, !c.endsWith('/0'))",
+      fieldPath: '.peerCidrs',
+      message: 'holds a default route: write the ranges of the Vpc in the other cluster, for example [10.2.0.0/16]',
+    },
+  ],
+  changes: [
+    {
+      rule: 'has(self.cluster) == has(oldSelf.cluster)',
+      fieldPath: '.cluster',
+      message: "can't be added or removed: create a new VpcPeering",
+    },
+  ],
+  fields: { vpc: tree21, peer: tree21, cluster: tree21, cidrs: tree12, peerCidrs: tree12 },
 };
 const tree23: RuleTree = {
-  changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another Subnet of the other type" }],
+  rules: [
+    {
+      rule: "self.matches('^https://[^/?#@ ]+(/[^?# ]*)?$')",
+      message:
+        'is not the URL of an API server with TLS: write https://HOST:PORT, for example https://west.example:6443',
+    },
+  ],
 };
 const tree24: RuleTree = {
+  rules: [
+    {
+      rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')",
+      message: 'is not a name: write lower-case letters, digits and dashes, for example web-0',
+      messageExpression:
+        "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example web-0\"",
+    },
+  ],
+};
+const tree25: RuleTree = {
+  rules: [
+    {
+      rule: "self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')",
+      message: 'is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web',
+    },
+  ],
+};
+const tree26: RuleTree = {
+  rules: [
+    {
+      rule: "self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))",
+      message: 'has a key that no label can have: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name',
+    },
+  ],
+  nullHint: true,
+  values: tree25,
+};
+const tree27: RuleTree = {
+  rules: [
+    {
+      rule: "self.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')",
+      message: 'is not a label key: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name',
+    },
+  ],
+};
+const tree28: RuleTree = { items: tree25 };
+const tree29: RuleTree = {
+  rules: [
+    {
+      rule: "!(self.operator in ['In', 'NotIn']) || (has(self.values) && self.values.size() > 0)",
+      message: 'has no values, which In and NotIn need: add values, or write Exists or DoesNotExist',
+    },
+    {
+      rule: "self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0",
+      message: 'has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn',
+    },
+  ],
+  fields: { key: tree27, values: tree28 },
+};
+const tree30: RuleTree = { items: tree29 };
+const tree31: RuleTree = { nullHint: true, fields: { matchLabels: tree26, matchExpressions: tree30 } };
+const tree32: RuleTree = {
+  rules: [{ rule: 'self.all(a, self.exists_one(b, b == a))', message: 'holds a node twice: write each once' }],
+  items: tree24,
+};
+const tree33: RuleTree = { fields: { nodeSelector: tree31, preferredNodes: tree32 } };
+const tree34: RuleTree = { fields: { server: tree23, secret: tree24, placement: tree33 } };
+const tree35: RuleTree = {
+  changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another Subnet of the other type" }],
+};
+const tree36: RuleTree = {
   rules: [
     {
       rule: 'isIP(self)',
@@ -265,17 +354,17 @@ const tree24: RuleTree = {
     },
   ],
 };
-const tree25: RuleTree = {
+const tree37: RuleTree = {
   rules: [
     {
       rule: 'self.size() < 2 || !self.all(g, isIP(g)) || ip(self[0]).family() != ip(self[1]).family()',
       message: 'holds two addresses of one family: write at most one IPv4 and one IPv6 address',
     },
   ],
-  items: tree24,
+  items: tree36,
 };
-const tree26: RuleTree = { nullHint: true, fields: { providerNetwork: tree17, routerAddresses: tree25 } };
-const tree27: RuleTree = {
+const tree38: RuleTree = { nullHint: true, fields: { providerNetwork: tree17, routerAddresses: tree37 } };
+const tree39: RuleTree = {
   rules: [
     {
       rule: 'self.size() < 2 || !self.all(c, isCIDR(c)) || cidr(self[0]).ip().family() != cidr(self[1]).ip().family()',
@@ -285,16 +374,16 @@ const tree27: RuleTree = {
   ],
   items: tree1,
 };
-const tree28: RuleTree = {
+const tree40: RuleTree = {
   rules: [
     {
       rule: 'self.size() < 2 || !self.all(g, isIP(g)) || ip(self[0]).family() != ip(self[1]).family()',
       message: 'holds two addresses of one family: write at most one IPv4 and one IPv6 gateway',
     },
   ],
-  items: tree24,
+  items: tree36,
 };
-const tree29: RuleTree = {
+const tree41: RuleTree = {
   rules: [
     {
       rule: "self.split('-').size() <= 2 && self.split('-').all(a, isIP(a))",
@@ -322,68 +411,26 @@ const tree29: RuleTree = {
     },
   ],
 };
-const tree30: RuleTree = { items: tree29 };
-const tree31: RuleTree = {
-  rules: [
-    {
-      rule: "self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')",
-      message: 'is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web',
-    },
-  ],
-};
-const tree32: RuleTree = {
-  rules: [
-    {
-      rule: "self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))",
-      message: 'has a key that no label can have: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name',
-    },
-  ],
-  nullHint: true,
-  values: tree31,
-};
-const tree33: RuleTree = {
-  rules: [
-    {
-      rule: "self.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')",
-      message: 'is not a label key: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name',
-    },
-  ],
-};
-const tree34: RuleTree = { items: tree31 };
-const tree35: RuleTree = {
-  rules: [
-    {
-      rule: "!(self.operator in ['In', 'NotIn']) || (has(self.values) && self.values.size() > 0)",
-      message: 'has no values, which In and NotIn need: add values, or write Exists or DoesNotExist',
-    },
-    {
-      rule: "self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0",
-      message: 'has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn',
-    },
-  ],
-  fields: { key: tree33, values: tree34 },
-};
-const tree36: RuleTree = { items: tree35 };
-const tree37: RuleTree = { nullHint: true, fields: { matchLabels: tree32, matchExpressions: tree36 } };
-const tree38: RuleTree = {
+const tree42: RuleTree = { items: tree41 };
+const tree43: RuleTree = {
   rules: [
     {
       rule: 'has(self.namespaceSelector) || has(self.podSelector)',
       message: 'selects no pods: add namespaceSelector, podSelector or both; to keep addresses unused, use excludes',
     },
   ],
-  fields: { name: tree5, ranges: tree30, namespaceSelector: tree37, podSelector: tree37 },
+  fields: { name: tree5, ranges: tree42, namespaceSelector: tree31, podSelector: tree31 },
 };
-const tree39: RuleTree = {
+const tree44: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.name == a.name))',
       message: 'contains two pools with the same name: give each pool its own name',
     },
   ],
-  items: tree38,
+  items: tree43,
 };
-const tree40: RuleTree = {
+const tree45: RuleTree = {
   rules: [
     {
       rule: "self.from != 'Selector' || has(self.selector)",
@@ -394,12 +441,12 @@ const tree40: RuleTree = {
       message: 'selector needs from: Selector: write from: Selector, or remove selector',
     },
   ],
-  fields: { selector: tree37 },
+  fields: { selector: tree31 },
 };
-const tree41: RuleTree = { fields: { matchLabels: tree32, matchExpressions: tree36 } };
-const tree42: RuleTree = { nullHint: true, fields: { namespaceSelector: tree41 } };
-const tree43: RuleTree = { nullHint: true };
-const tree44: RuleTree = {
+const tree46: RuleTree = { fields: { matchLabels: tree26, matchExpressions: tree30 } };
+const tree47: RuleTree = { nullHint: true, fields: { namespaceSelector: tree46 } };
+const tree48: RuleTree = { nullHint: true };
+const tree49: RuleTree = {
   rules: [
     {
       rule: "self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')",
@@ -409,19 +456,19 @@ const tree44: RuleTree = {
     },
   ],
 };
-const tree45: RuleTree = { nullHint: true, fields: { rate: tree44, burst: tree44 } };
-const tree46: RuleTree = { fields: { ingress: tree45, egress: tree45 } };
-const tree47: RuleTree = { items: tree17 };
-const tree48: RuleTree = {
+const tree50: RuleTree = { nullHint: true, fields: { rate: tree49, burst: tree49 } };
+const tree51: RuleTree = { fields: { ingress: tree50, egress: tree50 } };
+const tree52: RuleTree = { items: tree17 };
+const tree53: RuleTree = {
   rules: [
     {
       rule: 'self.size() < 2 || !self.all(a, isIP(a)) || ip(self[0]).family() != ip(self[1]).family()',
       message: 'holds two addresses of one family: write at most one IPv4 and one IPv6 address',
     },
   ],
-  items: tree24,
+  items: tree36,
 };
-const tree49: RuleTree = {
+const tree54: RuleTree = {
   rules: [
     {
       rule: "self.mode != 'Centralized' || has(self.gateways)",
@@ -441,9 +488,9 @@ const tree49: RuleTree = {
         'snatExceptions belong to snat: Enabled and a mode in which packets leave: change those, or remove snatExceptions',
     },
   ],
-  fields: { gateways: tree47, snatAddresses: tree48, snatExceptions: tree12 },
+  fields: { gateways: tree52, snatAddresses: tree53, snatExceptions: tree12 },
 };
-const tree50: RuleTree = {
+const tree55: RuleTree = {
   rules: [
     {
       rule: 'has(self.subnet) != has(self.cidr)',
@@ -452,17 +499,17 @@ const tree50: RuleTree = {
   ],
   fields: { subnet: tree17, cidr: tree6 },
 };
-const tree51: RuleTree = { items: tree50 };
-const tree52: RuleTree = {
+const tree56: RuleTree = { items: tree55 };
+const tree57: RuleTree = {
   rules: [
     {
       rule: "self.mode == 'Private' || !has(self.allowFrom) || self.allowFrom.size() == 0",
       message: 'allowFrom belongs to mode: Private only: write mode: Private, or remove allowFrom',
     },
   ],
-  fields: { allowFrom: tree51 },
+  fields: { allowFrom: tree56 },
 };
-const tree53: RuleTree = {
+const tree58: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')",
@@ -473,9 +520,9 @@ const tree53: RuleTree = {
     },
   ],
 };
-const tree54: RuleTree = { items: tree53 };
-const tree55: RuleTree = { fields: { dnsServers: tree8, searchDomains: tree54, ntpServers: tree8 } };
-const tree56: RuleTree = {
+const tree59: RuleTree = { items: tree58 };
+const tree60: RuleTree = { fields: { dnsServers: tree8, searchDomains: tree59, ntpServers: tree8 } };
+const tree61: RuleTree = {
   rules: [
     {
       rule: '!has(self.minIntervalSeconds) || (has(self.maxIntervalSeconds) ? self.minIntervalSeconds * 4 <= self.maxIntervalSeconds * 3 : self.minIntervalSeconds <= 450)',
@@ -484,7 +531,7 @@ const tree56: RuleTree = {
     },
   ],
 };
-const tree57: RuleTree = {
+const tree62: RuleTree = {
   rules: [
     {
       rule: "has(self.vpc) || self.type == 'External'",
@@ -574,28 +621,28 @@ const tree57: RuleTree = {
     },
   ],
   fields: {
-    type: tree23,
+    type: tree35,
     vpc: tree17,
-    physical: tree26,
-    cidrs: tree27,
-    gateways: tree28,
-    excludes: tree30,
-    pools: tree39,
+    physical: tree38,
+    cidrs: tree39,
+    gateways: tree40,
+    excludes: tree42,
+    pools: tree44,
     default: tree9,
-    namespaceSelector: tree37,
-    podSelector: tree37,
-    allowedNamespaces: tree40,
-    virtualIPs: tree42,
-    limits: tree43,
-    qos: tree46,
-    egress: tree49,
-    isolation: tree52,
-    dhcp: tree55,
-    evpn: tree43,
-    routerAdvertisements: tree56,
+    namespaceSelector: tree31,
+    podSelector: tree31,
+    allowedNamespaces: tree45,
+    virtualIPs: tree47,
+    limits: tree48,
+    qos: tree51,
+    egress: tree54,
+    isolation: tree57,
+    dhcp: tree60,
+    evpn: tree48,
+    routerAdvertisements: tree61,
   },
 };
-const tree58: RuleTree = {
+const tree63: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
@@ -611,7 +658,7 @@ const tree58: RuleTree = {
     },
   ],
 };
-const tree59: RuleTree = {
+const tree64: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z][a-z0-9._-]{0,14}$') && self != 'lo'",
@@ -621,8 +668,8 @@ const tree59: RuleTree = {
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another IP for the other interface" }],
 };
-const tree60: RuleTree = { nullHint: true, fields: { podSelector: tree41 } };
-const tree61: RuleTree = {
+const tree65: RuleTree = { nullHint: true, fields: { podSelector: tree46 } };
+const tree66: RuleTree = {
   rules: [
     {
       rule: 'self.size() < 2 || !self.all(a, isIP(a)) || ip(self[0]).family() != ip(self[1]).family()',
@@ -630,9 +677,9 @@ const tree61: RuleTree = {
         'holds two addresses of one family: write at most one IPv4 and one IPv6 address, and create another IP for more',
     },
   ],
-  items: tree24,
+  items: tree36,
 };
-const tree62: RuleTree = {
+const tree67: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[0-9a-f]{2}(:[0-9a-f]{2}){5}$')",
@@ -648,18 +695,8 @@ const tree62: RuleTree = {
     },
   ],
 };
-const tree63: RuleTree = {
-  rules: [
-    {
-      rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')",
-      message: 'is not a name: write lower-case letters, digits and dashes, for example web-0',
-      messageExpression:
-        "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example web-0\"",
-    },
-  ],
-};
-const tree64: RuleTree = { nullHint: true, fields: { name: tree63 } };
-const tree65: RuleTree = {
+const tree68: RuleTree = { nullHint: true, fields: { name: tree24 } };
+const tree69: RuleTree = {
   rules: [
     {
       rule: '!has(self.nextHop) || !isIP(self.nextHop) || !isCIDR(self.destination) || ip(self.nextHop).family() == cidr(self.destination).ip().family()',
@@ -668,18 +705,18 @@ const tree65: RuleTree = {
         'is of another family than destination: write an IPv4 next hop for an IPv4 destination, or an IPv6 next hop for an IPv6 destination',
     },
   ],
-  fields: { destination: tree6, nextHop: tree24 },
+  fields: { destination: tree6, nextHop: tree36 },
 };
-const tree66: RuleTree = {
+const tree70: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.destination == a.destination))',
       message: 'has a destination twice: write each destination once',
     },
   ],
-  items: tree65,
+  items: tree69,
 };
-const tree67: RuleTree = {
+const tree71: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?/[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$')",
@@ -688,8 +725,8 @@ const tree67: RuleTree = {
     },
   ],
 };
-const tree68: RuleTree = { nullHint: true, fields: { volume: tree5 } };
-const tree69: RuleTree = {
+const tree72: RuleTree = { nullHint: true, fields: { volume: tree5 } };
+const tree73: RuleTree = {
   rules: [
     {
       rule: 'has(self.resource) != has(self.vhostUser)',
@@ -697,10 +734,10 @@ const tree69: RuleTree = {
     },
   ],
   nullHint: true,
-  fields: { resource: tree67, vhostUser: tree68 },
+  fields: { resource: tree71, vhostUser: tree72 },
 };
-const tree70: RuleTree = { nullHint: true, fields: { routes: tree66, device: tree69 } };
-const tree71: RuleTree = {
+const tree74: RuleTree = { nullHint: true, fields: { routes: tree70, device: tree73 } };
+const tree75: RuleTree = {
   rules: [
     {
       rule: '!has(self.virtual) || !(has(self.target) || has(self.floating) || has(self.mac))',
@@ -751,18 +788,18 @@ const tree71: RuleTree = {
     },
   ],
   fields: {
-    subnet: tree58,
-    interface: tree59,
+    subnet: tree63,
+    interface: tree64,
     floating: tree9,
-    virtual: tree60,
-    addresses: tree61,
-    mac: tree62,
-    target: tree64,
-    node: tree63,
-    attachment: tree70,
+    virtual: tree65,
+    addresses: tree66,
+    mac: tree67,
+    target: tree68,
+    node: tree24,
+    attachment: tree74,
   },
 };
-const tree72: RuleTree = {
+const tree76: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
@@ -773,7 +810,7 @@ const tree72: RuleTree = {
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another Gateway in the other Vpc" }],
 };
-const tree73: RuleTree = {
+const tree77: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
@@ -784,18 +821,13 @@ const tree73: RuleTree = {
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another Gateway on the other Subnet" }],
 };
-const tree74: RuleTree = {
+const tree78: RuleTree = {
   rules: [{ rule: 'self.all(a, self.exists_one(b, b == a))', message: 'holds an address twice: write each once' }],
-  items: tree24,
+  items: tree36,
 };
-const tree75: RuleTree = { fields: { subnet: tree73, addresses: tree74, nextHops: tree8 } };
-const tree76: RuleTree = {
-  rules: [{ rule: 'self.all(a, self.exists_one(b, b == a))', message: 'holds a node twice: write each once' }],
-  items: tree63,
-};
-const tree77: RuleTree = { fields: { nodeSelector: tree37, preferredNodes: tree76 } };
-const tree78: RuleTree = { fields: { vpc: tree72, external: tree75, placement: tree77 } };
-const tree79: RuleTree = {
+const tree79: RuleTree = { fields: { subnet: tree77, addresses: tree78, nextHops: tree8 } };
+const tree80: RuleTree = { fields: { vpc: tree76, external: tree79, placement: tree33 } };
+const tree81: RuleTree = {
   rules: [
     {
       rule: "!has(self.snatAddresses) || self.snat == 'Enabled'",
@@ -804,14 +836,14 @@ const tree79: RuleTree = {
     },
   ],
   fields: {
-    namespaceSelector: tree41,
-    podSelector: tree37,
+    namespaceSelector: tree46,
+    podSelector: tree31,
     destinations: tree12,
-    gateways: tree47,
-    snatAddresses: tree48,
+    gateways: tree52,
+    snatAddresses: tree53,
   },
 };
-const tree80: RuleTree = {
+const tree82: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z][a-z0-9._-]{0,14}$') && self != 'lo'",
@@ -827,7 +859,7 @@ const tree80: RuleTree = {
     },
   ],
 };
-const tree81: RuleTree = {
+const tree83: RuleTree = {
   rules: [
     {
       rule: "self.interface == 'eth0' || has(self.subnet)",
@@ -858,17 +890,17 @@ const tree81: RuleTree = {
         'has vhostUser, and the program behind the socket sets its own routes from the start: remove routes and provision',
     },
   ],
-  fields: { podSelector: tree41, interface: tree80, subnet: tree17, routes: tree66, services: tree47, device: tree69 },
+  fields: { podSelector: tree46, interface: tree82, subnet: tree17, routes: tree70, services: tree52, device: tree73 },
 };
-const tree82: RuleTree = {
+const tree84: RuleTree = {
   rules: [
     { rule: 'has(self.rate) || has(self.dscp)', message: 'has no effect: write rate or dscp' },
     { rule: '!has(self.burst) || has(self.rate)', message: 'burst needs rate: add rate, or remove burst' },
   ],
   nullHint: true,
-  fields: { rate: tree44, burst: tree44 },
+  fields: { rate: tree49, burst: tree49 },
 };
-const tree83: RuleTree = {
+const tree85: RuleTree = {
   rules: [
     {
       rule: 'has(self.cidrs) || has(self.ports)',
@@ -889,27 +921,27 @@ const tree83: RuleTree = {
       message: 'dscp belongs to direction: Egress only: only what a pod sends is marked',
     },
   ],
-  fields: { name: tree5, cidrs: tree12, ports: tree14, rate: tree44, burst: tree44, unlimited: tree9 },
+  fields: { name: tree5, cidrs: tree12, ports: tree14, rate: tree49, burst: tree49, unlimited: tree9 },
 };
-const tree84: RuleTree = {
+const tree86: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.name == a.name))',
       message: 'holds two rules of the same name: give each its own',
     },
   ],
-  items: tree83,
+  items: tree85,
 };
-const tree85: RuleTree = {
+const tree87: RuleTree = {
   rules: [
     {
       rule: 'has(self.ingress) || has(self.egress) || (has(self.rules) && self.rules.size() > 0)',
       message: 'has no effect: write at least one of ingress, egress and rules',
     },
   ],
-  fields: { podSelector: tree41, ingress: tree45, egress: tree82, rules: tree84 },
+  fields: { podSelector: tree46, ingress: tree50, egress: tree84, rules: tree86 },
 };
-const tree86: RuleTree = {
+const tree88: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z][a-z0-9._-]{0,14}$') && self != 'lo'",
@@ -918,8 +950,8 @@ const tree86: RuleTree = {
     },
   ],
 };
-const tree87: RuleTree = { items: tree86 };
-const tree88: RuleTree = {
+const tree89: RuleTree = { items: tree88 };
+const tree90: RuleTree = {
   rules: [
     { rule: 'has(self.group) || has(self.cidr)', message: 'is empty: write group (a SecurityGroup) or cidr (a range)' },
     { rule: '!has(self.group) || !has(self.cidr)', message: 'has group and cidr: write two peers, one with each' },
@@ -931,8 +963,8 @@ const tree88: RuleTree = {
   ],
   fields: { group: tree17, namespace: tree17, cidr: tree6 },
 };
-const tree89: RuleTree = { items: tree88 };
-const tree90: RuleTree = {
+const tree91: RuleTree = { items: tree90 };
+const tree92: RuleTree = {
   rules: [
     {
       rule: '!has(self.endPort) || has(self.port)',
@@ -949,18 +981,18 @@ const tree90: RuleTree = {
     },
   ],
 };
-const tree91: RuleTree = { items: tree90 };
-const tree92: RuleTree = { fields: { name: tree5, peers: tree89, ports: tree91 } };
-const tree93: RuleTree = {
+const tree93: RuleTree = { items: tree92 };
+const tree94: RuleTree = { fields: { name: tree5, peers: tree91, ports: tree93 } };
+const tree95: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.name == a.name))',
       message: 'holds two entries with the same name: give each its own',
     },
   ],
-  items: tree92,
+  items: tree94,
 };
-const tree94: RuleTree = {
+const tree96: RuleTree = {
   rules: [
     {
       rule: 'has(self.podSelector) || has(self.ipSelector)',
@@ -972,9 +1004,9 @@ const tree94: RuleTree = {
       message: 'interfaces are those of selected pods: write podSelector too, or remove interfaces',
     },
   ],
-  fields: { podSelector: tree37, interfaces: tree87, ipSelector: tree37, ingress: tree93, egress: tree93 },
+  fields: { podSelector: tree31, interfaces: tree89, ipSelector: tree31, ingress: tree95, egress: tree95 },
 };
-const tree95: RuleTree = {
+const tree97: RuleTree = {
   rules: [
     {
       rule: "self.matches('^mirror[0-9]{1,3}$')",
@@ -982,9 +1014,9 @@ const tree95: RuleTree = {
     },
   ],
 };
-const tree96: RuleTree = { nullHint: true, fields: { name: tree95 } };
-const tree97: RuleTree = { nullHint: true, fields: { remote: tree24 } };
-const tree98: RuleTree = {
+const tree98: RuleTree = { nullHint: true, fields: { name: tree97 } };
+const tree99: RuleTree = { nullHint: true, fields: { remote: tree36 } };
+const tree100: RuleTree = {
   rules: [
     {
       rule: '[has(self.nodeInterface), has(self.pod), has(self.gre), has(self.erspan)].exists_one(x, x)',
@@ -992,10 +1024,10 @@ const tree98: RuleTree = {
     },
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another session" }],
-  fields: { nodeInterface: tree96, pod: tree64, gre: tree97, erspan: tree97 },
+  fields: { nodeInterface: tree98, pod: tree68, gre: tree99, erspan: tree99 },
 };
-const tree99: RuleTree = { fields: { podSelector: tree41, sink: tree98 } };
-const tree100: RuleTree = {
+const tree101: RuleTree = { fields: { podSelector: tree46, sink: tree100 } };
+const tree102: RuleTree = {
   rules: [
     {
       rule: 'has(self.subnet) || has(self.cidrs) || has(self.ranges)',
@@ -1014,9 +1046,9 @@ const tree100: RuleTree = {
       message: "can't be changed, because Services hold addresses of this pool: create another pool",
     },
   ],
-  fields: { subnet: tree17, cidrs: tree12, ranges: tree30, serviceSelector: tree37, namespaceSelector: tree37 },
+  fields: { subnet: tree17, cidrs: tree12, ranges: tree42, serviceSelector: tree31, namespaceSelector: tree31 },
 };
-const tree101: RuleTree = {
+const tree103: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[A-Za-z0-9][A-Za-z0-9._-]{0,14}$') && self != 'lo'",
@@ -1025,7 +1057,7 @@ const tree101: RuleTree = {
     },
   ],
 };
-const tree102: RuleTree = {
+const tree104: RuleTree = {
   rules: [
     {
       rule: 'has(self.interface) != has(self.routed)',
@@ -1033,9 +1065,9 @@ const tree102: RuleTree = {
     },
     { rule: '!has(self.routed) || !has(self.shared)', message: 'is routed, so it has no NIC to share: remove shared' },
   ],
-  fields: { nodeSelector: tree37, interface: tree101, routed: tree9, shared: tree9 },
+  fields: { nodeSelector: tree31, interface: tree103, routed: tree9, shared: tree9 },
 };
-const tree103: RuleTree = {
+const tree105: RuleTree = {
   rules: [
     {
       rule: 'self.all(u, has(u.nodeSelector) || u == self[self.size() - 1])',
@@ -1053,10 +1085,10 @@ const tree103: RuleTree = {
       message: 'cannot change between NICs and routed: create another ProviderNetwork',
     },
   ],
-  items: tree102,
+  items: tree104,
 };
-const tree104: RuleTree = { fields: { uplinks: tree103 } };
-const tree105: RuleTree = {
+const tree106: RuleTree = { fields: { uplinks: tree105 } };
+const tree107: RuleTree = {
   rules: [
     {
       rule: 'self != 23456',
@@ -1064,7 +1096,7 @@ const tree105: RuleTree = {
     },
   ],
 };
-const tree106: RuleTree = {
+const tree108: RuleTree = {
   rules: [
     {
       rule: '(has(self.address) ? 1 : 0) + (has(self.interface) ? 1 : 0) + (has(self.defaultGateway) ? 1 : 0) == 1',
@@ -1086,18 +1118,18 @@ const tree106: RuleTree = {
       message: 'has no letter, so it reads as an address: write a NIC such as eth2, or use the field address',
     },
   ],
-  fields: { address: tree7, interface: tree101, asn: tree105 },
+  fields: { address: tree7, interface: tree103, asn: tree107 },
 };
-const tree107: RuleTree = {
+const tree109: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, (has(a.address) && has(b.address) && a.address == b.address) || (has(a.interface) && has(b.interface) && a.interface == b.interface) || (has(a.defaultGateway) && has(b.defaultGateway) && a.defaultGateway == b.defaultGateway)) || !(has(a.address) || has(a.interface) || has(a.defaultGateway)))',
       message: 'names a router twice: remove one of the entries',
     },
   ],
-  items: tree106,
+  items: tree108,
 };
-const tree108: RuleTree = {
+const tree110: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[-._A-Za-z0-9]+$')",
@@ -1106,7 +1138,7 @@ const tree108: RuleTree = {
     },
   ],
 };
-const tree109: RuleTree = {
+const tree111: RuleTree = {
   rules: [
     {
       rule: "self == 'no-export' || (self.matches('^(0|[1-9][0-9]{0,9})(:(0|[1-9][0-9]{0,9})){1,2}$') && self.split(':').all(n, int(n) <= (self.split(':').size() == 2 ? 65535 : 4294967295)))",
@@ -1115,8 +1147,8 @@ const tree109: RuleTree = {
     },
   ],
 };
-const tree110: RuleTree = { items: tree109 };
-const tree111: RuleTree = {
+const tree112: RuleTree = { items: tree111 };
+const tree113: RuleTree = {
   rules: [
     {
       rule: '(has(self.loadBalancerIPPool) ? 1 : 0) + (has(self.subnet) ? 1 : 0) + (has(self.cidr) ? 1 : 0) == 1',
@@ -1128,30 +1160,30 @@ const tree111: RuleTree = {
       message: 'needs subnet: remove it, because the addresses of Services are always announced one by one',
     },
   ],
-  fields: { loadBalancerIPPool: tree17, subnet: tree17, cidr: tree6, hostRoutes: tree9, communities: tree110 },
+  fields: { loadBalancerIPPool: tree17, subnet: tree17, cidr: tree6, hostRoutes: tree9, communities: tree112 },
 };
-const tree112: RuleTree = {
+const tree114: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, (has(a.loadBalancerIPPool) && has(b.loadBalancerIPPool) && a.loadBalancerIPPool == b.loadBalancerIPPool) || (has(a.subnet) && has(b.subnet) && a.subnet == b.subnet) || (has(a.cidr) && has(b.cidr) && a.cidr == b.cidr)) || !(has(a.loadBalancerIPPool) || has(a.subnet) || has(a.cidr)))',
       message: 'names a pool, Subnet or network twice: remove one of the entries',
     },
   ],
-  items: tree111,
+  items: tree113,
 };
-const tree113: RuleTree = {
+const tree115: RuleTree = {
   fields: {
-    nodeSelector: tree37,
-    localASN: tree105,
-    routers: tree107,
-    passwordKey: tree108,
-    announce: tree112,
+    nodeSelector: tree31,
+    localASN: tree107,
+    routers: tree109,
+    passwordKey: tree110,
+    announce: tree114,
     learn: tree12,
   },
 };
-const tree114: RuleTree = { fields: { address: tree24 } };
-const tree115: RuleTree = { items: tree114 };
-const tree116: RuleTree = {
+const tree116: RuleTree = { fields: { address: tree36 } };
+const tree117: RuleTree = { items: tree116 };
+const tree118: RuleTree = {
   rules: [
     {
       rule: "self.protocol != 'NetFlow' || !has(self.sampling)",
@@ -1173,11 +1205,11 @@ const tree116: RuleTree = {
       message: 'sampling is at most 65535 with content: PolicyDecisions: write a smaller number',
     },
   ],
-  fields: { collectors: tree115, nodeSelector: tree37, vpcs: tree47 },
+  fields: { collectors: tree117, nodeSelector: tree31, vpcs: tree52 },
 };
-const tree117: RuleTree = { nullHint: true, fields: { address: tree24 } };
-const tree118: RuleTree = { fields: { name: tree17, interface: tree101, shared: tree9 } };
-const tree119: RuleTree = {
+const tree119: RuleTree = { nullHint: true, fields: { address: tree36, externalAddress: tree36 } };
+const tree120: RuleTree = { fields: { name: tree17, interface: tree103, shared: tree9 } };
+const tree121: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.interface == a.interface))',
@@ -1188,12 +1220,12 @@ const tree119: RuleTree = {
       message: 'holds two entries with the same name: give each its own',
     },
   ],
-  items: tree118,
+  items: tree120,
 };
-const tree120: RuleTree = { nullHint: true, fields: { localASN: tree105 } };
-const tree121: RuleTree = { fields: { tunnel: tree117, providerNetworks: tree119, bgp: tree120 } };
-const tree122: RuleTree = { fields: { names: tree43, expired: tree43 } };
-const tree123: RuleTree = {
+const tree122: RuleTree = { nullHint: true, fields: { localASN: tree107 } };
+const tree123: RuleTree = { fields: { tunnel: tree119, providerNetworks: tree121, bgp: tree122 } };
+const tree124: RuleTree = { fields: { names: tree48, expired: tree48 } };
+const tree125: RuleTree = {
   rules: [
     {
       rule: "!self.address.contains(':')",
@@ -1206,9 +1238,9 @@ const tree123: RuleTree = {
       message: 'has an IPv6 range, and the hybrid overlay has only IPv4: remove that range',
     },
   ],
-  fields: { name: tree5, address: tree24, mac: tree62, cidrs: tree12 },
+  fields: { name: tree5, address: tree36, mac: tree67, cidrs: tree12 },
 };
-const tree124: RuleTree = {
+const tree126: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.address == a.address))',
@@ -1219,9 +1251,9 @@ const tree124: RuleTree = {
       message: 'holds two entries with the same name: give each its own',
     },
   ],
-  items: tree123,
+  items: tree125,
 };
-const tree125: RuleTree = {
+const tree127: RuleTree = {
   rules: [
     {
       rule: 'has(self.agent) || has(self.endpoints)',
@@ -1247,11 +1279,28 @@ const tree125: RuleTree = {
     },
   ],
   nullHint: true,
-  fields: { subnet: tree17, endpoints: tree124 },
+  fields: { subnet: tree17, endpoints: tree126 },
 };
-const tree126: RuleTree = { fields: { service: tree18 } };
-const tree127: RuleTree = { fields: { collectors: tree12, namespaceSelector: tree37 } };
 const tree128: RuleTree = {
+  rules: [
+    {
+      rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
+      message: 'is not a name: write lower-case letters, digits and dashes, for example team-a',
+      messageExpression:
+        "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\"",
+    },
+  ],
+  changes: [
+    {
+      rule: 'self == oldSelf',
+      message:
+        "can't be changed, because other clusters know this one by it: delete all RemoteClusters, remove the field, and then write the new name",
+    },
+  ],
+};
+const tree129: RuleTree = { fields: { service: tree18 } };
+const tree130: RuleTree = { fields: { collectors: tree12, namespaceSelector: tree31 } };
+const tree131: RuleTree = {
   rules: [
     {
       rule: "self.matches('^(ssl|tcp):([A-Za-z0-9._-]+|\\\\[[0-9a-fA-F:.]+\\\\]):[0-9]{1,5}$') || self.matches('^unix:/[^ ]+$')",
@@ -1266,9 +1315,9 @@ const tree128: RuleTree = {
     },
   ],
 };
-const tree129: RuleTree = { items: tree128 };
-const tree130: RuleTree = { nullHint: true, fields: { northbound: tree129, southbound: tree129, tlsSecret: tree63 } };
-const tree131: RuleTree = {
+const tree132: RuleTree = { items: tree131 };
+const tree133: RuleTree = { nullHint: true, fields: { northbound: tree132, southbound: tree132, tlsSecret: tree24 } };
+const tree134: RuleTree = {
   rules: [
     {
       rule: '!has(self.podCidrs) || !(self.podCidrs + self.joinCidrs).all(c, isCIDR(c)) || self.podCidrs.all(a, self.joinCidrs.all(b, !cidr(a).containsCIDR(b) && !cidr(b).containsCIDR(a)))',
@@ -1299,18 +1348,19 @@ const tree131: RuleTree = {
     },
   ],
   fields: {
-    hybridOverlay: tree125,
+    hybridOverlay: tree127,
+    clusterName: tree128,
     podCidrs: tree2,
     joinCidrs: tree2,
     nodeLocalCidrs: tree12,
     serviceCidrs: tree2,
     clusterServices: tree19,
-    dns: tree126,
-    mirroring: tree127,
-    database: tree130,
+    dns: tree129,
+    mirroring: tree130,
+    database: tree133,
   },
 };
-const tree132: RuleTree = {
+const tree135: RuleTree = {
   rules: [
     { rule: 'has(self.pod) != has(self.from)', message: 'write exactly one of pod and from' },
     {
@@ -1319,15 +1369,15 @@ const tree132: RuleTree = {
     },
   ],
   nullHint: true,
-  fields: { pod: tree63, namespace: tree17, from: tree24, to: tree24 },
+  fields: { pod: tree24, namespace: tree17, from: tree36, to: tree36 },
 };
-const tree133: RuleTree = {
+const tree136: RuleTree = {
   rules: [{ rule: 'has(self.sinceSeconds) || has(self.follow)', message: 'write follow: true, sinceSeconds, or both' }],
   nullHint: true,
-  fields: { follow: tree9, namespace: tree17, pod: tree63, vpc: tree17 },
+  fields: { follow: tree9, namespace: tree17, pod: tree24, vpc: tree17 },
 };
-const tree134: RuleTree = { nullHint: true, fields: { namespace: tree17, name: tree63 } };
-const tree135: RuleTree = {
+const tree137: RuleTree = { nullHint: true, fields: { namespace: tree17, name: tree24 } };
+const tree138: RuleTree = {
   rules: [
     {
       rule: 'has(self.flows) ? !has(self.packet) && !has(self.object) : has(self.packet) != has(self.object)',
@@ -1335,7 +1385,7 @@ const tree135: RuleTree = {
     },
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another Inspection" }],
-  fields: { packet: tree132, flows: tree133, object: tree134 },
+  fields: { packet: tree135, flows: tree136, object: tree137 },
 };
 
 /** The CEL rules of each kind, at the place in the object where they are evaluated. */
@@ -1367,6 +1417,16 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
       },
     ],
     fields: { spec: tree22 },
+  },
+  RemoteCluster: {
+    rules: [
+      {
+        rule: "self.metadata.name.size() <= 63 && !self.metadata.name.contains('.')",
+        message:
+          'the name has more than 63 characters or a dot: write the clusterName of the other cluster, for example west',
+      },
+    ],
+    fields: { spec: tree34 },
   },
   Subnet: {
     rules: [
@@ -1400,9 +1460,9 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
         message: "can't be changed, because pods have them as their default routes: create another Subnet",
       },
     ],
-    fields: { spec: tree57 },
+    fields: { spec: tree62 },
   },
-  IP: { fields: { spec: tree71 } },
+  IP: { fields: { spec: tree75 } },
   Gateway: {
     rules: [
       {
@@ -1411,11 +1471,11 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           'the name has more than 63 characters or a dot, so nothing could name this Gateway: choose a short name of letters, digits and dashes, for example edge',
       },
     ],
-    fields: { spec: tree78 },
+    fields: { spec: tree80 },
   },
-  Egress: { fields: { spec: tree79 } },
-  NetworkAttachment: { fields: { spec: tree81 } },
-  QoSPolicy: { fields: { spec: tree85 } },
+  Egress: { fields: { spec: tree81 } },
+  NetworkAttachment: { fields: { spec: tree83 } },
+  QoSPolicy: { fields: { spec: tree87 } },
   SecurityGroup: {
     rules: [
       {
@@ -1424,10 +1484,10 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           'the name has more than 63 characters or a dot, so no rule could name this SecurityGroup: choose a short name of letters, digits and dashes, for example db',
       },
     ],
-    fields: { spec: tree94 },
+    fields: { spec: tree96 },
   },
-  MirrorSession: { fields: { spec: tree99 } },
-  LoadBalancerIPPool: { fields: { spec: tree100 } },
+  MirrorSession: { fields: { spec: tree101 } },
+  LoadBalancerIPPool: { fields: { spec: tree102 } },
   ProviderNetwork: {
     rules: [
       {
@@ -1436,12 +1496,12 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           'the name has more than 63 characters or a dot, so nothing could name this ProviderNetwork: choose a short name of letters, digits and dashes, for example ext',
       },
     ],
-    fields: { spec: tree104 },
+    fields: { spec: tree106 },
   },
-  BGPPeer: { fields: { spec: tree113 } },
-  FlowExport: { fields: { spec: tree116 } },
-  NodeNetwork: { fields: { spec: tree121 } },
-  NodeNames: { fields: { spec: tree122 } },
+  BGPPeer: { fields: { spec: tree115 } },
+  FlowExport: { fields: { spec: tree118 } },
+  NodeNetwork: { fields: { spec: tree123 } },
+  NodeNames: { fields: { spec: tree124 } },
   NodeKey: {},
   NodeFlows: {},
   NetworkConfig: {
@@ -1451,7 +1511,7 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
         message: 'the name of the only NetworkConfig is default: write metadata.name: default',
       },
     ],
-    fields: { spec: tree131 },
+    fields: { spec: tree134 },
   },
-  Inspection: { fields: { spec: tree135 } },
+  Inspection: { fields: { spec: tree138 } },
 };

@@ -230,11 +230,15 @@ export interface VpcPeeringSpec {
    */
   readonly peer: string;
   /**
+   * The RemoteCluster that has the second Vpc; absent means this cluster.
+   */
+  readonly cluster?: string;
+  /**
    * The ranges of vpc that peer can reach, by default all Subnets of vpc.
    */
   readonly cidrs?: readonly string[];
   /**
-   * The ranges of peer that vpc can reach, by default all Subnets of peer.
+   * The ranges of peer that vpc can reach, by default all Subnets of peer; required with cluster.
    */
   readonly peerCidrs?: readonly string[];
 }
@@ -263,6 +267,246 @@ export interface VpcPeeringStatus {
    * The ranges of peer that vpc can reach now.
    */
   readonly peerCidrs?: readonly string[];
+  /**
+   * The border node that carries the traffic to the other cluster now.
+   */
+  readonly activeNode?: string;
+  /**
+   * The tunnels to the other cluster, which agents read; absent unless both clusters consent.
+   */
+  readonly tunnel?: VpcPeeringTunnel;
+}
+
+/**
+ * The tunnels to the other cluster, which agents read; absent unless both clusters consent.
+ */
+export interface VpcPeeringTunnel {
+  /**
+   * The Geneve VNI, which follows from the names of both clusters and both Vpcs.
+   */
+  readonly key: number;
+  /**
+   * The largest packet of a pod that passes.
+   */
+  readonly mtu: number;
+  /**
+   * True if the tunnels run inside WireGuard.
+   */
+  readonly encrypted?: boolean;
+  /**
+   * The border nodes of this cluster, in the order in which they take over.
+   */
+  readonly nodes: readonly VpcPeeringTunnelNode[];
+  /**
+   * The border nodes of the other cluster.
+   */
+  readonly remotes: readonly VpcPeeringTunnelRemote[];
+}
+
+/**
+ * One border node.
+ */
+export interface VpcPeeringTunnelNode {
+  /**
+   * The node.
+   */
+  readonly name: string;
+  /**
+   * Its address inside WireGuard.
+   */
+  readonly innerAddress?: string;
+}
+
+/**
+ * One border node.
+ */
+export interface VpcPeeringTunnelRemote {
+  /**
+   * The address at which it is reached.
+   */
+  readonly address: string;
+  /**
+   * Its address inside WireGuard.
+   */
+  readonly innerAddress?: string;
+  /**
+   * Its public key of WireGuard, in Base64.
+   */
+  readonly publicKey?: string;
+}
+
+/**
+ * The desired state, written by the network admin.
+ */
+export interface RemoteClusterSpec {
+  /**
+   * The URL of the API server of the other cluster.
+   */
+  readonly server: string;
+  /**
+   * The Secret in subnetes-system with token and ca.crt for that server.
+   */
+  readonly secret: string;
+  /**
+   * Which nodes may be border nodes; they must also be Ready and allow gateways. Default: {"replicas":2}.
+   */
+  readonly placement: RemoteClusterPlacement;
+  /**
+   * The MTU of the network between the clusters, tunnel headers included; absent means that of the network between the nodes.
+   */
+  readonly mtu?: number;
+  /**
+   * Allowed: while this cluster enforces encryption and the other one does not, the link carries clear packets; absent means Denied.
+   */
+  readonly clearTraffic?: 'Allowed' | 'Denied';
+}
+
+/**
+ * Which nodes may be border nodes; they must also be Ready and allow gateways.
+ */
+export interface RemoteClusterPlacement {
+  /**
+   * Selects nodes by their labels; absent means all.
+   */
+  readonly nodeSelector?: LabelSelector;
+  /**
+   * The number of border nodes, the active one included. Default: 2.
+   */
+  readonly replicas: number;
+  /**
+   * The preferred nodes, the most preferred first.
+   */
+  readonly preferredNodes?: readonly string[];
+}
+
+/**
+ * Selects nodes by their labels; absent means all.
+ */
+export interface LabelSelector {
+  /**
+   * Labels that an object must have with exactly these values.
+   */
+  readonly matchLabels?: {
+    readonly [k: string]: string;
+  };
+  /**
+   * Conditions that an object's labels must all meet.
+   */
+  readonly matchExpressions?: readonly LabelSelectorRequirement[];
+}
+
+/**
+ * One condition on one label.
+ */
+export interface LabelSelectorRequirement {
+  /**
+   * The label's key.
+   */
+  readonly key: string;
+  /**
+   * How the label's value relates to the values.
+   */
+  readonly operator: 'In' | 'NotIn' | 'Exists' | 'DoesNotExist';
+  /**
+   * The values of In and NotIn; absent otherwise.
+   */
+  readonly values?: readonly string[];
+}
+
+/**
+ * The observed state, written by the controller.
+ */
+export interface RemoteClusterStatus {
+  /**
+   * Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+   */
+  readonly conditions?: readonly Condition[];
+  /**
+   * The metadata.generation that the status speaks of.
+   */
+  readonly observedGeneration?: number;
+  /**
+   * The border nodes of this cluster.
+   */
+  readonly nodes?: readonly string[];
+  /**
+   * How packets travel between the clusters; absent while the two have not agreed.
+   */
+  readonly link?: 'Clear' | 'Encrypted';
+  /**
+   * What this cluster tells the other one, whose controller reads it here.
+   */
+  readonly offer?: ClusterOffer;
+  /**
+   * The last valid offer of the other cluster.
+   */
+  readonly heard?: ClusterOffer;
+}
+
+/**
+ * What this cluster tells the other one, whose controller reads it here.
+ */
+export interface ClusterOffer {
+  /**
+   * The clusterName of the cluster that makes the offer.
+   */
+  readonly cluster: string;
+  /**
+   * Its border nodes.
+   */
+  readonly nodes: readonly ClusterOfferNode[];
+  /**
+   * The MTU of the network between the clusters, as this side knows it.
+   */
+  readonly mtu?: number;
+  /**
+   * Required: it takes an encrypted link only; Preferred: it also takes a clear one; absent means that it does not encrypt.
+   */
+  readonly encryption?: 'Required' | 'Preferred';
+  /**
+   * Its VpcPeerings with the other cluster.
+   */
+  readonly peerings: readonly ClusterOfferPeering[];
+}
+
+/**
+ * One border node.
+ */
+export interface ClusterOfferNode {
+  /**
+   * The address at which the other cluster reaches it.
+   */
+  readonly address: string;
+  /**
+   * Its public key of WireGuard for links between clusters, in Base64.
+   */
+  readonly publicKey?: string;
+}
+
+/**
+ * One half of a peering.
+ */
+export interface ClusterOfferPeering {
+  /**
+   * The Vpc in the cluster that makes the offer.
+   */
+  readonly vpc: string;
+  /**
+   * The Vpc in the other cluster.
+   */
+  readonly peer: string;
+  /**
+   * The ranges of vpc that peer may reach.
+   */
+  readonly cidrs: readonly string[];
+  /**
+   * The ranges that vpc sends to peer.
+   */
+  readonly peerCidrs: readonly string[];
+  /**
+   * The largest packet that all pods of vpc can receive.
+   */
+  readonly mtu?: number;
 }
 
 /**
@@ -397,40 +641,6 @@ export interface SubnetPool {
    * Of those namespaces, only pods with these labels; absent means all.
    */
   readonly podSelector?: LabelSelector;
-}
-
-/**
- * The namespaces whose pods get their addresses here; absent means all that the Subnet serves.
- */
-export interface LabelSelector {
-  /**
-   * Labels that an object must have with exactly these values.
-   */
-  readonly matchLabels?: {
-    readonly [k: string]: string;
-  };
-  /**
-   * Conditions that an object's labels must all meet.
-   */
-  readonly matchExpressions?: readonly LabelSelectorRequirement[];
-}
-
-/**
- * One condition on one label.
- */
-export interface LabelSelectorRequirement {
-  /**
-   * The label's key.
-   */
-  readonly key: string;
-  /**
-   * How the label's value relates to the values.
-   */
-  readonly operator: 'In' | 'NotIn' | 'Exists' | 'DoesNotExist';
-  /**
-   * The values of In and NotIn; absent otherwise.
-   */
-  readonly values?: readonly string[];
 }
 
 /**
@@ -2090,6 +2300,10 @@ export interface NodeNetworkTunnel {
    */
   readonly address?: string;
   /**
+   * The node's address as other clusters see it, for example behind one-to-one NAT; absent means the address of its tunnels.
+   */
+  readonly externalAddress?: string;
+  /**
    * The encapsulation of the tunnels, which must be the same on all nodes; absent means spec.encapsulation of the NetworkConfig.
    */
   readonly encapsulation?: 'Geneve' | 'VXLAN';
@@ -2187,6 +2401,10 @@ export interface NodeNetworkStatus {
    * The node's bridges of ProviderNetworks.
    */
   readonly providerNetworks?: readonly NodeNetworkProviderNetwork[];
+  /**
+   * The node's part in links to other clusters; absent unless it is a border node.
+   */
+  readonly border?: NodeNetworkBorder;
   /**
    * Addresses of External Subnets that hosts on the physical network have, so that no pod gets them.
    */
@@ -2351,6 +2569,42 @@ export interface NodeNetworkProviderNetwork {
    * Why it is not Ready.
    */
   readonly message?: string;
+}
+
+/**
+ * The node's part in links to other clusters; absent unless it is a border node.
+ */
+export interface NodeNetworkBorder {
+  /**
+   * Its public key of WireGuard for these links, in Base64.
+   */
+  readonly publicKey?: string;
+  /**
+   * Why the node cannot encrypt these links.
+   */
+  readonly problem?: string;
+  /**
+   * The VpcPeerings whose bridge is in place.
+   */
+  readonly peerings: readonly NodeNetworkPeering[];
+}
+
+/**
+ * One VpcPeering on this node.
+ */
+export interface NodeNetworkPeering {
+  /**
+   * The VpcPeering.
+   */
+  readonly name: string;
+  /**
+   * The border nodes of the other cluster whose BFD session is up.
+   */
+  readonly reached: readonly string[];
+  /**
+   * True once the node has had a session, or none, for five seconds.
+   */
+  readonly settled?: boolean;
 }
 
 /**
@@ -2662,6 +2916,10 @@ export interface NetworkConfigSpec {
    * Plain VXLAN to nodes that run no OVN, such as Windows nodes, and to other endpoints; absent means none.
    */
   readonly hybridOverlay?: HybridOverlay;
+  /**
+   * The name by which other clusters know this one; RemoteClusters need it.
+   */
+  readonly clusterName?: string;
   /**
    * The MTU of the network between the nodes, tunnel headers included; absent means it is found on the nodes.
    */
@@ -3231,8 +3489,11 @@ export interface InspectionRow {
 /** An isolated network with its own router; two Vpcs may use the same addresses. */
 export type Vpc = Resource<'Vpc', VpcSpec, VpcStatus>;
 
-/** Connects two Vpcs: their pods reach each other and the Services of both. */
+/** Connects two Vpcs, of one cluster or of two: their pods reach each other. */
 export type VpcPeering = Resource<'VpcPeering', VpcPeeringSpec, VpcPeeringStatus>;
+
+/** Another cluster with Subnetes, whose Vpcs VpcPeerings can name; it has the clusterName of that cluster. */
+export type RemoteCluster = Resource<'RemoteCluster', RemoteClusterSpec, RemoteClusterStatus>;
 
 /** A network in a Vpc: its address ranges, the pods that it serves, and its rules for access and egress. */
 export type Subnet = Resource<'Subnet', SubnetSpec, SubnetStatus>;
@@ -3292,6 +3553,7 @@ export type Inspection = Resource<'Inspection', InspectionSpec, InspectionStatus
 export interface Kinds {
   readonly Vpc: Vpc;
   readonly VpcPeering: VpcPeering;
+  readonly RemoteCluster: RemoteCluster;
   readonly Subnet: Subnet;
   readonly IP: IP;
   readonly Gateway: Gateway;

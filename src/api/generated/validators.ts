@@ -2018,6 +2018,7 @@ const schema12 = {
       properties: {
         vpc: { type: 'string', maxLength: 63 },
         peer: { type: 'string', maxLength: 63 },
+        cluster: { type: 'string', maxLength: 63 },
         cidrs: {
           type: 'array',
           minItems: 1,
@@ -2164,7 +2165,7 @@ function validate11(data, { instancePath = '', parentData, parentDataProperty, r
           errors++;
         }
         for (const key1 in data3) {
-          if (!(key1 === 'vpc' || key1 === 'peer' || key1 === 'cidrs' || key1 === 'peerCidrs')) {
+          if (!(key1 === 'vpc' || key1 === 'peer' || key1 === 'cluster' || key1 === 'cidrs' || key1 === 'peerCidrs')) {
             const err7 = {
               instancePath: instancePath + '/spec',
               schemaPath: '#/properties/spec/additionalProperties',
@@ -2248,16 +2249,16 @@ function validate11(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
-        if (data3.cidrs !== undefined) {
-          const data6 = data3.cidrs;
-          if (Array.isArray(data6)) {
-            if (data6.length > 16) {
+        if (data3.cluster !== undefined) {
+          const data6 = data3.cluster;
+          if (typeof data6 === 'string') {
+            if (data6.length > 63) {
               const err12 = {
-                instancePath: instancePath + '/spec/cidrs',
-                schemaPath: '#/properties/spec/properties/cidrs/maxItems',
-                keyword: 'maxItems',
-                params: { limit: 16 },
-                message: 'must NOT have more than 16 items',
+                instancePath: instancePath + '/spec/cluster',
+                schemaPath: '#/properties/spec/properties/cluster/maxLength',
+                keyword: 'maxLength',
+                params: { limit: 63 },
+                message: 'must NOT have more than 63 characters',
               };
               if (vErrors === null) {
                 vErrors = [err12];
@@ -2266,8 +2267,42 @@ function validate11(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data6.length < 1) {
-              const err13 = {
+          } else {
+            const err13 = {
+              instancePath: instancePath + '/spec/cluster',
+              schemaPath: '#/properties/spec/properties/cluster/type',
+              keyword: 'type',
+              params: { type: 'string' },
+              message: 'must be string',
+            };
+            if (vErrors === null) {
+              vErrors = [err13];
+            } else {
+              vErrors.push(err13);
+            }
+            errors++;
+          }
+        }
+        if (data3.cidrs !== undefined) {
+          const data7 = data3.cidrs;
+          if (Array.isArray(data7)) {
+            if (data7.length > 16) {
+              const err14 = {
+                instancePath: instancePath + '/spec/cidrs',
+                schemaPath: '#/properties/spec/properties/cidrs/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 16 },
+                message: 'must NOT have more than 16 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err14];
+              } else {
+                vErrors.push(err14);
+              }
+              errors++;
+            }
+            if (data7.length < 1) {
+              const err15 = {
                 instancePath: instancePath + '/spec/cidrs',
                 schemaPath: '#/properties/spec/properties/cidrs/minItems',
                 keyword: 'minItems',
@@ -2275,18 +2310,18 @@ function validate11(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have fewer than 1 items',
               };
               if (vErrors === null) {
-                vErrors = [err13];
+                vErrors = [err15];
               } else {
-                vErrors.push(err13);
+                vErrors.push(err15);
               }
               errors++;
             }
-            const len0 = data6.length;
+            const len0 = data7.length;
             for (let i0 = 0; i0 < len0; i0++) {
-              const data7 = data6[i0];
-              if (typeof data7 === 'string') {
-                if (data7.length > 64) {
-                  const err14 = {
+              const data8 = data7[i0];
+              if (typeof data8 === 'string') {
+                if (data8.length > 64) {
+                  const err16 = {
                     instancePath: instancePath + '/spec/cidrs/' + i0,
                     schemaPath: '#/properties/spec/properties/cidrs/items/maxLength',
                     keyword: 'maxLength',
@@ -2294,14 +2329,14 @@ function validate11(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 64 characters',
                   };
                   if (vErrors === null) {
-                    vErrors = [err14];
+                    vErrors = [err16];
                   } else {
-                    vErrors.push(err14);
+                    vErrors.push(err16);
                   }
                   errors++;
                 }
               } else {
-                const err15 = {
+                const err17 = {
                   instancePath: instancePath + '/spec/cidrs/' + i0,
                   schemaPath: '#/properties/spec/properties/cidrs/items/type',
                   keyword: 'type',
@@ -2309,25 +2344,25 @@ function validate11(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err15];
+                  vErrors = [err17];
                 } else {
-                  vErrors.push(err15);
+                  vErrors.push(err17);
                 }
                 errors++;
               }
             }
-            let i1 = data6.length;
+            let i1 = data7.length;
             let j0;
             if (i1 > 1) {
               const indices0 = {};
               for (; i1--; ) {
-                const item0 = data6[i1];
+                const item0 = data7[i1];
                 if (typeof item0 !== 'string') {
                   continue;
                 }
                 if (typeof indices0[item0] == 'number') {
                   j0 = indices0[item0];
-                  const err16 = {
+                  const err18 = {
                     instancePath: instancePath + '/spec/cidrs',
                     schemaPath: '#/properties/spec/properties/cidrs/uniqueItems',
                     keyword: 'uniqueItems',
@@ -2335,9 +2370,9 @@ function validate11(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have duplicate items (items ## ' + j0 + ' and ' + i1 + ' are identical)',
                   };
                   if (vErrors === null) {
-                    vErrors = [err16];
+                    vErrors = [err18];
                   } else {
-                    vErrors.push(err16);
+                    vErrors.push(err18);
                   }
                   errors++;
                   break;
@@ -2346,7 +2381,7 @@ function validate11(data, { instancePath = '', parentData, parentDataProperty, r
               }
             }
           } else {
-            const err17 = {
+            const err19 = {
               instancePath: instancePath + '/spec/cidrs',
               schemaPath: '#/properties/spec/properties/cidrs/type',
               keyword: 'type',
@@ -2354,18 +2389,18 @@ function validate11(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err17];
+              vErrors = [err19];
             } else {
-              vErrors.push(err17);
+              vErrors.push(err19);
             }
             errors++;
           }
         }
         if (data3.peerCidrs !== undefined) {
-          const data8 = data3.peerCidrs;
-          if (Array.isArray(data8)) {
-            if (data8.length > 16) {
-              const err18 = {
+          const data9 = data3.peerCidrs;
+          if (Array.isArray(data9)) {
+            if (data9.length > 16) {
+              const err20 = {
                 instancePath: instancePath + '/spec/peerCidrs',
                 schemaPath: '#/properties/spec/properties/peerCidrs/maxItems',
                 keyword: 'maxItems',
@@ -2373,14 +2408,14 @@ function validate11(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have more than 16 items',
               };
               if (vErrors === null) {
-                vErrors = [err18];
+                vErrors = [err20];
               } else {
-                vErrors.push(err18);
+                vErrors.push(err20);
               }
               errors++;
             }
-            if (data8.length < 1) {
-              const err19 = {
+            if (data9.length < 1) {
+              const err21 = {
                 instancePath: instancePath + '/spec/peerCidrs',
                 schemaPath: '#/properties/spec/properties/peerCidrs/minItems',
                 keyword: 'minItems',
@@ -2388,18 +2423,18 @@ function validate11(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have fewer than 1 items',
               };
               if (vErrors === null) {
-                vErrors = [err19];
+                vErrors = [err21];
               } else {
-                vErrors.push(err19);
+                vErrors.push(err21);
               }
               errors++;
             }
-            const len1 = data8.length;
+            const len1 = data9.length;
             for (let i2 = 0; i2 < len1; i2++) {
-              const data9 = data8[i2];
-              if (typeof data9 === 'string') {
-                if (data9.length > 64) {
-                  const err20 = {
+              const data10 = data9[i2];
+              if (typeof data10 === 'string') {
+                if (data10.length > 64) {
+                  const err22 = {
                     instancePath: instancePath + '/spec/peerCidrs/' + i2,
                     schemaPath: '#/properties/spec/properties/peerCidrs/items/maxLength',
                     keyword: 'maxLength',
@@ -2407,14 +2442,14 @@ function validate11(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 64 characters',
                   };
                   if (vErrors === null) {
-                    vErrors = [err20];
+                    vErrors = [err22];
                   } else {
-                    vErrors.push(err20);
+                    vErrors.push(err22);
                   }
                   errors++;
                 }
               } else {
-                const err21 = {
+                const err23 = {
                   instancePath: instancePath + '/spec/peerCidrs/' + i2,
                   schemaPath: '#/properties/spec/properties/peerCidrs/items/type',
                   keyword: 'type',
@@ -2422,25 +2457,25 @@ function validate11(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err21];
+                  vErrors = [err23];
                 } else {
-                  vErrors.push(err21);
+                  vErrors.push(err23);
                 }
                 errors++;
               }
             }
-            let i3 = data8.length;
+            let i3 = data9.length;
             let j1;
             if (i3 > 1) {
               const indices1 = {};
               for (; i3--; ) {
-                const item1 = data8[i3];
+                const item1 = data9[i3];
                 if (typeof item1 !== 'string') {
                   continue;
                 }
                 if (typeof indices1[item1] == 'number') {
                   j1 = indices1[item1];
-                  const err22 = {
+                  const err24 = {
                     instancePath: instancePath + '/spec/peerCidrs',
                     schemaPath: '#/properties/spec/properties/peerCidrs/uniqueItems',
                     keyword: 'uniqueItems',
@@ -2448,9 +2483,9 @@ function validate11(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have duplicate items (items ## ' + j1 + ' and ' + i3 + ' are identical)',
                   };
                   if (vErrors === null) {
-                    vErrors = [err22];
+                    vErrors = [err24];
                   } else {
-                    vErrors.push(err22);
+                    vErrors.push(err24);
                   }
                   errors++;
                   break;
@@ -2459,7 +2494,7 @@ function validate11(data, { instancePath = '', parentData, parentDataProperty, r
               }
             }
           } else {
-            const err23 = {
+            const err25 = {
               instancePath: instancePath + '/spec/peerCidrs',
               schemaPath: '#/properties/spec/properties/peerCidrs/type',
               keyword: 'type',
@@ -2467,15 +2502,15 @@ function validate11(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err23];
+              vErrors = [err25];
             } else {
-              vErrors.push(err23);
+              vErrors.push(err25);
             }
             errors++;
           }
         }
       } else {
-        const err24 = {
+        const err26 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -2483,17 +2518,17 @@ function validate11(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err24];
+          vErrors = [err26];
         } else {
-          vErrors.push(err24);
+          vErrors.push(err26);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data10 = data.status;
-      if (!(data10 && typeof data10 == 'object' && !Array.isArray(data10))) {
-        const err25 = {
+      const data11 = data.status;
+      if (!(data11 && typeof data11 == 'object' && !Array.isArray(data11))) {
+        const err27 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -2501,15 +2536,15 @@ function validate11(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err25];
+          vErrors = [err27];
         } else {
-          vErrors.push(err25);
+          vErrors.push(err27);
         }
         errors++;
       }
     }
   } else {
-    const err26 = {
+    const err28 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -2517,9 +2552,9 @@ function validate11(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err26];
+      vErrors = [err28];
     } else {
-      vErrors.push(err26);
+      vErrors.push(err28);
     }
     errors++;
   }
@@ -2527,8 +2562,991 @@ function validate11(data, { instancePath = '', parentData, parentDataProperty, r
   return errors === 0;
 }
 
-export const validateSubnet = validate12;
+export const validateRemoteCluster = validate12;
 const schema13 = {
+  $id: 'RemoteCluster',
+  type: 'object',
+  required: ['spec'],
+  properties: {
+    apiVersion: { const: 'subnetes.io/v1alpha1' },
+    kind: { const: 'RemoteCluster' },
+    metadata: { type: 'object' },
+    spec: {
+      type: 'object',
+      properties: {
+        server: { type: 'string', maxLength: 512 },
+        secret: { type: 'string', maxLength: 253 },
+        placement: {
+          type: 'object',
+          properties: {
+            nodeSelector: {
+              type: 'object',
+              properties: {
+                matchLabels: {
+                  type: 'object',
+                  maxProperties: 32,
+                  additionalProperties: { type: 'string', maxLength: 63 },
+                },
+                matchExpressions: {
+                  type: 'array',
+                  maxItems: 16,
+                  items: {
+                    type: 'object',
+                    properties: {
+                      key: { type: 'string', maxLength: 317 },
+                      operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                      values: { type: 'array', maxItems: 32, items: { type: 'string', maxLength: 63 } },
+                    },
+                    required: ['key', 'operator'],
+                    additionalProperties: false,
+                  },
+                },
+              },
+              required: [],
+              additionalProperties: false,
+            },
+            replicas: { type: 'integer', minimum: 1, maximum: 5 },
+            preferredNodes: { type: 'array', maxItems: 5, items: { type: 'string', maxLength: 253 } },
+          },
+          required: ['replicas'],
+          additionalProperties: false,
+        },
+        mtu: { type: 'integer', minimum: 1350, maximum: 9216 },
+        clearTraffic: { type: 'string', enum: ['Allowed', 'Denied'] },
+      },
+      required: ['server', 'secret', 'placement'],
+      additionalProperties: false,
+    },
+    status: { type: 'object' },
+  },
+  additionalProperties: false,
+};
+
+function validate12(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+  /*# sourceURL="RemoteCluster" */
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == 'object' && !Array.isArray(data)) {
+    if (data.spec === undefined) {
+      const err0 = {
+        instancePath,
+        schemaPath: '#/required',
+        keyword: 'required',
+        params: { missingProperty: 'spec' },
+        message: "must have required property '" + 'spec' + "'",
+      };
+      if (vErrors === null) {
+        vErrors = [err0];
+      } else {
+        vErrors.push(err0);
+      }
+      errors++;
+    }
+    for (const key0 in data) {
+      if (!(key0 === 'apiVersion' || key0 === 'kind' || key0 === 'metadata' || key0 === 'spec' || key0 === 'status')) {
+        const err1 = {
+          instancePath,
+          schemaPath: '#/additionalProperties',
+          keyword: 'additionalProperties',
+          params: { additionalProperty: key0 },
+          message: 'must NOT have additional properties',
+        };
+        if (vErrors === null) {
+          vErrors = [err1];
+        } else {
+          vErrors.push(err1);
+        }
+        errors++;
+      }
+    }
+    if (data.apiVersion !== undefined) {
+      if ('subnetes.io/v1alpha1' !== data.apiVersion) {
+        const err2 = {
+          instancePath: instancePath + '/apiVersion',
+          schemaPath: '#/properties/apiVersion/const',
+          keyword: 'const',
+          params: { allowedValue: 'subnetes.io/v1alpha1' },
+          message: 'must be equal to constant',
+        };
+        if (vErrors === null) {
+          vErrors = [err2];
+        } else {
+          vErrors.push(err2);
+        }
+        errors++;
+      }
+    }
+    if (data.kind !== undefined) {
+      if ('RemoteCluster' !== data.kind) {
+        const err3 = {
+          instancePath: instancePath + '/kind',
+          schemaPath: '#/properties/kind/const',
+          keyword: 'const',
+          params: { allowedValue: 'RemoteCluster' },
+          message: 'must be equal to constant',
+        };
+        if (vErrors === null) {
+          vErrors = [err3];
+        } else {
+          vErrors.push(err3);
+        }
+        errors++;
+      }
+    }
+    if (data.metadata !== undefined) {
+      const data2 = data.metadata;
+      if (!(data2 && typeof data2 == 'object' && !Array.isArray(data2))) {
+        const err4 = {
+          instancePath: instancePath + '/metadata',
+          schemaPath: '#/properties/metadata/type',
+          keyword: 'type',
+          params: { type: 'object' },
+          message: 'must be object',
+        };
+        if (vErrors === null) {
+          vErrors = [err4];
+        } else {
+          vErrors.push(err4);
+        }
+        errors++;
+      }
+    }
+    if (data.spec !== undefined) {
+      const data3 = data.spec;
+      if (data3 && typeof data3 == 'object' && !Array.isArray(data3)) {
+        if (data3.server === undefined) {
+          const err5 = {
+            instancePath: instancePath + '/spec',
+            schemaPath: '#/properties/spec/required',
+            keyword: 'required',
+            params: { missingProperty: 'server' },
+            message: "must have required property '" + 'server' + "'",
+          };
+          if (vErrors === null) {
+            vErrors = [err5];
+          } else {
+            vErrors.push(err5);
+          }
+          errors++;
+        }
+        if (data3.secret === undefined) {
+          const err6 = {
+            instancePath: instancePath + '/spec',
+            schemaPath: '#/properties/spec/required',
+            keyword: 'required',
+            params: { missingProperty: 'secret' },
+            message: "must have required property '" + 'secret' + "'",
+          };
+          if (vErrors === null) {
+            vErrors = [err6];
+          } else {
+            vErrors.push(err6);
+          }
+          errors++;
+        }
+        if (data3.placement === undefined) {
+          const err7 = {
+            instancePath: instancePath + '/spec',
+            schemaPath: '#/properties/spec/required',
+            keyword: 'required',
+            params: { missingProperty: 'placement' },
+            message: "must have required property '" + 'placement' + "'",
+          };
+          if (vErrors === null) {
+            vErrors = [err7];
+          } else {
+            vErrors.push(err7);
+          }
+          errors++;
+        }
+        for (const key1 in data3) {
+          if (
+            !(
+              key1 === 'server' ||
+              key1 === 'secret' ||
+              key1 === 'placement' ||
+              key1 === 'mtu' ||
+              key1 === 'clearTraffic'
+            )
+          ) {
+            const err8 = {
+              instancePath: instancePath + '/spec',
+              schemaPath: '#/properties/spec/additionalProperties',
+              keyword: 'additionalProperties',
+              params: { additionalProperty: key1 },
+              message: 'must NOT have additional properties',
+            };
+            if (vErrors === null) {
+              vErrors = [err8];
+            } else {
+              vErrors.push(err8);
+            }
+            errors++;
+          }
+        }
+        if (data3.server !== undefined) {
+          const data4 = data3.server;
+          if (typeof data4 === 'string') {
+            if (data4.length > 512) {
+              const err9 = {
+                instancePath: instancePath + '/spec/server',
+                schemaPath: '#/properties/spec/properties/server/maxLength',
+                keyword: 'maxLength',
+                params: { limit: 512 },
+                message: 'must NOT have more than 512 characters',
+              };
+              if (vErrors === null) {
+                vErrors = [err9];
+              } else {
+                vErrors.push(err9);
+              }
+              errors++;
+            }
+          } else {
+            const err10 = {
+              instancePath: instancePath + '/spec/server',
+              schemaPath: '#/properties/spec/properties/server/type',
+              keyword: 'type',
+              params: { type: 'string' },
+              message: 'must be string',
+            };
+            if (vErrors === null) {
+              vErrors = [err10];
+            } else {
+              vErrors.push(err10);
+            }
+            errors++;
+          }
+        }
+        if (data3.secret !== undefined) {
+          const data5 = data3.secret;
+          if (typeof data5 === 'string') {
+            if (data5.length > 253) {
+              const err11 = {
+                instancePath: instancePath + '/spec/secret',
+                schemaPath: '#/properties/spec/properties/secret/maxLength',
+                keyword: 'maxLength',
+                params: { limit: 253 },
+                message: 'must NOT have more than 253 characters',
+              };
+              if (vErrors === null) {
+                vErrors = [err11];
+              } else {
+                vErrors.push(err11);
+              }
+              errors++;
+            }
+          } else {
+            const err12 = {
+              instancePath: instancePath + '/spec/secret',
+              schemaPath: '#/properties/spec/properties/secret/type',
+              keyword: 'type',
+              params: { type: 'string' },
+              message: 'must be string',
+            };
+            if (vErrors === null) {
+              vErrors = [err12];
+            } else {
+              vErrors.push(err12);
+            }
+            errors++;
+          }
+        }
+        if (data3.placement !== undefined) {
+          const data6 = data3.placement;
+          if (data6 && typeof data6 == 'object' && !Array.isArray(data6)) {
+            if (data6.replicas === undefined) {
+              const err13 = {
+                instancePath: instancePath + '/spec/placement',
+                schemaPath: '#/properties/spec/properties/placement/required',
+                keyword: 'required',
+                params: { missingProperty: 'replicas' },
+                message: "must have required property '" + 'replicas' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err13];
+              } else {
+                vErrors.push(err13);
+              }
+              errors++;
+            }
+            for (const key2 in data6) {
+              if (!(key2 === 'nodeSelector' || key2 === 'replicas' || key2 === 'preferredNodes')) {
+                const err14 = {
+                  instancePath: instancePath + '/spec/placement',
+                  schemaPath: '#/properties/spec/properties/placement/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key2 },
+                  message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err14];
+                } else {
+                  vErrors.push(err14);
+                }
+                errors++;
+              }
+            }
+            if (data6.nodeSelector !== undefined) {
+              const data7 = data6.nodeSelector;
+              if (data7 && typeof data7 == 'object' && !Array.isArray(data7)) {
+                for (const key3 in data7) {
+                  if (!(key3 === 'matchLabels' || key3 === 'matchExpressions')) {
+                    const err15 = {
+                      instancePath: instancePath + '/spec/placement/nodeSelector',
+                      schemaPath: '#/properties/spec/properties/placement/properties/nodeSelector/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key3 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err15];
+                    } else {
+                      vErrors.push(err15);
+                    }
+                    errors++;
+                  }
+                }
+                if (data7.matchLabels !== undefined) {
+                  const data8 = data7.matchLabels;
+                  if (data8 && typeof data8 == 'object' && !Array.isArray(data8)) {
+                    if (Object.keys(data8).length > 32) {
+                      const err16 = {
+                        instancePath: instancePath + '/spec/placement/nodeSelector/matchLabels',
+                        schemaPath:
+                          '#/properties/spec/properties/placement/properties/nodeSelector/properties/matchLabels/maxProperties',
+                        keyword: 'maxProperties',
+                        params: { limit: 32 },
+                        message: 'must NOT have more than 32 properties',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err16];
+                      } else {
+                        vErrors.push(err16);
+                      }
+                      errors++;
+                    }
+                    for (const key4 in data8) {
+                      const data9 = data8[key4];
+                      if (typeof data9 === 'string') {
+                        if (data9.length > 63) {
+                          const err17 = {
+                            instancePath:
+                              instancePath +
+                              '/spec/placement/nodeSelector/matchLabels/' +
+                              key4.replace(/~/g, '~0').replace(/\//g, '~1'),
+                            schemaPath:
+                              '#/properties/spec/properties/placement/properties/nodeSelector/properties/matchLabels/additionalProperties/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 63 },
+                            message: 'must NOT have more than 63 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err17];
+                          } else {
+                            vErrors.push(err17);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err18 = {
+                          instancePath:
+                            instancePath +
+                            '/spec/placement/nodeSelector/matchLabels/' +
+                            key4.replace(/~/g, '~0').replace(/\//g, '~1'),
+                          schemaPath:
+                            '#/properties/spec/properties/placement/properties/nodeSelector/properties/matchLabels/additionalProperties/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err18];
+                        } else {
+                          vErrors.push(err18);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err19 = {
+                      instancePath: instancePath + '/spec/placement/nodeSelector/matchLabels',
+                      schemaPath:
+                        '#/properties/spec/properties/placement/properties/nodeSelector/properties/matchLabels/type',
+                      keyword: 'type',
+                      params: { type: 'object' },
+                      message: 'must be object',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err19];
+                    } else {
+                      vErrors.push(err19);
+                    }
+                    errors++;
+                  }
+                }
+                if (data7.matchExpressions !== undefined) {
+                  const data10 = data7.matchExpressions;
+                  if (Array.isArray(data10)) {
+                    if (data10.length > 16) {
+                      const err20 = {
+                        instancePath: instancePath + '/spec/placement/nodeSelector/matchExpressions',
+                        schemaPath:
+                          '#/properties/spec/properties/placement/properties/nodeSelector/properties/matchExpressions/maxItems',
+                        keyword: 'maxItems',
+                        params: { limit: 16 },
+                        message: 'must NOT have more than 16 items',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err20];
+                      } else {
+                        vErrors.push(err20);
+                      }
+                      errors++;
+                    }
+                    const len0 = data10.length;
+                    for (let i0 = 0; i0 < len0; i0++) {
+                      const data11 = data10[i0];
+                      if (data11 && typeof data11 == 'object' && !Array.isArray(data11)) {
+                        if (data11.key === undefined) {
+                          const err21 = {
+                            instancePath: instancePath + '/spec/placement/nodeSelector/matchExpressions/' + i0,
+                            schemaPath:
+                              '#/properties/spec/properties/placement/properties/nodeSelector/properties/matchExpressions/items/required',
+                            keyword: 'required',
+                            params: { missingProperty: 'key' },
+                            message: "must have required property '" + 'key' + "'",
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err21];
+                          } else {
+                            vErrors.push(err21);
+                          }
+                          errors++;
+                        }
+                        if (data11.operator === undefined) {
+                          const err22 = {
+                            instancePath: instancePath + '/spec/placement/nodeSelector/matchExpressions/' + i0,
+                            schemaPath:
+                              '#/properties/spec/properties/placement/properties/nodeSelector/properties/matchExpressions/items/required',
+                            keyword: 'required',
+                            params: { missingProperty: 'operator' },
+                            message: "must have required property '" + 'operator' + "'",
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err22];
+                          } else {
+                            vErrors.push(err22);
+                          }
+                          errors++;
+                        }
+                        for (const key5 in data11) {
+                          if (!(key5 === 'key' || key5 === 'operator' || key5 === 'values')) {
+                            const err23 = {
+                              instancePath: instancePath + '/spec/placement/nodeSelector/matchExpressions/' + i0,
+                              schemaPath:
+                                '#/properties/spec/properties/placement/properties/nodeSelector/properties/matchExpressions/items/additionalProperties',
+                              keyword: 'additionalProperties',
+                              params: { additionalProperty: key5 },
+                              message: 'must NOT have additional properties',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err23];
+                            } else {
+                              vErrors.push(err23);
+                            }
+                            errors++;
+                          }
+                        }
+                        if (data11.key !== undefined) {
+                          const data12 = data11.key;
+                          if (typeof data12 === 'string') {
+                            if (data12.length > 317) {
+                              const err24 = {
+                                instancePath:
+                                  instancePath + '/spec/placement/nodeSelector/matchExpressions/' + i0 + '/key',
+                                schemaPath:
+                                  '#/properties/spec/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/key/maxLength',
+                                keyword: 'maxLength',
+                                params: { limit: 317 },
+                                message: 'must NOT have more than 317 characters',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err24];
+                              } else {
+                                vErrors.push(err24);
+                              }
+                              errors++;
+                            }
+                          } else {
+                            const err25 = {
+                              instancePath:
+                                instancePath + '/spec/placement/nodeSelector/matchExpressions/' + i0 + '/key',
+                              schemaPath:
+                                '#/properties/spec/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/key/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err25];
+                            } else {
+                              vErrors.push(err25);
+                            }
+                            errors++;
+                          }
+                        }
+                        if (data11.operator !== undefined) {
+                          const data13 = data11.operator;
+                          if (typeof data13 !== 'string') {
+                            const err26 = {
+                              instancePath:
+                                instancePath + '/spec/placement/nodeSelector/matchExpressions/' + i0 + '/operator',
+                              schemaPath:
+                                '#/properties/spec/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/operator/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err26];
+                            } else {
+                              vErrors.push(err26);
+                            }
+                            errors++;
+                          }
+                          if (
+                            !(data13 === 'In' || data13 === 'NotIn' || data13 === 'Exists' || data13 === 'DoesNotExist')
+                          ) {
+                            const err27 = {
+                              instancePath:
+                                instancePath + '/spec/placement/nodeSelector/matchExpressions/' + i0 + '/operator',
+                              schemaPath:
+                                '#/properties/spec/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/operator/enum',
+                              keyword: 'enum',
+                              params: {
+                                allowedValues:
+                                  schema13.properties.spec.properties.placement.properties.nodeSelector.properties
+                                    .matchExpressions.items.properties.operator.enum,
+                              },
+                              message: 'must be equal to one of the allowed values',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err27];
+                            } else {
+                              vErrors.push(err27);
+                            }
+                            errors++;
+                          }
+                        }
+                        if (data11.values !== undefined) {
+                          const data14 = data11.values;
+                          if (Array.isArray(data14)) {
+                            if (data14.length > 32) {
+                              const err28 = {
+                                instancePath:
+                                  instancePath + '/spec/placement/nodeSelector/matchExpressions/' + i0 + '/values',
+                                schemaPath:
+                                  '#/properties/spec/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/values/maxItems',
+                                keyword: 'maxItems',
+                                params: { limit: 32 },
+                                message: 'must NOT have more than 32 items',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err28];
+                              } else {
+                                vErrors.push(err28);
+                              }
+                              errors++;
+                            }
+                            const len1 = data14.length;
+                            for (let i1 = 0; i1 < len1; i1++) {
+                              const data15 = data14[i1];
+                              if (typeof data15 === 'string') {
+                                if (data15.length > 63) {
+                                  const err29 = {
+                                    instancePath:
+                                      instancePath +
+                                      '/spec/placement/nodeSelector/matchExpressions/' +
+                                      i0 +
+                                      '/values/' +
+                                      i1,
+                                    schemaPath:
+                                      '#/properties/spec/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/values/items/maxLength',
+                                    keyword: 'maxLength',
+                                    params: { limit: 63 },
+                                    message: 'must NOT have more than 63 characters',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err29];
+                                  } else {
+                                    vErrors.push(err29);
+                                  }
+                                  errors++;
+                                }
+                              } else {
+                                const err30 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/placement/nodeSelector/matchExpressions/' +
+                                    i0 +
+                                    '/values/' +
+                                    i1,
+                                  schemaPath:
+                                    '#/properties/spec/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/values/items/type',
+                                  keyword: 'type',
+                                  params: { type: 'string' },
+                                  message: 'must be string',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err30];
+                                } else {
+                                  vErrors.push(err30);
+                                }
+                                errors++;
+                              }
+                            }
+                          } else {
+                            const err31 = {
+                              instancePath:
+                                instancePath + '/spec/placement/nodeSelector/matchExpressions/' + i0 + '/values',
+                              schemaPath:
+                                '#/properties/spec/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/values/type',
+                              keyword: 'type',
+                              params: { type: 'array' },
+                              message: 'must be array',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err31];
+                            } else {
+                              vErrors.push(err31);
+                            }
+                            errors++;
+                          }
+                        }
+                      } else {
+                        const err32 = {
+                          instancePath: instancePath + '/spec/placement/nodeSelector/matchExpressions/' + i0,
+                          schemaPath:
+                            '#/properties/spec/properties/placement/properties/nodeSelector/properties/matchExpressions/items/type',
+                          keyword: 'type',
+                          params: { type: 'object' },
+                          message: 'must be object',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err32];
+                        } else {
+                          vErrors.push(err32);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err33 = {
+                      instancePath: instancePath + '/spec/placement/nodeSelector/matchExpressions',
+                      schemaPath:
+                        '#/properties/spec/properties/placement/properties/nodeSelector/properties/matchExpressions/type',
+                      keyword: 'type',
+                      params: { type: 'array' },
+                      message: 'must be array',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err33];
+                    } else {
+                      vErrors.push(err33);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err34 = {
+                  instancePath: instancePath + '/spec/placement/nodeSelector',
+                  schemaPath: '#/properties/spec/properties/placement/properties/nodeSelector/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err34];
+                } else {
+                  vErrors.push(err34);
+                }
+                errors++;
+              }
+            }
+            if (data6.replicas !== undefined) {
+              const data16 = data6.replicas;
+              if (!(typeof data16 == 'number' && !(data16 % 1) && !isNaN(data16) && isFinite(data16))) {
+                const err35 = {
+                  instancePath: instancePath + '/spec/placement/replicas',
+                  schemaPath: '#/properties/spec/properties/placement/properties/replicas/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err35];
+                } else {
+                  vErrors.push(err35);
+                }
+                errors++;
+              }
+              if (typeof data16 == 'number' && isFinite(data16)) {
+                if (data16 > 5 || isNaN(data16)) {
+                  const err36 = {
+                    instancePath: instancePath + '/spec/placement/replicas',
+                    schemaPath: '#/properties/spec/properties/placement/properties/replicas/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 5 },
+                    message: 'must be <= 5',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err36];
+                  } else {
+                    vErrors.push(err36);
+                  }
+                  errors++;
+                }
+                if (data16 < 1 || isNaN(data16)) {
+                  const err37 = {
+                    instancePath: instancePath + '/spec/placement/replicas',
+                    schemaPath: '#/properties/spec/properties/placement/properties/replicas/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 1 },
+                    message: 'must be >= 1',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err37];
+                  } else {
+                    vErrors.push(err37);
+                  }
+                  errors++;
+                }
+              }
+            }
+            if (data6.preferredNodes !== undefined) {
+              const data17 = data6.preferredNodes;
+              if (Array.isArray(data17)) {
+                if (data17.length > 5) {
+                  const err38 = {
+                    instancePath: instancePath + '/spec/placement/preferredNodes',
+                    schemaPath: '#/properties/spec/properties/placement/properties/preferredNodes/maxItems',
+                    keyword: 'maxItems',
+                    params: { limit: 5 },
+                    message: 'must NOT have more than 5 items',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err38];
+                  } else {
+                    vErrors.push(err38);
+                  }
+                  errors++;
+                }
+                const len2 = data17.length;
+                for (let i2 = 0; i2 < len2; i2++) {
+                  const data18 = data17[i2];
+                  if (typeof data18 === 'string') {
+                    if (data18.length > 253) {
+                      const err39 = {
+                        instancePath: instancePath + '/spec/placement/preferredNodes/' + i2,
+                        schemaPath: '#/properties/spec/properties/placement/properties/preferredNodes/items/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 253 },
+                        message: 'must NOT have more than 253 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err39];
+                      } else {
+                        vErrors.push(err39);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err40 = {
+                      instancePath: instancePath + '/spec/placement/preferredNodes/' + i2,
+                      schemaPath: '#/properties/spec/properties/placement/properties/preferredNodes/items/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err40];
+                    } else {
+                      vErrors.push(err40);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err41 = {
+                  instancePath: instancePath + '/spec/placement/preferredNodes',
+                  schemaPath: '#/properties/spec/properties/placement/properties/preferredNodes/type',
+                  keyword: 'type',
+                  params: { type: 'array' },
+                  message: 'must be array',
+                };
+                if (vErrors === null) {
+                  vErrors = [err41];
+                } else {
+                  vErrors.push(err41);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err42 = {
+              instancePath: instancePath + '/spec/placement',
+              schemaPath: '#/properties/spec/properties/placement/type',
+              keyword: 'type',
+              params: { type: 'object' },
+              message: 'must be object',
+            };
+            if (vErrors === null) {
+              vErrors = [err42];
+            } else {
+              vErrors.push(err42);
+            }
+            errors++;
+          }
+        }
+        if (data3.mtu !== undefined) {
+          const data19 = data3.mtu;
+          if (!(typeof data19 == 'number' && !(data19 % 1) && !isNaN(data19) && isFinite(data19))) {
+            const err43 = {
+              instancePath: instancePath + '/spec/mtu',
+              schemaPath: '#/properties/spec/properties/mtu/type',
+              keyword: 'type',
+              params: { type: 'integer' },
+              message: 'must be integer',
+            };
+            if (vErrors === null) {
+              vErrors = [err43];
+            } else {
+              vErrors.push(err43);
+            }
+            errors++;
+          }
+          if (typeof data19 == 'number' && isFinite(data19)) {
+            if (data19 > 9216 || isNaN(data19)) {
+              const err44 = {
+                instancePath: instancePath + '/spec/mtu',
+                schemaPath: '#/properties/spec/properties/mtu/maximum',
+                keyword: 'maximum',
+                params: { comparison: '<=', limit: 9216 },
+                message: 'must be <= 9216',
+              };
+              if (vErrors === null) {
+                vErrors = [err44];
+              } else {
+                vErrors.push(err44);
+              }
+              errors++;
+            }
+            if (data19 < 1350 || isNaN(data19)) {
+              const err45 = {
+                instancePath: instancePath + '/spec/mtu',
+                schemaPath: '#/properties/spec/properties/mtu/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 1350 },
+                message: 'must be >= 1350',
+              };
+              if (vErrors === null) {
+                vErrors = [err45];
+              } else {
+                vErrors.push(err45);
+              }
+              errors++;
+            }
+          }
+        }
+        if (data3.clearTraffic !== undefined) {
+          const data20 = data3.clearTraffic;
+          if (typeof data20 !== 'string') {
+            const err46 = {
+              instancePath: instancePath + '/spec/clearTraffic',
+              schemaPath: '#/properties/spec/properties/clearTraffic/type',
+              keyword: 'type',
+              params: { type: 'string' },
+              message: 'must be string',
+            };
+            if (vErrors === null) {
+              vErrors = [err46];
+            } else {
+              vErrors.push(err46);
+            }
+            errors++;
+          }
+          if (!(data20 === 'Allowed' || data20 === 'Denied')) {
+            const err47 = {
+              instancePath: instancePath + '/spec/clearTraffic',
+              schemaPath: '#/properties/spec/properties/clearTraffic/enum',
+              keyword: 'enum',
+              params: { allowedValues: schema13.properties.spec.properties.clearTraffic.enum },
+              message: 'must be equal to one of the allowed values',
+            };
+            if (vErrors === null) {
+              vErrors = [err47];
+            } else {
+              vErrors.push(err47);
+            }
+            errors++;
+          }
+        }
+      } else {
+        const err48 = {
+          instancePath: instancePath + '/spec',
+          schemaPath: '#/properties/spec/type',
+          keyword: 'type',
+          params: { type: 'object' },
+          message: 'must be object',
+        };
+        if (vErrors === null) {
+          vErrors = [err48];
+        } else {
+          vErrors.push(err48);
+        }
+        errors++;
+      }
+    }
+    if (data.status !== undefined) {
+      const data21 = data.status;
+      if (!(data21 && typeof data21 == 'object' && !Array.isArray(data21))) {
+        const err49 = {
+          instancePath: instancePath + '/status',
+          schemaPath: '#/properties/status/type',
+          keyword: 'type',
+          params: { type: 'object' },
+          message: 'must be object',
+        };
+        if (vErrors === null) {
+          vErrors = [err49];
+        } else {
+          vErrors.push(err49);
+        }
+        errors++;
+      }
+    }
+  } else {
+    const err50 = {
+      instancePath,
+      schemaPath: '#/type',
+      keyword: 'type',
+      params: { type: 'object' },
+      message: 'must be object',
+    };
+    if (vErrors === null) {
+      vErrors = [err50];
+    } else {
+      vErrors.push(err50);
+    }
+    errors++;
+  }
+  validate12.errors = vErrors;
+  return errors === 0;
+}
+
+export const validateSubnet = validate13;
+const schema14 = {
   $id: 'Subnet',
   type: 'object',
   required: ['spec'],
@@ -2854,7 +3872,7 @@ const schema13 = {
 };
 const func2 = Object.prototype.hasOwnProperty;
 
-function validate12(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate13(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="Subnet" */
   let vErrors = null;
   let errors = 0;
@@ -3097,7 +4115,7 @@ function validate12(data, { instancePath = '', parentData, parentDataProperty, r
           errors++;
         }
         for (const key1 in data3) {
-          if (!func2.call(schema13.properties.spec.properties, key1)) {
+          if (!func2.call(schema14.properties.spec.properties, key1)) {
             const err15 = {
               instancePath: instancePath + '/spec',
               schemaPath: '#/properties/spec/additionalProperties',
@@ -3135,7 +4153,7 @@ function validate12(data, { instancePath = '', parentData, parentDataProperty, r
               instancePath: instancePath + '/spec/type',
               schemaPath: '#/properties/spec/properties/type/enum',
               keyword: 'enum',
-              params: { allowedValues: schema13.properties.spec.properties.type.enum },
+              params: { allowedValues: schema14.properties.spec.properties.type.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -4126,7 +5144,7 @@ function validate12(data, { instancePath = '', parentData, parentDataProperty, r
                                   keyword: 'enum',
                                   params: {
                                     allowedValues:
-                                      schema13.properties.spec.properties.pools.items.properties.namespaceSelector
+                                      schema14.properties.spec.properties.pools.items.properties.namespaceSelector
                                         .properties.matchExpressions.items.properties.operator.enum,
                                   },
                                   message: 'must be equal to one of the allowed values',
@@ -4556,7 +5574,7 @@ function validate12(data, { instancePath = '', parentData, parentDataProperty, r
                                   keyword: 'enum',
                                   params: {
                                     allowedValues:
-                                      schema13.properties.spec.properties.pools.items.properties.podSelector.properties
+                                      schema14.properties.spec.properties.pools.items.properties.podSelector.properties
                                         .matchExpressions.items.properties.operator.enum,
                                   },
                                   message: 'must be equal to one of the allowed values',
@@ -5049,7 +6067,7 @@ function validate12(data, { instancePath = '', parentData, parentDataProperty, r
                           keyword: 'enum',
                           params: {
                             allowedValues:
-                              schema13.properties.spec.properties.namespaceSelector.properties.matchExpressions.items
+                              schema14.properties.spec.properties.namespaceSelector.properties.matchExpressions.items
                                 .properties.operator.enum,
                           },
                           message: 'must be equal to one of the allowed values',
@@ -5418,7 +6436,7 @@ function validate12(data, { instancePath = '', parentData, parentDataProperty, r
                           keyword: 'enum',
                           params: {
                             allowedValues:
-                              schema13.properties.spec.properties.podSelector.properties.matchExpressions.items
+                              schema14.properties.spec.properties.podSelector.properties.matchExpressions.items
                                 .properties.operator.enum,
                           },
                           message: 'must be equal to one of the allowed values',
@@ -5661,7 +6679,7 @@ function validate12(data, { instancePath = '', parentData, parentDataProperty, r
                   instancePath: instancePath + '/spec/allowedNamespaces/from',
                   schemaPath: '#/properties/spec/properties/allowedNamespaces/properties/from/enum',
                   keyword: 'enum',
-                  params: { allowedValues: schema13.properties.spec.properties.allowedNamespaces.properties.from.enum },
+                  params: { allowedValues: schema14.properties.spec.properties.allowedNamespaces.properties.from.enum },
                   message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
@@ -5912,7 +6930,7 @@ function validate12(data, { instancePath = '', parentData, parentDataProperty, r
                               keyword: 'enum',
                               params: {
                                 allowedValues:
-                                  schema13.properties.spec.properties.allowedNamespaces.properties.selector.properties
+                                  schema14.properties.spec.properties.allowedNamespaces.properties.selector.properties
                                     .matchExpressions.items.properties.operator.enum,
                               },
                               message: 'must be equal to one of the allowed values',
@@ -6105,7 +7123,7 @@ function validate12(data, { instancePath = '', parentData, parentDataProperty, r
               instancePath: instancePath + '/spec/retain',
               schemaPath: '#/properties/spec/properties/retain/enum',
               keyword: 'enum',
-              params: { allowedValues: schema13.properties.spec.properties.retain.enum },
+              params: { allowedValues: schema14.properties.spec.properties.retain.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -6397,7 +7415,7 @@ function validate12(data, { instancePath = '', parentData, parentDataProperty, r
                               keyword: 'enum',
                               params: {
                                 allowedValues:
-                                  schema13.properties.spec.properties.virtualIPs.properties.namespaceSelector.properties
+                                  schema14.properties.spec.properties.virtualIPs.properties.namespaceSelector.properties
                                     .matchExpressions.items.properties.operator.enum,
                               },
                               message: 'must be equal to one of the allowed values',
@@ -6945,7 +7963,7 @@ function validate12(data, { instancePath = '', parentData, parentDataProperty, r
                   instancePath: instancePath + '/spec/qos/marking',
                   schemaPath: '#/properties/spec/properties/qos/properties/marking/enum',
                   keyword: 'enum',
-                  params: { allowedValues: schema13.properties.spec.properties.qos.properties.marking.enum },
+                  params: { allowedValues: schema14.properties.spec.properties.qos.properties.marking.enum },
                   message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
@@ -7052,7 +8070,7 @@ function validate12(data, { instancePath = '', parentData, parentDataProperty, r
                   instancePath: instancePath + '/spec/egress/mode',
                   schemaPath: '#/properties/spec/properties/egress/properties/mode/enum',
                   keyword: 'enum',
-                  params: { allowedValues: schema13.properties.spec.properties.egress.properties.mode.enum },
+                  params: { allowedValues: schema14.properties.spec.properties.egress.properties.mode.enum },
                   message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
@@ -7198,7 +8216,7 @@ function validate12(data, { instancePath = '', parentData, parentDataProperty, r
                   instancePath: instancePath + '/spec/egress/snat',
                   schemaPath: '#/properties/spec/properties/egress/properties/snat/enum',
                   keyword: 'enum',
-                  params: { allowedValues: schema13.properties.spec.properties.egress.properties.snat.enum },
+                  params: { allowedValues: schema14.properties.spec.properties.egress.properties.snat.enum },
                   message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
@@ -7479,7 +8497,7 @@ function validate12(data, { instancePath = '', parentData, parentDataProperty, r
                   instancePath: instancePath + '/spec/isolation/mode',
                   schemaPath: '#/properties/spec/properties/isolation/properties/mode/enum',
                   keyword: 'enum',
-                  params: { allowedValues: schema13.properties.spec.properties.isolation.properties.mode.enum },
+                  params: { allowedValues: schema14.properties.spec.properties.isolation.properties.mode.enum },
                   message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
@@ -7730,7 +8748,7 @@ function validate12(data, { instancePath = '', parentData, parentDataProperty, r
                   instancePath: instancePath + '/spec/dhcp/mode',
                   schemaPath: '#/properties/spec/properties/dhcp/properties/mode/enum',
                   keyword: 'enum',
-                  params: { allowedValues: schema13.properties.spec.properties.dhcp.properties.mode.enum },
+                  params: { allowedValues: schema14.properties.spec.properties.dhcp.properties.mode.enum },
                   message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
@@ -8173,7 +9191,7 @@ function validate12(data, { instancePath = '', parentData, parentDataProperty, r
                   schemaPath: '#/properties/spec/properties/routerAdvertisements/properties/mode/enum',
                   keyword: 'enum',
                   params: {
-                    allowedValues: schema13.properties.spec.properties.routerAdvertisements.properties.mode.enum,
+                    allowedValues: schema14.properties.spec.properties.routerAdvertisements.properties.mode.enum,
                   },
                   message: 'must be equal to one of the allowed values',
                 };
@@ -8354,12 +9372,12 @@ function validate12(data, { instancePath = '', parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate12.errors = vErrors;
+  validate13.errors = vErrors;
   return errors === 0;
 }
 
-export const validateIP = validate13;
-const schema14 = {
+export const validateIP = validate14;
+const schema15 = {
   $id: 'IP',
   type: 'object',
   required: ['spec'],
@@ -8466,7 +9484,7 @@ const schema14 = {
   additionalProperties: false,
 };
 
-function validate13(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate14(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="IP" */
   let vErrors = null;
   let errors = 0;
@@ -8604,7 +9622,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
           errors++;
         }
         for (const key1 in data3) {
-          if (!func2.call(schema14.properties.spec.properties, key1)) {
+          if (!func2.call(schema15.properties.spec.properties, key1)) {
             const err8 = {
               instancePath: instancePath + '/spec',
               schemaPath: '#/properties/spec/additionalProperties',
@@ -8978,7 +9996,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                               keyword: 'enum',
                               params: {
                                 allowedValues:
-                                  schema14.properties.spec.properties.virtual.properties.podSelector.properties
+                                  schema15.properties.spec.properties.virtual.properties.podSelector.properties
                                     .matchExpressions.items.properties.operator.enum,
                               },
                               message: 'must be equal to one of the allowed values',
@@ -9336,7 +10354,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   instancePath: instancePath + '/spec/target/kind',
                   schemaPath: '#/properties/spec/properties/target/properties/kind/enum',
                   keyword: 'enum',
-                  params: { allowedValues: schema14.properties.spec.properties.target.properties.kind.enum },
+                  params: { allowedValues: schema15.properties.spec.properties.target.properties.kind.enum },
                   message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
@@ -9468,7 +10486,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               instancePath: instancePath + '/spec/reclaimPolicy',
               schemaPath: '#/properties/spec/properties/reclaimPolicy/enum',
               keyword: 'enum',
-              params: { allowedValues: schema14.properties.spec.properties.reclaimPolicy.enum },
+              params: { allowedValues: schema15.properties.spec.properties.reclaimPolicy.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -10035,12 +11053,12 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate13.errors = vErrors;
+  validate14.errors = vErrors;
   return errors === 0;
 }
 
-export const validateGateway = validate14;
-const schema15 = {
+export const validateGateway = validate15;
+const schema16 = {
   $id: 'Gateway',
   type: 'object',
   required: ['spec'],
@@ -10116,7 +11134,7 @@ const schema15 = {
   additionalProperties: false,
 };
 
-function validate14(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate15(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="Gateway" */
   let vErrors = null;
   let errors = 0;
@@ -10695,7 +11713,7 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                   instancePath: instancePath + '/spec/external/bfd',
                   schemaPath: '#/properties/spec/properties/external/properties/bfd/enum',
                   keyword: 'enum',
-                  params: { allowedValues: schema15.properties.spec.properties.external.properties.bfd.enum },
+                  params: { allowedValues: schema16.properties.spec.properties.external.properties.bfd.enum },
                   message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
@@ -10744,7 +11762,7 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
               instancePath: instancePath + '/spec/floatingAddresses',
               schemaPath: '#/properties/spec/properties/floatingAddresses/enum',
               keyword: 'enum',
-              params: { allowedValues: schema15.properties.spec.properties.floatingAddresses.enum },
+              params: { allowedValues: schema16.properties.spec.properties.floatingAddresses.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -11031,7 +12049,7 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                               keyword: 'enum',
                               params: {
                                 allowedValues:
-                                  schema15.properties.spec.properties.placement.properties.nodeSelector.properties
+                                  schema16.properties.spec.properties.placement.properties.nodeSelector.properties
                                     .matchExpressions.items.properties.operator.enum,
                               },
                               message: 'must be equal to one of the allowed values',
@@ -11320,7 +12338,7 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                   instancePath: instancePath + '/spec/placement/failback',
                   schemaPath: '#/properties/spec/properties/placement/properties/failback/enum',
                   keyword: 'enum',
-                  params: { allowedValues: schema15.properties.spec.properties.placement.properties.failback.enum },
+                  params: { allowedValues: schema16.properties.spec.properties.placement.properties.failback.enum },
                   message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
@@ -11396,12 +12414,12 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate14.errors = vErrors;
+  validate15.errors = vErrors;
   return errors === 0;
 }
 
-export const validateEgress = validate15;
-const schema16 = {
+export const validateEgress = validate16;
+const schema17 = {
   $id: 'Egress',
   type: 'object',
   required: ['spec'],
@@ -11482,7 +12500,7 @@ const schema16 = {
   additionalProperties: false,
 };
 
-function validate15(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate16(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="Egress" */
   let vErrors = null;
   let errors = 0;
@@ -11893,7 +12911,7 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                           keyword: 'enum',
                           params: {
                             allowedValues:
-                              schema16.properties.spec.properties.namespaceSelector.properties.matchExpressions.items
+                              schema17.properties.spec.properties.namespaceSelector.properties.matchExpressions.items
                                 .properties.operator.enum,
                           },
                           message: 'must be equal to one of the allowed values',
@@ -12260,7 +13278,7 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                           keyword: 'enum',
                           params: {
                             allowedValues:
-                              schema16.properties.spec.properties.podSelector.properties.matchExpressions.items
+                              schema17.properties.spec.properties.podSelector.properties.matchExpressions.items
                                 .properties.operator.enum,
                           },
                           message: 'must be equal to one of the allowed values',
@@ -12693,7 +13711,7 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
               instancePath: instancePath + '/spec/snat',
               schemaPath: '#/properties/spec/properties/snat/enum',
               keyword: 'enum',
-              params: { allowedValues: schema16.properties.spec.properties.snat.enum },
+              params: { allowedValues: schema17.properties.spec.properties.snat.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -12837,12 +13855,12 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate15.errors = vErrors;
+  validate16.errors = vErrors;
   return errors === 0;
 }
 
-export const validateNetworkAttachment = validate16;
-const schema17 = {
+export const validateNetworkAttachment = validate17;
+const schema18 = {
   $id: 'NetworkAttachment',
   type: 'object',
   required: ['spec'],
@@ -12914,7 +13932,7 @@ const schema17 = {
   additionalProperties: false,
 };
 
-function validate16(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate17(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="NetworkAttachment" */
   let vErrors = null;
   let errors = 0;
@@ -13324,7 +14342,7 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                           keyword: 'enum',
                           params: {
                             allowedValues:
-                              schema17.properties.spec.properties.podSelector.properties.matchExpressions.items
+                              schema18.properties.spec.properties.podSelector.properties.matchExpressions.items
                                 .properties.operator.enum,
                           },
                           message: 'must be equal to one of the allowed values',
@@ -13599,7 +14617,7 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
               instancePath: instancePath + '/spec/provision',
               schemaPath: '#/properties/spec/properties/provision/enum',
               keyword: 'enum',
-              params: { allowedValues: schema17.properties.spec.properties.provision.enum },
+              params: { allowedValues: schema18.properties.spec.properties.provision.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -14053,12 +15071,12 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate16.errors = vErrors;
+  validate17.errors = vErrors;
   return errors === 0;
 }
 
-export const validateQoSPolicy = validate17;
-const schema18 = {
+export const validateQoSPolicy = validate18;
+const schema19 = {
   $id: 'QoSPolicy',
   type: 'object',
   required: ['spec'],
@@ -14156,7 +15174,7 @@ const schema18 = {
   additionalProperties: false,
 };
 
-function validate17(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate18(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="QoSPolicy" */
   let vErrors = null;
   let errors = 0;
@@ -14533,7 +15551,7 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                           keyword: 'enum',
                           params: {
                             allowedValues:
-                              schema18.properties.spec.properties.podSelector.properties.matchExpressions.items
+                              schema19.properties.spec.properties.podSelector.properties.matchExpressions.items
                                 .properties.operator.enum,
                           },
                           message: 'must be equal to one of the allowed values',
@@ -15128,7 +16146,7 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                       schemaPath: '#/properties/spec/properties/rules/items/properties/direction/enum',
                       keyword: 'enum',
                       params: {
-                        allowedValues: schema18.properties.spec.properties.rules.items.properties.direction.enum,
+                        allowedValues: schema19.properties.spec.properties.rules.items.properties.direction.enum,
                       },
                       message: 'must be equal to one of the allowed values',
                     };
@@ -15349,7 +16367,7 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                               keyword: 'enum',
                               params: {
                                 allowedValues:
-                                  schema18.properties.spec.properties.rules.items.properties.ports.items.properties
+                                  schema19.properties.spec.properties.rules.items.properties.ports.items.properties
                                     .protocol.enum,
                               },
                               message: 'must be equal to one of the allowed values',
@@ -15716,12 +16734,12 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate17.errors = vErrors;
+  validate18.errors = vErrors;
   return errors === 0;
 }
 
-export const validateSecurityGroup = validate18;
-const schema19 = {
+export const validateSecurityGroup = validate19;
+const schema20 = {
   $id: 'SecurityGroup',
   type: 'object',
   required: ['spec'],
@@ -15876,7 +16894,7 @@ const schema19 = {
   additionalProperties: false,
 };
 
-function validate18(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate19(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="SecurityGroup" */
   let vErrors = null;
   let errors = 0;
@@ -16223,7 +17241,7 @@ function validate18(data, { instancePath = '', parentData, parentDataProperty, r
                           keyword: 'enum',
                           params: {
                             allowedValues:
-                              schema19.properties.spec.properties.podSelector.properties.matchExpressions.items
+                              schema20.properties.spec.properties.podSelector.properties.matchExpressions.items
                                 .properties.operator.enum,
                           },
                           message: 'must be equal to one of the allowed values',
@@ -16701,7 +17719,7 @@ function validate18(data, { instancePath = '', parentData, parentDataProperty, r
                           keyword: 'enum',
                           params: {
                             allowedValues:
-                              schema19.properties.spec.properties.ipSelector.properties.matchExpressions.items
+                              schema20.properties.spec.properties.ipSelector.properties.matchExpressions.items
                                 .properties.operator.enum,
                           },
                           message: 'must be equal to one of the allowed values',
@@ -17215,7 +18233,7 @@ function validate18(data, { instancePath = '', parentData, parentDataProperty, r
                               keyword: 'enum',
                               params: {
                                 allowedValues:
-                                  schema19.properties.spec.properties.ingress.items.properties.ports.items.properties
+                                  schema20.properties.spec.properties.ingress.items.properties.ports.items.properties
                                     .protocol.enum,
                               },
                               message: 'must be equal to one of the allowed values',
@@ -17777,7 +18795,7 @@ function validate18(data, { instancePath = '', parentData, parentDataProperty, r
                               keyword: 'enum',
                               params: {
                                 allowedValues:
-                                  schema19.properties.spec.properties.egress.items.properties.ports.items.properties
+                                  schema20.properties.spec.properties.egress.items.properties.ports.items.properties
                                     .protocol.enum,
                               },
                               message: 'must be equal to one of the allowed values',
@@ -18009,12 +19027,12 @@ function validate18(data, { instancePath = '', parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate18.errors = vErrors;
+  validate19.errors = vErrors;
   return errors === 0;
 }
 
-export const validateMirrorSession = validate19;
-const schema20 = {
+export const validateMirrorSession = validate20;
+const schema21 = {
   $id: 'MirrorSession',
   type: 'object',
   required: ['spec'],
@@ -18095,7 +19113,7 @@ const schema20 = {
   additionalProperties: false,
 };
 
-function validate19(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate20(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="MirrorSession" */
   let vErrors = null;
   let errors = 0;
@@ -18494,7 +19512,7 @@ function validate19(data, { instancePath = '', parentData, parentDataProperty, r
                           keyword: 'enum',
                           params: {
                             allowedValues:
-                              schema20.properties.spec.properties.podSelector.properties.matchExpressions.items
+                              schema21.properties.spec.properties.podSelector.properties.matchExpressions.items
                                 .properties.operator.enum,
                           },
                           message: 'must be equal to one of the allowed values',
@@ -18651,7 +19669,7 @@ function validate19(data, { instancePath = '', parentData, parentDataProperty, r
               instancePath: instancePath + '/spec/direction',
               schemaPath: '#/properties/spec/properties/direction/enum',
               keyword: 'enum',
-              params: { allowedValues: schema20.properties.spec.properties.direction.enum },
+              params: { allowedValues: schema21.properties.spec.properties.direction.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -19268,12 +20286,12 @@ function validate19(data, { instancePath = '', parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate19.errors = vErrors;
+  validate20.errors = vErrors;
   return errors === 0;
 }
 
-export const validateLoadBalancerIPPool = validate20;
-const schema21 = {
+export const validateLoadBalancerIPPool = validate21;
+const schema22 = {
   $id: 'LoadBalancerIPPool',
   type: 'object',
   required: ['spec'],
@@ -19340,7 +20358,7 @@ const schema21 = {
   additionalProperties: false,
 };
 
-function validate20(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate21(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="LoadBalancerIPPool" */
   let vErrors = null;
   let errors = 0;
@@ -19891,7 +20909,7 @@ function validate20(data, { instancePath = '', parentData, parentDataProperty, r
                           keyword: 'enum',
                           params: {
                             allowedValues:
-                              schema21.properties.spec.properties.serviceSelector.properties.matchExpressions.items
+                              schema22.properties.spec.properties.serviceSelector.properties.matchExpressions.items
                                 .properties.operator.enum,
                           },
                           message: 'must be equal to one of the allowed values',
@@ -20259,7 +21277,7 @@ function validate20(data, { instancePath = '', parentData, parentDataProperty, r
                           keyword: 'enum',
                           params: {
                             allowedValues:
-                              schema21.properties.spec.properties.namespaceSelector.properties.matchExpressions.items
+                              schema22.properties.spec.properties.namespaceSelector.properties.matchExpressions.items
                                 .properties.operator.enum,
                           },
                           message: 'must be equal to one of the allowed values',
@@ -20445,12 +21463,12 @@ function validate20(data, { instancePath = '', parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate20.errors = vErrors;
+  validate21.errors = vErrors;
   return errors === 0;
 }
 
-export const validateProviderNetwork = validate21;
-const schema22 = {
+export const validateProviderNetwork = validate22;
+const schema23 = {
   $id: 'ProviderNetwork',
   type: 'object',
   required: ['spec'],
@@ -20512,7 +21530,7 @@ const schema22 = {
   additionalProperties: false,
 };
 
-function validate21(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate22(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="ProviderNetwork" */
   let vErrors = null;
   let errors = 0;
@@ -20962,7 +21980,7 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                                   keyword: 'enum',
                                   params: {
                                     allowedValues:
-                                      schema22.properties.spec.properties.uplinks.items.properties.nodeSelector
+                                      schema23.properties.spec.properties.uplinks.items.properties.nodeSelector
                                         .properties.matchExpressions.items.properties.operator.enum,
                                   },
                                   message: 'must be equal to one of the allowed values',
@@ -21324,12 +22342,12 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate21.errors = vErrors;
+  validate22.errors = vErrors;
   return errors === 0;
 }
 
-export const validateBGPPeer = validate22;
-const schema23 = {
+export const validateBGPPeer = validate23;
+const schema24 = {
   $id: 'BGPPeer',
   type: 'object',
   required: ['spec'],
@@ -21417,7 +22435,7 @@ const schema23 = {
   additionalProperties: false,
 };
 
-function validate22(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate23(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="BGPPeer" */
   let vErrors = null;
   let errors = 0;
@@ -21829,7 +22847,7 @@ function validate22(data, { instancePath = '', parentData, parentDataProperty, r
                           keyword: 'enum',
                           params: {
                             allowedValues:
-                              schema23.properties.spec.properties.nodeSelector.properties.matchExpressions.items
+                              schema24.properties.spec.properties.nodeSelector.properties.matchExpressions.items
                                 .properties.operator.enum,
                           },
                           message: 'must be equal to one of the allowed values',
@@ -22168,7 +23186,7 @@ function validate22(data, { instancePath = '', parentData, parentDataProperty, r
                       schemaPath: '#/properties/spec/properties/routers/items/properties/defaultGateway/enum',
                       keyword: 'enum',
                       params: {
-                        allowedValues: schema23.properties.spec.properties.routers.items.properties.defaultGateway.enum,
+                        allowedValues: schema24.properties.spec.properties.routers.items.properties.defaultGateway.enum,
                       },
                       message: 'must be equal to one of the allowed values',
                     };
@@ -22368,7 +23386,7 @@ function validate22(data, { instancePath = '', parentData, parentDataProperty, r
               instancePath: instancePath + '/spec/bfd',
               schemaPath: '#/properties/spec/properties/bfd/enum',
               keyword: 'enum',
-              params: { allowedValues: schema23.properties.spec.properties.bfd.enum },
+              params: { allowedValues: schema24.properties.spec.properties.bfd.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -22992,12 +24010,12 @@ function validate22(data, { instancePath = '', parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate22.errors = vErrors;
+  validate23.errors = vErrors;
   return errors === 0;
 }
 
-export const validateFlowExport = validate23;
-const schema24 = {
+export const validateFlowExport = validate24;
+const schema25 = {
   $id: 'FlowExport',
   type: 'object',
   required: ['spec'],
@@ -23058,7 +24076,7 @@ const schema24 = {
   additionalProperties: false,
 };
 
-function validate23(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate24(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="FlowExport" */
   let vErrors = null;
   let errors = 0;
@@ -23229,7 +24247,7 @@ function validate23(data, { instancePath = '', parentData, parentDataProperty, r
               instancePath: instancePath + '/spec/protocol',
               schemaPath: '#/properties/spec/properties/protocol/enum',
               keyword: 'enum',
-              params: { allowedValues: schema24.properties.spec.properties.protocol.enum },
+              params: { allowedValues: schema25.properties.spec.properties.protocol.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -23672,7 +24690,7 @@ function validate23(data, { instancePath = '', parentData, parentDataProperty, r
                           keyword: 'enum',
                           params: {
                             allowedValues:
-                              schema24.properties.spec.properties.nodeSelector.properties.matchExpressions.items
+                              schema25.properties.spec.properties.nodeSelector.properties.matchExpressions.items
                                 .properties.operator.enum,
                           },
                           message: 'must be equal to one of the allowed values',
@@ -23830,7 +24848,7 @@ function validate23(data, { instancePath = '', parentData, parentDataProperty, r
               instancePath: instancePath + '/spec/content',
               schemaPath: '#/properties/spec/properties/content/enum',
               keyword: 'enum',
-              params: { allowedValues: schema24.properties.spec.properties.content.enum },
+              params: { allowedValues: schema25.properties.spec.properties.content.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -24103,12 +25121,12 @@ function validate23(data, { instancePath = '', parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate23.errors = vErrors;
+  validate24.errors = vErrors;
   return errors === 0;
 }
 
-export const validateNodeNetwork = validate24;
-const schema25 = {
+export const validateNodeNetwork = validate25;
+const schema26 = {
   $id: 'NodeNetwork',
   type: 'object',
   required: ['spec'],
@@ -24123,6 +25141,7 @@ const schema25 = {
           type: 'object',
           properties: {
             address: { type: 'string', maxLength: 64 },
+            externalAddress: { type: 'string', maxLength: 64 },
             encapsulation: { type: 'string', enum: ['Geneve', 'VXLAN'] },
           },
           required: [],
@@ -24159,7 +25178,7 @@ const schema25 = {
   additionalProperties: false,
 };
 
-function validate24(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate25(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="NodeNetwork" */
   let vErrors = null;
   let errors = 0;
@@ -24280,7 +25299,7 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
           const data4 = data3.tunnel;
           if (data4 && typeof data4 == 'object' && !Array.isArray(data4)) {
             for (const key2 in data4) {
-              if (!(key2 === 'address' || key2 === 'encapsulation')) {
+              if (!(key2 === 'address' || key2 === 'externalAddress' || key2 === 'encapsulation')) {
                 const err6 = {
                   instancePath: instancePath + '/spec/tunnel',
                   schemaPath: '#/properties/spec/properties/tunnel/additionalProperties',
@@ -24330,30 +25349,31 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data4.encapsulation !== undefined) {
-              const data6 = data4.encapsulation;
-              if (typeof data6 !== 'string') {
-                const err9 = {
-                  instancePath: instancePath + '/spec/tunnel/encapsulation',
-                  schemaPath: '#/properties/spec/properties/tunnel/properties/encapsulation/type',
+            if (data4.externalAddress !== undefined) {
+              const data6 = data4.externalAddress;
+              if (typeof data6 === 'string') {
+                if (data6.length > 64) {
+                  const err9 = {
+                    instancePath: instancePath + '/spec/tunnel/externalAddress',
+                    schemaPath: '#/properties/spec/properties/tunnel/properties/externalAddress/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 64 },
+                    message: 'must NOT have more than 64 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err9];
+                  } else {
+                    vErrors.push(err9);
+                  }
+                  errors++;
+                }
+              } else {
+                const err10 = {
+                  instancePath: instancePath + '/spec/tunnel/externalAddress',
+                  schemaPath: '#/properties/spec/properties/tunnel/properties/externalAddress/type',
                   keyword: 'type',
                   params: { type: 'string' },
                   message: 'must be string',
-                };
-                if (vErrors === null) {
-                  vErrors = [err9];
-                } else {
-                  vErrors.push(err9);
-                }
-                errors++;
-              }
-              if (!(data6 === 'Geneve' || data6 === 'VXLAN')) {
-                const err10 = {
-                  instancePath: instancePath + '/spec/tunnel/encapsulation',
-                  schemaPath: '#/properties/spec/properties/tunnel/properties/encapsulation/enum',
-                  keyword: 'enum',
-                  params: { allowedValues: schema25.properties.spec.properties.tunnel.properties.encapsulation.enum },
-                  message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
                   vErrors = [err10];
@@ -24363,46 +25383,46 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
+            if (data4.encapsulation !== undefined) {
+              const data7 = data4.encapsulation;
+              if (typeof data7 !== 'string') {
+                const err11 = {
+                  instancePath: instancePath + '/spec/tunnel/encapsulation',
+                  schemaPath: '#/properties/spec/properties/tunnel/properties/encapsulation/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err11];
+                } else {
+                  vErrors.push(err11);
+                }
+                errors++;
+              }
+              if (!(data7 === 'Geneve' || data7 === 'VXLAN')) {
+                const err12 = {
+                  instancePath: instancePath + '/spec/tunnel/encapsulation',
+                  schemaPath: '#/properties/spec/properties/tunnel/properties/encapsulation/enum',
+                  keyword: 'enum',
+                  params: { allowedValues: schema26.properties.spec.properties.tunnel.properties.encapsulation.enum },
+                  message: 'must be equal to one of the allowed values',
+                };
+                if (vErrors === null) {
+                  vErrors = [err12];
+                } else {
+                  vErrors.push(err12);
+                }
+                errors++;
+              }
+            }
           } else {
-            const err11 = {
+            const err13 = {
               instancePath: instancePath + '/spec/tunnel',
               schemaPath: '#/properties/spec/properties/tunnel/type',
               keyword: 'type',
               params: { type: 'object' },
               message: 'must be object',
-            };
-            if (vErrors === null) {
-              vErrors = [err11];
-            } else {
-              vErrors.push(err11);
-            }
-            errors++;
-          }
-        }
-        if (data3.gateway !== undefined) {
-          const data7 = data3.gateway;
-          if (typeof data7 !== 'string') {
-            const err12 = {
-              instancePath: instancePath + '/spec/gateway',
-              schemaPath: '#/properties/spec/properties/gateway/type',
-              keyword: 'type',
-              params: { type: 'string' },
-              message: 'must be string',
-            };
-            if (vErrors === null) {
-              vErrors = [err12];
-            } else {
-              vErrors.push(err12);
-            }
-            errors++;
-          }
-          if (!(data7 === 'Allowed' || data7 === 'Denied')) {
-            const err13 = {
-              instancePath: instancePath + '/spec/gateway',
-              schemaPath: '#/properties/spec/properties/gateway/enum',
-              keyword: 'enum',
-              params: { allowedValues: schema25.properties.spec.properties.gateway.enum },
-              message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
               vErrors = [err13];
@@ -24412,11 +25432,44 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
+        if (data3.gateway !== undefined) {
+          const data8 = data3.gateway;
+          if (typeof data8 !== 'string') {
+            const err14 = {
+              instancePath: instancePath + '/spec/gateway',
+              schemaPath: '#/properties/spec/properties/gateway/type',
+              keyword: 'type',
+              params: { type: 'string' },
+              message: 'must be string',
+            };
+            if (vErrors === null) {
+              vErrors = [err14];
+            } else {
+              vErrors.push(err14);
+            }
+            errors++;
+          }
+          if (!(data8 === 'Allowed' || data8 === 'Denied')) {
+            const err15 = {
+              instancePath: instancePath + '/spec/gateway',
+              schemaPath: '#/properties/spec/properties/gateway/enum',
+              keyword: 'enum',
+              params: { allowedValues: schema26.properties.spec.properties.gateway.enum },
+              message: 'must be equal to one of the allowed values',
+            };
+            if (vErrors === null) {
+              vErrors = [err15];
+            } else {
+              vErrors.push(err15);
+            }
+            errors++;
+          }
+        }
         if (data3.providerNetworks !== undefined) {
-          const data8 = data3.providerNetworks;
-          if (Array.isArray(data8)) {
-            if (data8.length > 16) {
-              const err14 = {
+          const data9 = data3.providerNetworks;
+          if (Array.isArray(data9)) {
+            if (data9.length > 16) {
+              const err16 = {
                 instancePath: instancePath + '/spec/providerNetworks',
                 schemaPath: '#/properties/spec/properties/providerNetworks/maxItems',
                 keyword: 'maxItems',
@@ -24424,18 +25477,18 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have more than 16 items',
               };
               if (vErrors === null) {
-                vErrors = [err14];
+                vErrors = [err16];
               } else {
-                vErrors.push(err14);
+                vErrors.push(err16);
               }
               errors++;
             }
-            const len0 = data8.length;
+            const len0 = data9.length;
             for (let i0 = 0; i0 < len0; i0++) {
-              const data9 = data8[i0];
-              if (data9 && typeof data9 == 'object' && !Array.isArray(data9)) {
-                if (data9.name === undefined) {
-                  const err15 = {
+              const data10 = data9[i0];
+              if (data10 && typeof data10 == 'object' && !Array.isArray(data10)) {
+                if (data10.name === undefined) {
+                  const err17 = {
                     instancePath: instancePath + '/spec/providerNetworks/' + i0,
                     schemaPath: '#/properties/spec/properties/providerNetworks/items/required',
                     keyword: 'required',
@@ -24443,14 +25496,14 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'name' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err15];
+                    vErrors = [err17];
                   } else {
-                    vErrors.push(err15);
+                    vErrors.push(err17);
                   }
                   errors++;
                 }
-                if (data9.interface === undefined) {
-                  const err16 = {
+                if (data10.interface === undefined) {
+                  const err18 = {
                     instancePath: instancePath + '/spec/providerNetworks/' + i0,
                     schemaPath: '#/properties/spec/properties/providerNetworks/items/required',
                     keyword: 'required',
@@ -24458,54 +25511,20 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'interface' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err16];
+                    vErrors = [err18];
                   } else {
-                    vErrors.push(err16);
+                    vErrors.push(err18);
                   }
                   errors++;
                 }
-                for (const key3 in data9) {
+                for (const key3 in data10) {
                   if (!(key3 === 'name' || key3 === 'interface' || key3 === 'shared')) {
-                    const err17 = {
+                    const err19 = {
                       instancePath: instancePath + '/spec/providerNetworks/' + i0,
                       schemaPath: '#/properties/spec/properties/providerNetworks/items/additionalProperties',
                       keyword: 'additionalProperties',
                       params: { additionalProperty: key3 },
                       message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err17];
-                    } else {
-                      vErrors.push(err17);
-                    }
-                    errors++;
-                  }
-                }
-                if (data9.name !== undefined) {
-                  const data10 = data9.name;
-                  if (typeof data10 === 'string') {
-                    if (data10.length > 63) {
-                      const err18 = {
-                        instancePath: instancePath + '/spec/providerNetworks/' + i0 + '/name',
-                        schemaPath: '#/properties/spec/properties/providerNetworks/items/properties/name/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err18];
-                      } else {
-                        vErrors.push(err18);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err19 = {
-                      instancePath: instancePath + '/spec/providerNetworks/' + i0 + '/name',
-                      schemaPath: '#/properties/spec/properties/providerNetworks/items/properties/name/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
                     };
                     if (vErrors === null) {
                       vErrors = [err19];
@@ -24515,17 +25534,16 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data9.interface !== undefined) {
-                  const data11 = data9.interface;
+                if (data10.name !== undefined) {
+                  const data11 = data10.name;
                   if (typeof data11 === 'string') {
-                    if (data11.length > 64) {
+                    if (data11.length > 63) {
                       const err20 = {
-                        instancePath: instancePath + '/spec/providerNetworks/' + i0 + '/interface',
-                        schemaPath:
-                          '#/properties/spec/properties/providerNetworks/items/properties/interface/maxLength',
+                        instancePath: instancePath + '/spec/providerNetworks/' + i0 + '/name',
+                        schemaPath: '#/properties/spec/properties/providerNetworks/items/properties/name/maxLength',
                         keyword: 'maxLength',
-                        params: { limit: 64 },
-                        message: 'must NOT have more than 64 characters',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
                       };
                       if (vErrors === null) {
                         vErrors = [err20];
@@ -24536,8 +25554,8 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                     }
                   } else {
                     const err21 = {
-                      instancePath: instancePath + '/spec/providerNetworks/' + i0 + '/interface',
-                      schemaPath: '#/properties/spec/properties/providerNetworks/items/properties/interface/type',
+                      instancePath: instancePath + '/spec/providerNetworks/' + i0 + '/name',
+                      schemaPath: '#/properties/spec/properties/providerNetworks/items/properties/name/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
@@ -24550,9 +25568,44 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data9.shared !== undefined) {
-                  if (typeof data9.shared !== 'boolean') {
-                    const err22 = {
+                if (data10.interface !== undefined) {
+                  const data12 = data10.interface;
+                  if (typeof data12 === 'string') {
+                    if (data12.length > 64) {
+                      const err22 = {
+                        instancePath: instancePath + '/spec/providerNetworks/' + i0 + '/interface',
+                        schemaPath:
+                          '#/properties/spec/properties/providerNetworks/items/properties/interface/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 64 },
+                        message: 'must NOT have more than 64 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err22];
+                      } else {
+                        vErrors.push(err22);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err23 = {
+                      instancePath: instancePath + '/spec/providerNetworks/' + i0 + '/interface',
+                      schemaPath: '#/properties/spec/properties/providerNetworks/items/properties/interface/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err23];
+                    } else {
+                      vErrors.push(err23);
+                    }
+                    errors++;
+                  }
+                }
+                if (data10.shared !== undefined) {
+                  if (typeof data10.shared !== 'boolean') {
+                    const err24 = {
                       instancePath: instancePath + '/spec/providerNetworks/' + i0 + '/shared',
                       schemaPath: '#/properties/spec/properties/providerNetworks/items/properties/shared/type',
                       keyword: 'type',
@@ -24560,56 +25613,20 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be boolean',
                     };
                     if (vErrors === null) {
-                      vErrors = [err22];
+                      vErrors = [err24];
                     } else {
-                      vErrors.push(err22);
+                      vErrors.push(err24);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err23 = {
+                const err25 = {
                   instancePath: instancePath + '/spec/providerNetworks/' + i0,
                   schemaPath: '#/properties/spec/properties/providerNetworks/items/type',
                   keyword: 'type',
                   params: { type: 'object' },
                   message: 'must be object',
-                };
-                if (vErrors === null) {
-                  vErrors = [err23];
-                } else {
-                  vErrors.push(err23);
-                }
-                errors++;
-              }
-            }
-          } else {
-            const err24 = {
-              instancePath: instancePath + '/spec/providerNetworks',
-              schemaPath: '#/properties/spec/properties/providerNetworks/type',
-              keyword: 'type',
-              params: { type: 'array' },
-              message: 'must be array',
-            };
-            if (vErrors === null) {
-              vErrors = [err24];
-            } else {
-              vErrors.push(err24);
-            }
-            errors++;
-          }
-        }
-        if (data3.bgp !== undefined) {
-          const data13 = data3.bgp;
-          if (data13 && typeof data13 == 'object' && !Array.isArray(data13)) {
-            for (const key4 in data13) {
-              if (!(key4 === 'localASN')) {
-                const err25 = {
-                  instancePath: instancePath + '/spec/bgp',
-                  schemaPath: '#/properties/spec/properties/bgp/additionalProperties',
-                  keyword: 'additionalProperties',
-                  params: { additionalProperty: key4 },
-                  message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
                   vErrors = [err25];
@@ -24619,10 +25636,46 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data13.localASN !== undefined) {
-              const data14 = data13.localASN;
-              if (!(typeof data14 == 'number' && !(data14 % 1) && !isNaN(data14) && isFinite(data14))) {
-                const err26 = {
+          } else {
+            const err26 = {
+              instancePath: instancePath + '/spec/providerNetworks',
+              schemaPath: '#/properties/spec/properties/providerNetworks/type',
+              keyword: 'type',
+              params: { type: 'array' },
+              message: 'must be array',
+            };
+            if (vErrors === null) {
+              vErrors = [err26];
+            } else {
+              vErrors.push(err26);
+            }
+            errors++;
+          }
+        }
+        if (data3.bgp !== undefined) {
+          const data14 = data3.bgp;
+          if (data14 && typeof data14 == 'object' && !Array.isArray(data14)) {
+            for (const key4 in data14) {
+              if (!(key4 === 'localASN')) {
+                const err27 = {
+                  instancePath: instancePath + '/spec/bgp',
+                  schemaPath: '#/properties/spec/properties/bgp/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key4 },
+                  message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err27];
+                } else {
+                  vErrors.push(err27);
+                }
+                errors++;
+              }
+            }
+            if (data14.localASN !== undefined) {
+              const data15 = data14.localASN;
+              if (!(typeof data15 == 'number' && !(data15 % 1) && !isNaN(data15) && isFinite(data15))) {
+                const err28 = {
                   instancePath: instancePath + '/spec/bgp/localASN',
                   schemaPath: '#/properties/spec/properties/bgp/properties/localASN/type',
                   keyword: 'type',
@@ -24630,15 +25683,15 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err26];
+                  vErrors = [err28];
                 } else {
-                  vErrors.push(err26);
+                  vErrors.push(err28);
                 }
                 errors++;
               }
-              if (typeof data14 == 'number' && isFinite(data14)) {
-                if (data14 > 4294967294 || isNaN(data14)) {
-                  const err27 = {
+              if (typeof data15 == 'number' && isFinite(data15)) {
+                if (data15 > 4294967294 || isNaN(data15)) {
+                  const err29 = {
                     instancePath: instancePath + '/spec/bgp/localASN',
                     schemaPath: '#/properties/spec/properties/bgp/properties/localASN/maximum',
                     keyword: 'maximum',
@@ -24646,14 +25699,14 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 4294967294',
                   };
                   if (vErrors === null) {
-                    vErrors = [err27];
+                    vErrors = [err29];
                   } else {
-                    vErrors.push(err27);
+                    vErrors.push(err29);
                   }
                   errors++;
                 }
-                if (data14 < 1 || isNaN(data14)) {
-                  const err28 = {
+                if (data15 < 1 || isNaN(data15)) {
+                  const err30 = {
                     instancePath: instancePath + '/spec/bgp/localASN',
                     schemaPath: '#/properties/spec/properties/bgp/properties/localASN/minimum',
                     keyword: 'minimum',
@@ -24661,54 +25714,21 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 1',
                   };
                   if (vErrors === null) {
-                    vErrors = [err28];
+                    vErrors = [err30];
                   } else {
-                    vErrors.push(err28);
+                    vErrors.push(err30);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err29 = {
+            const err31 = {
               instancePath: instancePath + '/spec/bgp',
               schemaPath: '#/properties/spec/properties/bgp/type',
               keyword: 'type',
               params: { type: 'object' },
               message: 'must be object',
-            };
-            if (vErrors === null) {
-              vErrors = [err29];
-            } else {
-              vErrors.push(err29);
-            }
-            errors++;
-          }
-        }
-        if (data3.hardwareOffload !== undefined) {
-          const data15 = data3.hardwareOffload;
-          if (typeof data15 !== 'string') {
-            const err30 = {
-              instancePath: instancePath + '/spec/hardwareOffload',
-              schemaPath: '#/properties/spec/properties/hardwareOffload/type',
-              keyword: 'type',
-              params: { type: 'string' },
-              message: 'must be string',
-            };
-            if (vErrors === null) {
-              vErrors = [err30];
-            } else {
-              vErrors.push(err30);
-            }
-            errors++;
-          }
-          if (!(data15 === 'Enabled' || data15 === 'Disabled')) {
-            const err31 = {
-              instancePath: instancePath + '/spec/hardwareOffload',
-              schemaPath: '#/properties/spec/properties/hardwareOffload/enum',
-              keyword: 'enum',
-              params: { allowedValues: schema25.properties.spec.properties.hardwareOffload.enum },
-              message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
               vErrors = [err31];
@@ -24718,8 +25738,41 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
+        if (data3.hardwareOffload !== undefined) {
+          const data16 = data3.hardwareOffload;
+          if (typeof data16 !== 'string') {
+            const err32 = {
+              instancePath: instancePath + '/spec/hardwareOffload',
+              schemaPath: '#/properties/spec/properties/hardwareOffload/type',
+              keyword: 'type',
+              params: { type: 'string' },
+              message: 'must be string',
+            };
+            if (vErrors === null) {
+              vErrors = [err32];
+            } else {
+              vErrors.push(err32);
+            }
+            errors++;
+          }
+          if (!(data16 === 'Enabled' || data16 === 'Disabled')) {
+            const err33 = {
+              instancePath: instancePath + '/spec/hardwareOffload',
+              schemaPath: '#/properties/spec/properties/hardwareOffload/enum',
+              keyword: 'enum',
+              params: { allowedValues: schema26.properties.spec.properties.hardwareOffload.enum },
+              message: 'must be equal to one of the allowed values',
+            };
+            if (vErrors === null) {
+              vErrors = [err33];
+            } else {
+              vErrors.push(err33);
+            }
+            errors++;
+          }
+        }
       } else {
-        const err32 = {
+        const err34 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -24727,17 +25780,17 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err32];
+          vErrors = [err34];
         } else {
-          vErrors.push(err32);
+          vErrors.push(err34);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data16 = data.status;
-      if (!(data16 && typeof data16 == 'object' && !Array.isArray(data16))) {
-        const err33 = {
+      const data17 = data.status;
+      if (!(data17 && typeof data17 == 'object' && !Array.isArray(data17))) {
+        const err35 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -24745,15 +25798,15 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err33];
+          vErrors = [err35];
         } else {
-          vErrors.push(err33);
+          vErrors.push(err35);
         }
         errors++;
       }
     }
   } else {
-    const err34 = {
+    const err36 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -24761,18 +25814,18 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err34];
+      vErrors = [err36];
     } else {
-      vErrors.push(err34);
+      vErrors.push(err36);
     }
     errors++;
   }
-  validate24.errors = vErrors;
+  validate25.errors = vErrors;
   return errors === 0;
 }
 
-export const validateNodeNames = validate25;
-const schema26 = {
+export const validateNodeNames = validate26;
+const schema27 = {
   $id: 'NodeNames',
   type: 'object',
   required: ['spec'],
@@ -24802,7 +25855,7 @@ const schema26 = {
   additionalProperties: false,
 };
 
-function validate25(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate26(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="NodeNames" */
   let vErrors = null;
   let errors = 0;
@@ -25170,12 +26223,12 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate25.errors = vErrors;
+  validate26.errors = vErrors;
   return errors === 0;
 }
 
-export const validateNodeKey = validate26;
-const schema27 = {
+export const validateNodeKey = validate27;
+const schema28 = {
   $id: 'NodeKey',
   type: 'object',
   required: ['spec'],
@@ -25209,7 +26262,7 @@ const schema27 = {
   additionalProperties: false,
 };
 
-function validate26(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate27(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="NodeKey" */
   let vErrors = null;
   let errors = 0;
@@ -25616,12 +26669,12 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate26.errors = vErrors;
+  validate27.errors = vErrors;
   return errors === 0;
 }
 
-export const validateNodeFlows = validate27;
-const schema28 = {
+export const validateNodeFlows = validate28;
+const schema29 = {
   $id: 'NodeFlows',
   type: 'object',
   required: ['spec'],
@@ -25640,7 +26693,7 @@ const schema28 = {
   additionalProperties: false,
 };
 
-function validate27(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate28(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="NodeFlows" */
   let vErrors = null;
   let errors = 0;
@@ -25863,12 +26916,12 @@ function validate27(data, { instancePath = '', parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate27.errors = vErrors;
+  validate28.errors = vErrors;
   return errors === 0;
 }
 
-export const validateNetworkConfig = validate28;
-const schema29 = {
+export const validateNetworkConfig = validate29;
+const schema30 = {
   $id: 'NetworkConfig',
   type: 'object',
   required: ['spec'],
@@ -25909,6 +26962,7 @@ const schema29 = {
           required: ['subnet', 'port'],
           additionalProperties: false,
         },
+        clusterName: { type: 'string', maxLength: 63 },
         mtu: { type: 'integer', minimum: 1280, maximum: 9216 },
         podCidrs: { type: 'array', minItems: 1, maxItems: 2, items: { type: 'string', maxLength: 64 } },
         joinCidrs: { type: 'array', minItems: 1, maxItems: 2, items: { type: 'string', maxLength: 64 } },
@@ -26005,7 +27059,7 @@ const schema29 = {
   additionalProperties: false,
 };
 
-function validate28(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate29(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="NetworkConfig" */
   let vErrors = null;
   let errors = 0;
@@ -26203,7 +27257,7 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
           errors++;
         }
         for (const key1 in data3) {
-          if (!func2.call(schema29.properties.spec.properties, key1)) {
+          if (!func2.call(schema30.properties.spec.properties, key1)) {
             const err12 = {
               instancePath: instancePath + '/spec',
               schemaPath: '#/properties/spec/additionalProperties',
@@ -26241,7 +27295,7 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
               instancePath: instancePath + '/spec/encapsulation',
               schemaPath: '#/properties/spec/properties/encapsulation/enum',
               keyword: 'enum',
-              params: { allowedValues: schema29.properties.spec.properties.encapsulation.enum },
+              params: { allowedValues: schema30.properties.spec.properties.encapsulation.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -26274,7 +27328,7 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
               instancePath: instancePath + '/spec/encryption',
               schemaPath: '#/properties/spec/properties/encryption/enum',
               keyword: 'enum',
-              params: { allowedValues: schema29.properties.spec.properties.encryption.enum },
+              params: { allowedValues: schema30.properties.spec.properties.encryption.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -26366,7 +27420,7 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                   instancePath: instancePath + '/spec/hybridOverlay/agent',
                   schemaPath: '#/properties/spec/properties/hybridOverlay/properties/agent/enum',
                   keyword: 'enum',
-                  params: { allowedValues: schema29.properties.spec.properties.hybridOverlay.properties.agent.enum },
+                  params: { allowedValues: schema30.properties.spec.properties.hybridOverlay.properties.agent.enum },
                   message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
@@ -26878,7 +27932,7 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                   schemaPath: '#/properties/spec/properties/hybridOverlay/properties/clearTraffic/enum',
                   keyword: 'enum',
                   params: {
-                    allowedValues: schema29.properties.spec.properties.hybridOverlay.properties.clearTraffic.enum,
+                    allowedValues: schema30.properties.spec.properties.hybridOverlay.properties.clearTraffic.enum,
                   },
                   message: 'must be equal to one of the allowed values',
                 };
@@ -26906,10 +27960,44 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
+        if (data3.clusterName !== undefined) {
+          const data19 = data3.clusterName;
+          if (typeof data19 === 'string') {
+            if (data19.length > 63) {
+              const err53 = {
+                instancePath: instancePath + '/spec/clusterName',
+                schemaPath: '#/properties/spec/properties/clusterName/maxLength',
+                keyword: 'maxLength',
+                params: { limit: 63 },
+                message: 'must NOT have more than 63 characters',
+              };
+              if (vErrors === null) {
+                vErrors = [err53];
+              } else {
+                vErrors.push(err53);
+              }
+              errors++;
+            }
+          } else {
+            const err54 = {
+              instancePath: instancePath + '/spec/clusterName',
+              schemaPath: '#/properties/spec/properties/clusterName/type',
+              keyword: 'type',
+              params: { type: 'string' },
+              message: 'must be string',
+            };
+            if (vErrors === null) {
+              vErrors = [err54];
+            } else {
+              vErrors.push(err54);
+            }
+            errors++;
+          }
+        }
         if (data3.mtu !== undefined) {
-          const data19 = data3.mtu;
-          if (!(typeof data19 == 'number' && !(data19 % 1) && !isNaN(data19) && isFinite(data19))) {
-            const err53 = {
+          const data20 = data3.mtu;
+          if (!(typeof data20 == 'number' && !(data20 % 1) && !isNaN(data20) && isFinite(data20))) {
+            const err55 = {
               instancePath: instancePath + '/spec/mtu',
               schemaPath: '#/properties/spec/properties/mtu/type',
               keyword: 'type',
@@ -26917,55 +28005,20 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be integer',
             };
             if (vErrors === null) {
-              vErrors = [err53];
+              vErrors = [err55];
             } else {
-              vErrors.push(err53);
+              vErrors.push(err55);
             }
             errors++;
           }
-          if (typeof data19 == 'number' && isFinite(data19)) {
-            if (data19 > 9216 || isNaN(data19)) {
-              const err54 = {
+          if (typeof data20 == 'number' && isFinite(data20)) {
+            if (data20 > 9216 || isNaN(data20)) {
+              const err56 = {
                 instancePath: instancePath + '/spec/mtu',
                 schemaPath: '#/properties/spec/properties/mtu/maximum',
                 keyword: 'maximum',
                 params: { comparison: '<=', limit: 9216 },
                 message: 'must be <= 9216',
-              };
-              if (vErrors === null) {
-                vErrors = [err54];
-              } else {
-                vErrors.push(err54);
-              }
-              errors++;
-            }
-            if (data19 < 1280 || isNaN(data19)) {
-              const err55 = {
-                instancePath: instancePath + '/spec/mtu',
-                schemaPath: '#/properties/spec/properties/mtu/minimum',
-                keyword: 'minimum',
-                params: { comparison: '>=', limit: 1280 },
-                message: 'must be >= 1280',
-              };
-              if (vErrors === null) {
-                vErrors = [err55];
-              } else {
-                vErrors.push(err55);
-              }
-              errors++;
-            }
-          }
-        }
-        if (data3.podCidrs !== undefined) {
-          const data20 = data3.podCidrs;
-          if (Array.isArray(data20)) {
-            if (data20.length > 2) {
-              const err56 = {
-                instancePath: instancePath + '/spec/podCidrs',
-                schemaPath: '#/properties/spec/properties/podCidrs/maxItems',
-                keyword: 'maxItems',
-                params: { limit: 2 },
-                message: 'must NOT have more than 2 items',
               };
               if (vErrors === null) {
                 vErrors = [err56];
@@ -26974,13 +28027,13 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data20.length < 1) {
+            if (data20 < 1280 || isNaN(data20)) {
               const err57 = {
-                instancePath: instancePath + '/spec/podCidrs',
-                schemaPath: '#/properties/spec/properties/podCidrs/minItems',
-                keyword: 'minItems',
-                params: { limit: 1 },
-                message: 'must NOT have fewer than 1 items',
+                instancePath: instancePath + '/spec/mtu',
+                schemaPath: '#/properties/spec/properties/mtu/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 1280 },
+                message: 'must be >= 1280',
               };
               if (vErrors === null) {
                 vErrors = [err57];
@@ -26989,12 +28042,47 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            const len2 = data20.length;
+          }
+        }
+        if (data3.podCidrs !== undefined) {
+          const data21 = data3.podCidrs;
+          if (Array.isArray(data21)) {
+            if (data21.length > 2) {
+              const err58 = {
+                instancePath: instancePath + '/spec/podCidrs',
+                schemaPath: '#/properties/spec/properties/podCidrs/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 2 },
+                message: 'must NOT have more than 2 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err58];
+              } else {
+                vErrors.push(err58);
+              }
+              errors++;
+            }
+            if (data21.length < 1) {
+              const err59 = {
+                instancePath: instancePath + '/spec/podCidrs',
+                schemaPath: '#/properties/spec/properties/podCidrs/minItems',
+                keyword: 'minItems',
+                params: { limit: 1 },
+                message: 'must NOT have fewer than 1 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err59];
+              } else {
+                vErrors.push(err59);
+              }
+              errors++;
+            }
+            const len2 = data21.length;
             for (let i2 = 0; i2 < len2; i2++) {
-              const data21 = data20[i2];
-              if (typeof data21 === 'string') {
-                if (data21.length > 64) {
-                  const err58 = {
+              const data22 = data21[i2];
+              if (typeof data22 === 'string') {
+                if (data22.length > 64) {
+                  const err60 = {
                     instancePath: instancePath + '/spec/podCidrs/' + i2,
                     schemaPath: '#/properties/spec/properties/podCidrs/items/maxLength',
                     keyword: 'maxLength',
@@ -27002,14 +28090,14 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 64 characters',
                   };
                   if (vErrors === null) {
-                    vErrors = [err58];
+                    vErrors = [err60];
                   } else {
-                    vErrors.push(err58);
+                    vErrors.push(err60);
                   }
                   errors++;
                 }
               } else {
-                const err59 = {
+                const err61 = {
                   instancePath: instancePath + '/spec/podCidrs/' + i2,
                   schemaPath: '#/properties/spec/properties/podCidrs/items/type',
                   keyword: 'type',
@@ -27017,15 +28105,15 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err59];
+                  vErrors = [err61];
                 } else {
-                  vErrors.push(err59);
+                  vErrors.push(err61);
                 }
                 errors++;
               }
             }
           } else {
-            const err60 = {
+            const err62 = {
               instancePath: instancePath + '/spec/podCidrs',
               schemaPath: '#/properties/spec/properties/podCidrs/type',
               keyword: 'type',
@@ -27033,18 +28121,18 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err60];
+              vErrors = [err62];
             } else {
-              vErrors.push(err60);
+              vErrors.push(err62);
             }
             errors++;
           }
         }
         if (data3.joinCidrs !== undefined) {
-          const data22 = data3.joinCidrs;
-          if (Array.isArray(data22)) {
-            if (data22.length > 2) {
-              const err61 = {
+          const data23 = data3.joinCidrs;
+          if (Array.isArray(data23)) {
+            if (data23.length > 2) {
+              const err63 = {
                 instancePath: instancePath + '/spec/joinCidrs',
                 schemaPath: '#/properties/spec/properties/joinCidrs/maxItems',
                 keyword: 'maxItems',
@@ -27052,14 +28140,14 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have more than 2 items',
               };
               if (vErrors === null) {
-                vErrors = [err61];
+                vErrors = [err63];
               } else {
-                vErrors.push(err61);
+                vErrors.push(err63);
               }
               errors++;
             }
-            if (data22.length < 1) {
-              const err62 = {
+            if (data23.length < 1) {
+              const err64 = {
                 instancePath: instancePath + '/spec/joinCidrs',
                 schemaPath: '#/properties/spec/properties/joinCidrs/minItems',
                 keyword: 'minItems',
@@ -27067,18 +28155,18 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have fewer than 1 items',
               };
               if (vErrors === null) {
-                vErrors = [err62];
+                vErrors = [err64];
               } else {
-                vErrors.push(err62);
+                vErrors.push(err64);
               }
               errors++;
             }
-            const len3 = data22.length;
+            const len3 = data23.length;
             for (let i3 = 0; i3 < len3; i3++) {
-              const data23 = data22[i3];
-              if (typeof data23 === 'string') {
-                if (data23.length > 64) {
-                  const err63 = {
+              const data24 = data23[i3];
+              if (typeof data24 === 'string') {
+                if (data24.length > 64) {
+                  const err65 = {
                     instancePath: instancePath + '/spec/joinCidrs/' + i3,
                     schemaPath: '#/properties/spec/properties/joinCidrs/items/maxLength',
                     keyword: 'maxLength',
@@ -27086,14 +28174,14 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 64 characters',
                   };
                   if (vErrors === null) {
-                    vErrors = [err63];
+                    vErrors = [err65];
                   } else {
-                    vErrors.push(err63);
+                    vErrors.push(err65);
                   }
                   errors++;
                 }
               } else {
-                const err64 = {
+                const err66 = {
                   instancePath: instancePath + '/spec/joinCidrs/' + i3,
                   schemaPath: '#/properties/spec/properties/joinCidrs/items/type',
                   keyword: 'type',
@@ -27101,15 +28189,15 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err64];
+                  vErrors = [err66];
                 } else {
-                  vErrors.push(err64);
+                  vErrors.push(err66);
                 }
                 errors++;
               }
             }
           } else {
-            const err65 = {
+            const err67 = {
               instancePath: instancePath + '/spec/joinCidrs',
               schemaPath: '#/properties/spec/properties/joinCidrs/type',
               keyword: 'type',
@@ -27117,18 +28205,18 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err65];
+              vErrors = [err67];
             } else {
-              vErrors.push(err65);
+              vErrors.push(err67);
             }
             errors++;
           }
         }
         if (data3.nodeLocalCidrs !== undefined) {
-          const data24 = data3.nodeLocalCidrs;
-          if (Array.isArray(data24)) {
-            if (data24.length > 16) {
-              const err66 = {
+          const data25 = data3.nodeLocalCidrs;
+          if (Array.isArray(data25)) {
+            if (data25.length > 16) {
+              const err68 = {
                 instancePath: instancePath + '/spec/nodeLocalCidrs',
                 schemaPath: '#/properties/spec/properties/nodeLocalCidrs/maxItems',
                 keyword: 'maxItems',
@@ -27136,18 +28224,18 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have more than 16 items',
               };
               if (vErrors === null) {
-                vErrors = [err66];
+                vErrors = [err68];
               } else {
-                vErrors.push(err66);
+                vErrors.push(err68);
               }
               errors++;
             }
-            const len4 = data24.length;
+            const len4 = data25.length;
             for (let i4 = 0; i4 < len4; i4++) {
-              const data25 = data24[i4];
-              if (typeof data25 === 'string') {
-                if (data25.length > 64) {
-                  const err67 = {
+              const data26 = data25[i4];
+              if (typeof data26 === 'string') {
+                if (data26.length > 64) {
+                  const err69 = {
                     instancePath: instancePath + '/spec/nodeLocalCidrs/' + i4,
                     schemaPath: '#/properties/spec/properties/nodeLocalCidrs/items/maxLength',
                     keyword: 'maxLength',
@@ -27155,14 +28243,14 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 64 characters',
                   };
                   if (vErrors === null) {
-                    vErrors = [err67];
+                    vErrors = [err69];
                   } else {
-                    vErrors.push(err67);
+                    vErrors.push(err69);
                   }
                   errors++;
                 }
               } else {
-                const err68 = {
+                const err70 = {
                   instancePath: instancePath + '/spec/nodeLocalCidrs/' + i4,
                   schemaPath: '#/properties/spec/properties/nodeLocalCidrs/items/type',
                   keyword: 'type',
@@ -27170,15 +28258,15 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err68];
+                  vErrors = [err70];
                 } else {
-                  vErrors.push(err68);
+                  vErrors.push(err70);
                 }
                 errors++;
               }
             }
           } else {
-            const err69 = {
+            const err71 = {
               instancePath: instancePath + '/spec/nodeLocalCidrs',
               schemaPath: '#/properties/spec/properties/nodeLocalCidrs/type',
               keyword: 'type',
@@ -27186,18 +28274,18 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err69];
+              vErrors = [err71];
             } else {
-              vErrors.push(err69);
+              vErrors.push(err71);
             }
             errors++;
           }
         }
         if (data3.serviceCidrs !== undefined) {
-          const data26 = data3.serviceCidrs;
-          if (Array.isArray(data26)) {
-            if (data26.length > 2) {
-              const err70 = {
+          const data27 = data3.serviceCidrs;
+          if (Array.isArray(data27)) {
+            if (data27.length > 2) {
+              const err72 = {
                 instancePath: instancePath + '/spec/serviceCidrs',
                 schemaPath: '#/properties/spec/properties/serviceCidrs/maxItems',
                 keyword: 'maxItems',
@@ -27205,14 +28293,14 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have more than 2 items',
               };
               if (vErrors === null) {
-                vErrors = [err70];
+                vErrors = [err72];
               } else {
-                vErrors.push(err70);
+                vErrors.push(err72);
               }
               errors++;
             }
-            if (data26.length < 1) {
-              const err71 = {
+            if (data27.length < 1) {
+              const err73 = {
                 instancePath: instancePath + '/spec/serviceCidrs',
                 schemaPath: '#/properties/spec/properties/serviceCidrs/minItems',
                 keyword: 'minItems',
@@ -27220,18 +28308,18 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have fewer than 1 items',
               };
               if (vErrors === null) {
-                vErrors = [err71];
+                vErrors = [err73];
               } else {
-                vErrors.push(err71);
+                vErrors.push(err73);
               }
               errors++;
             }
-            const len5 = data26.length;
+            const len5 = data27.length;
             for (let i5 = 0; i5 < len5; i5++) {
-              const data27 = data26[i5];
-              if (typeof data27 === 'string') {
-                if (data27.length > 64) {
-                  const err72 = {
+              const data28 = data27[i5];
+              if (typeof data28 === 'string') {
+                if (data28.length > 64) {
+                  const err74 = {
                     instancePath: instancePath + '/spec/serviceCidrs/' + i5,
                     schemaPath: '#/properties/spec/properties/serviceCidrs/items/maxLength',
                     keyword: 'maxLength',
@@ -27239,14 +28327,14 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 64 characters',
                   };
                   if (vErrors === null) {
-                    vErrors = [err72];
+                    vErrors = [err74];
                   } else {
-                    vErrors.push(err72);
+                    vErrors.push(err74);
                   }
                   errors++;
                 }
               } else {
-                const err73 = {
+                const err75 = {
                   instancePath: instancePath + '/spec/serviceCidrs/' + i5,
                   schemaPath: '#/properties/spec/properties/serviceCidrs/items/type',
                   keyword: 'type',
@@ -27254,15 +28342,15 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err73];
+                  vErrors = [err75];
                 } else {
-                  vErrors.push(err73);
+                  vErrors.push(err75);
                 }
                 errors++;
               }
             }
           } else {
-            const err74 = {
+            const err76 = {
               instancePath: instancePath + '/spec/serviceCidrs',
               schemaPath: '#/properties/spec/properties/serviceCidrs/type',
               keyword: 'type',
@@ -27270,17 +28358,17 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err74];
+              vErrors = [err76];
             } else {
-              vErrors.push(err74);
+              vErrors.push(err76);
             }
             errors++;
           }
         }
         if (data3.quarantineSeconds !== undefined) {
-          const data28 = data3.quarantineSeconds;
-          if (!(typeof data28 == 'number' && !(data28 % 1) && !isNaN(data28) && isFinite(data28))) {
-            const err75 = {
+          const data29 = data3.quarantineSeconds;
+          if (!(typeof data29 == 'number' && !(data29 % 1) && !isNaN(data29) && isFinite(data29))) {
+            const err77 = {
               instancePath: instancePath + '/spec/quarantineSeconds',
               schemaPath: '#/properties/spec/properties/quarantineSeconds/type',
               keyword: 'type',
@@ -27288,15 +28376,15 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be integer',
             };
             if (vErrors === null) {
-              vErrors = [err75];
+              vErrors = [err77];
             } else {
-              vErrors.push(err75);
+              vErrors.push(err77);
             }
             errors++;
           }
-          if (typeof data28 == 'number' && isFinite(data28)) {
-            if (data28 > 86400 || isNaN(data28)) {
-              const err76 = {
+          if (typeof data29 == 'number' && isFinite(data29)) {
+            if (data29 > 86400 || isNaN(data29)) {
+              const err78 = {
                 instancePath: instancePath + '/spec/quarantineSeconds',
                 schemaPath: '#/properties/spec/properties/quarantineSeconds/maximum',
                 keyword: 'maximum',
@@ -27304,54 +28392,19 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must be <= 86400',
               };
               if (vErrors === null) {
-                vErrors = [err76];
+                vErrors = [err78];
               } else {
-                vErrors.push(err76);
+                vErrors.push(err78);
               }
               errors++;
             }
-            if (data28 < 0 || isNaN(data28)) {
-              const err77 = {
+            if (data29 < 0 || isNaN(data29)) {
+              const err79 = {
                 instancePath: instancePath + '/spec/quarantineSeconds',
                 schemaPath: '#/properties/spec/properties/quarantineSeconds/minimum',
                 keyword: 'minimum',
                 params: { comparison: '>=', limit: 0 },
                 message: 'must be >= 0',
-              };
-              if (vErrors === null) {
-                vErrors = [err77];
-              } else {
-                vErrors.push(err77);
-              }
-              errors++;
-            }
-          }
-        }
-        if (data3.connectionsPerPod !== undefined) {
-          const data29 = data3.connectionsPerPod;
-          if (!(typeof data29 == 'number' && !(data29 % 1) && !isNaN(data29) && isFinite(data29))) {
-            const err78 = {
-              instancePath: instancePath + '/spec/connectionsPerPod',
-              schemaPath: '#/properties/spec/properties/connectionsPerPod/type',
-              keyword: 'type',
-              params: { type: 'integer' },
-              message: 'must be integer',
-            };
-            if (vErrors === null) {
-              vErrors = [err78];
-            } else {
-              vErrors.push(err78);
-            }
-            errors++;
-          }
-          if (typeof data29 == 'number' && isFinite(data29)) {
-            if (data29 > 100000000 || isNaN(data29)) {
-              const err79 = {
-                instancePath: instancePath + '/spec/connectionsPerPod',
-                schemaPath: '#/properties/spec/properties/connectionsPerPod/maximum',
-                keyword: 'maximum',
-                params: { comparison: '<=', limit: 100000000 },
-                message: 'must be <= 100000000',
               };
               if (vErrors === null) {
                 vErrors = [err79];
@@ -27360,33 +28413,33 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data29 < 0 || isNaN(data29)) {
-              const err80 = {
-                instancePath: instancePath + '/spec/connectionsPerPod',
-                schemaPath: '#/properties/spec/properties/connectionsPerPod/minimum',
-                keyword: 'minimum',
-                params: { comparison: '>=', limit: 0 },
-                message: 'must be >= 0',
-              };
-              if (vErrors === null) {
-                vErrors = [err80];
-              } else {
-                vErrors.push(err80);
-              }
-              errors++;
-            }
           }
         }
-        if (data3.clusterServices !== undefined) {
-          const data30 = data3.clusterServices;
-          if (Array.isArray(data30)) {
-            if (data30.length > 16) {
+        if (data3.connectionsPerPod !== undefined) {
+          const data30 = data3.connectionsPerPod;
+          if (!(typeof data30 == 'number' && !(data30 % 1) && !isNaN(data30) && isFinite(data30))) {
+            const err80 = {
+              instancePath: instancePath + '/spec/connectionsPerPod',
+              schemaPath: '#/properties/spec/properties/connectionsPerPod/type',
+              keyword: 'type',
+              params: { type: 'integer' },
+              message: 'must be integer',
+            };
+            if (vErrors === null) {
+              vErrors = [err80];
+            } else {
+              vErrors.push(err80);
+            }
+            errors++;
+          }
+          if (typeof data30 == 'number' && isFinite(data30)) {
+            if (data30 > 100000000 || isNaN(data30)) {
               const err81 = {
-                instancePath: instancePath + '/spec/clusterServices',
-                schemaPath: '#/properties/spec/properties/clusterServices/maxItems',
-                keyword: 'maxItems',
-                params: { limit: 16 },
-                message: 'must NOT have more than 16 items',
+                instancePath: instancePath + '/spec/connectionsPerPod',
+                schemaPath: '#/properties/spec/properties/connectionsPerPod/maximum',
+                keyword: 'maximum',
+                params: { comparison: '<=', limit: 100000000 },
+                message: 'must be <= 100000000',
               };
               if (vErrors === null) {
                 vErrors = [err81];
@@ -27395,12 +28448,47 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            const len6 = data30.length;
+            if (data30 < 0 || isNaN(data30)) {
+              const err82 = {
+                instancePath: instancePath + '/spec/connectionsPerPod',
+                schemaPath: '#/properties/spec/properties/connectionsPerPod/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 0 },
+                message: 'must be >= 0',
+              };
+              if (vErrors === null) {
+                vErrors = [err82];
+              } else {
+                vErrors.push(err82);
+              }
+              errors++;
+            }
+          }
+        }
+        if (data3.clusterServices !== undefined) {
+          const data31 = data3.clusterServices;
+          if (Array.isArray(data31)) {
+            if (data31.length > 16) {
+              const err83 = {
+                instancePath: instancePath + '/spec/clusterServices',
+                schemaPath: '#/properties/spec/properties/clusterServices/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 16 },
+                message: 'must NOT have more than 16 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err83];
+              } else {
+                vErrors.push(err83);
+              }
+              errors++;
+            }
+            const len6 = data31.length;
             for (let i6 = 0; i6 < len6; i6++) {
-              const data31 = data30[i6];
-              if (data31 && typeof data31 == 'object' && !Array.isArray(data31)) {
-                if (data31.namespace === undefined) {
-                  const err82 = {
+              const data32 = data31[i6];
+              if (data32 && typeof data32 == 'object' && !Array.isArray(data32)) {
+                if (data32.namespace === undefined) {
+                  const err84 = {
                     instancePath: instancePath + '/spec/clusterServices/' + i6,
                     schemaPath: '#/properties/spec/properties/clusterServices/items/required',
                     keyword: 'required',
@@ -27408,14 +28496,14 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'namespace' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err82];
+                    vErrors = [err84];
                   } else {
-                    vErrors.push(err82);
+                    vErrors.push(err84);
                   }
                   errors++;
                 }
-                if (data31.name === undefined) {
-                  const err83 = {
+                if (data32.name === undefined) {
+                  const err85 = {
                     instancePath: instancePath + '/spec/clusterServices/' + i6,
                     schemaPath: '#/properties/spec/properties/clusterServices/items/required',
                     keyword: 'required',
@@ -27423,54 +28511,20 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'name' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err83];
+                    vErrors = [err85];
                   } else {
-                    vErrors.push(err83);
+                    vErrors.push(err85);
                   }
                   errors++;
                 }
-                for (const key4 in data31) {
+                for (const key4 in data32) {
                   if (!(key4 === 'namespace' || key4 === 'name')) {
-                    const err84 = {
+                    const err86 = {
                       instancePath: instancePath + '/spec/clusterServices/' + i6,
                       schemaPath: '#/properties/spec/properties/clusterServices/items/additionalProperties',
                       keyword: 'additionalProperties',
                       params: { additionalProperty: key4 },
                       message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err84];
-                    } else {
-                      vErrors.push(err84);
-                    }
-                    errors++;
-                  }
-                }
-                if (data31.namespace !== undefined) {
-                  const data32 = data31.namespace;
-                  if (typeof data32 === 'string') {
-                    if (data32.length > 63) {
-                      const err85 = {
-                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
-                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err85];
-                      } else {
-                        vErrors.push(err85);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err86 = {
-                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
-                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
                     };
                     if (vErrors === null) {
                       vErrors = [err86];
@@ -27480,13 +28534,13 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data31.name !== undefined) {
-                  const data33 = data31.name;
+                if (data32.namespace !== undefined) {
+                  const data33 = data32.namespace;
                   if (typeof data33 === 'string') {
                     if (data33.length > 63) {
                       const err87 = {
-                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
-                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/maxLength',
+                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
+                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/maxLength',
                         keyword: 'maxLength',
                         params: { limit: 63 },
                         message: 'must NOT have more than 63 characters',
@@ -27500,8 +28554,8 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                     }
                   } else {
                     const err88 = {
-                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
-                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/type',
+                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
+                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
@@ -27514,8 +28568,42 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
+                if (data32.name !== undefined) {
+                  const data34 = data32.name;
+                  if (typeof data34 === 'string') {
+                    if (data34.length > 63) {
+                      const err89 = {
+                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
+                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err89];
+                      } else {
+                        vErrors.push(err89);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err90 = {
+                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
+                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err90];
+                    } else {
+                      vErrors.push(err90);
+                    }
+                    errors++;
+                  }
+                }
               } else {
-                const err89 = {
+                const err91 = {
                   instancePath: instancePath + '/spec/clusterServices/' + i6,
                   schemaPath: '#/properties/spec/properties/clusterServices/items/type',
                   keyword: 'type',
@@ -27523,15 +28611,15 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err89];
+                  vErrors = [err91];
                 } else {
-                  vErrors.push(err89);
+                  vErrors.push(err91);
                 }
                 errors++;
               }
             }
           } else {
-            const err90 = {
+            const err92 = {
               instancePath: instancePath + '/spec/clusterServices',
               schemaPath: '#/properties/spec/properties/clusterServices/type',
               keyword: 'type',
@@ -27539,18 +28627,18 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err90];
+              vErrors = [err92];
             } else {
-              vErrors.push(err90);
+              vErrors.push(err92);
             }
             errors++;
           }
         }
         if (data3.dns !== undefined) {
-          const data34 = data3.dns;
-          if (data34 && typeof data34 == 'object' && !Array.isArray(data34)) {
-            if (data34.service === undefined) {
-              const err91 = {
+          const data35 = data3.dns;
+          if (data35 && typeof data35 == 'object' && !Array.isArray(data35)) {
+            if (data35.service === undefined) {
+              const err93 = {
                 instancePath: instancePath + '/spec/dns',
                 schemaPath: '#/properties/spec/properties/dns/required',
                 keyword: 'required',
@@ -27558,14 +28646,14 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'service' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err91];
+                vErrors = [err93];
               } else {
-                vErrors.push(err91);
+                vErrors.push(err93);
               }
               errors++;
             }
-            if (data34.retentionSeconds === undefined) {
-              const err92 = {
+            if (data35.retentionSeconds === undefined) {
+              const err94 = {
                 instancePath: instancePath + '/spec/dns',
                 schemaPath: '#/properties/spec/properties/dns/required',
                 keyword: 'required',
@@ -27573,15 +28661,15 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'retentionSeconds' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err92];
+                vErrors = [err94];
               } else {
-                vErrors.push(err92);
+                vErrors.push(err94);
               }
               errors++;
             }
-            for (const key5 in data34) {
+            for (const key5 in data35) {
               if (!(key5 === 'service' || key5 === 'retentionSeconds')) {
-                const err93 = {
+                const err95 = {
                   instancePath: instancePath + '/spec/dns',
                   schemaPath: '#/properties/spec/properties/dns/additionalProperties',
                   keyword: 'additionalProperties',
@@ -27589,18 +28677,18 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err93];
+                  vErrors = [err95];
                 } else {
-                  vErrors.push(err93);
+                  vErrors.push(err95);
                 }
                 errors++;
               }
             }
-            if (data34.service !== undefined) {
-              const data35 = data34.service;
-              if (data35 && typeof data35 == 'object' && !Array.isArray(data35)) {
-                if (data35.namespace === undefined) {
-                  const err94 = {
+            if (data35.service !== undefined) {
+              const data36 = data35.service;
+              if (data36 && typeof data36 == 'object' && !Array.isArray(data36)) {
+                if (data36.namespace === undefined) {
+                  const err96 = {
                     instancePath: instancePath + '/spec/dns/service',
                     schemaPath: '#/properties/spec/properties/dns/properties/service/required',
                     keyword: 'required',
@@ -27608,14 +28696,14 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'namespace' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err94];
+                    vErrors = [err96];
                   } else {
-                    vErrors.push(err94);
+                    vErrors.push(err96);
                   }
                   errors++;
                 }
-                if (data35.name === undefined) {
-                  const err95 = {
+                if (data36.name === undefined) {
+                  const err97 = {
                     instancePath: instancePath + '/spec/dns/service',
                     schemaPath: '#/properties/spec/properties/dns/properties/service/required',
                     keyword: 'required',
@@ -27623,55 +28711,20 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'name' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err95];
+                    vErrors = [err97];
                   } else {
-                    vErrors.push(err95);
+                    vErrors.push(err97);
                   }
                   errors++;
                 }
-                for (const key6 in data35) {
+                for (const key6 in data36) {
                   if (!(key6 === 'namespace' || key6 === 'name')) {
-                    const err96 = {
+                    const err98 = {
                       instancePath: instancePath + '/spec/dns/service',
                       schemaPath: '#/properties/spec/properties/dns/properties/service/additionalProperties',
                       keyword: 'additionalProperties',
                       params: { additionalProperty: key6 },
                       message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err96];
-                    } else {
-                      vErrors.push(err96);
-                    }
-                    errors++;
-                  }
-                }
-                if (data35.namespace !== undefined) {
-                  const data36 = data35.namespace;
-                  if (typeof data36 === 'string') {
-                    if (data36.length > 63) {
-                      const err97 = {
-                        instancePath: instancePath + '/spec/dns/service/namespace',
-                        schemaPath:
-                          '#/properties/spec/properties/dns/properties/service/properties/namespace/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err97];
-                      } else {
-                        vErrors.push(err97);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err98 = {
-                      instancePath: instancePath + '/spec/dns/service/namespace',
-                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/namespace/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
                     };
                     if (vErrors === null) {
                       vErrors = [err98];
@@ -27681,13 +28734,14 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data35.name !== undefined) {
-                  const data37 = data35.name;
+                if (data36.namespace !== undefined) {
+                  const data37 = data36.namespace;
                   if (typeof data37 === 'string') {
                     if (data37.length > 63) {
                       const err99 = {
-                        instancePath: instancePath + '/spec/dns/service/name',
-                        schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/maxLength',
+                        instancePath: instancePath + '/spec/dns/service/namespace',
+                        schemaPath:
+                          '#/properties/spec/properties/dns/properties/service/properties/namespace/maxLength',
                         keyword: 'maxLength',
                         params: { limit: 63 },
                         message: 'must NOT have more than 63 characters',
@@ -27701,8 +28755,8 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                     }
                   } else {
                     const err100 = {
-                      instancePath: instancePath + '/spec/dns/service/name',
-                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/type',
+                      instancePath: instancePath + '/spec/dns/service/namespace',
+                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/namespace/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
@@ -27715,8 +28769,42 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
+                if (data36.name !== undefined) {
+                  const data38 = data36.name;
+                  if (typeof data38 === 'string') {
+                    if (data38.length > 63) {
+                      const err101 = {
+                        instancePath: instancePath + '/spec/dns/service/name',
+                        schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err101];
+                      } else {
+                        vErrors.push(err101);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err102 = {
+                      instancePath: instancePath + '/spec/dns/service/name',
+                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err102];
+                    } else {
+                      vErrors.push(err102);
+                    }
+                    errors++;
+                  }
+                }
               } else {
-                const err101 = {
+                const err103 = {
                   instancePath: instancePath + '/spec/dns/service',
                   schemaPath: '#/properties/spec/properties/dns/properties/service/type',
                   keyword: 'type',
@@ -27724,17 +28812,17 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err101];
+                  vErrors = [err103];
                 } else {
-                  vErrors.push(err101);
+                  vErrors.push(err103);
                 }
                 errors++;
               }
             }
-            if (data34.retentionSeconds !== undefined) {
-              const data38 = data34.retentionSeconds;
-              if (!(typeof data38 == 'number' && !(data38 % 1) && !isNaN(data38) && isFinite(data38))) {
-                const err102 = {
+            if (data35.retentionSeconds !== undefined) {
+              const data39 = data35.retentionSeconds;
+              if (!(typeof data39 == 'number' && !(data39 % 1) && !isNaN(data39) && isFinite(data39))) {
+                const err104 = {
                   instancePath: instancePath + '/spec/dns/retentionSeconds',
                   schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/type',
                   keyword: 'type',
@@ -27742,15 +28830,15 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err102];
+                  vErrors = [err104];
                 } else {
-                  vErrors.push(err102);
+                  vErrors.push(err104);
                 }
                 errors++;
               }
-              if (typeof data38 == 'number' && isFinite(data38)) {
-                if (data38 > 604800 || isNaN(data38)) {
-                  const err103 = {
+              if (typeof data39 == 'number' && isFinite(data39)) {
+                if (data39 > 604800 || isNaN(data39)) {
+                  const err105 = {
                     instancePath: instancePath + '/spec/dns/retentionSeconds',
                     schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/maximum',
                     keyword: 'maximum',
@@ -27758,14 +28846,14 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 604800',
                   };
                   if (vErrors === null) {
-                    vErrors = [err103];
+                    vErrors = [err105];
                   } else {
-                    vErrors.push(err103);
+                    vErrors.push(err105);
                   }
                   errors++;
                 }
-                if (data38 < 60 || isNaN(data38)) {
-                  const err104 = {
+                if (data39 < 60 || isNaN(data39)) {
+                  const err106 = {
                     instancePath: instancePath + '/spec/dns/retentionSeconds',
                     schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/minimum',
                     keyword: 'minimum',
@@ -27773,16 +28861,16 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 60',
                   };
                   if (vErrors === null) {
-                    vErrors = [err104];
+                    vErrors = [err106];
                   } else {
-                    vErrors.push(err104);
+                    vErrors.push(err106);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err105 = {
+            const err107 = {
               instancePath: instancePath + '/spec/dns',
               schemaPath: '#/properties/spec/properties/dns/type',
               keyword: 'type',
@@ -27790,17 +28878,17 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err105];
+              vErrors = [err107];
             } else {
-              vErrors.push(err105);
+              vErrors.push(err107);
             }
             errors++;
           }
         }
         if (data3.flowHistoryMinutes !== undefined) {
-          const data39 = data3.flowHistoryMinutes;
-          if (!(typeof data39 == 'number' && !(data39 % 1) && !isNaN(data39) && isFinite(data39))) {
-            const err106 = {
+          const data40 = data3.flowHistoryMinutes;
+          if (!(typeof data40 == 'number' && !(data40 % 1) && !isNaN(data40) && isFinite(data40))) {
+            const err108 = {
               instancePath: instancePath + '/spec/flowHistoryMinutes',
               schemaPath: '#/properties/spec/properties/flowHistoryMinutes/type',
               keyword: 'type',
@@ -27808,55 +28896,20 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be integer',
             };
             if (vErrors === null) {
-              vErrors = [err106];
+              vErrors = [err108];
             } else {
-              vErrors.push(err106);
+              vErrors.push(err108);
             }
             errors++;
           }
-          if (typeof data39 == 'number' && isFinite(data39)) {
-            if (data39 > 60 || isNaN(data39)) {
-              const err107 = {
+          if (typeof data40 == 'number' && isFinite(data40)) {
+            if (data40 > 60 || isNaN(data40)) {
+              const err109 = {
                 instancePath: instancePath + '/spec/flowHistoryMinutes',
                 schemaPath: '#/properties/spec/properties/flowHistoryMinutes/maximum',
                 keyword: 'maximum',
                 params: { comparison: '<=', limit: 60 },
                 message: 'must be <= 60',
-              };
-              if (vErrors === null) {
-                vErrors = [err107];
-              } else {
-                vErrors.push(err107);
-              }
-              errors++;
-            }
-            if (data39 < 1 || isNaN(data39)) {
-              const err108 = {
-                instancePath: instancePath + '/spec/flowHistoryMinutes',
-                schemaPath: '#/properties/spec/properties/flowHistoryMinutes/minimum',
-                keyword: 'minimum',
-                params: { comparison: '>=', limit: 1 },
-                message: 'must be >= 1',
-              };
-              if (vErrors === null) {
-                vErrors = [err108];
-              } else {
-                vErrors.push(err108);
-              }
-              errors++;
-            }
-          }
-        }
-        if (data3.bfd !== undefined) {
-          const data40 = data3.bfd;
-          if (data40 && typeof data40 == 'object' && !Array.isArray(data40)) {
-            if (data40.minRxMilliseconds === undefined) {
-              const err109 = {
-                instancePath: instancePath + '/spec/bfd',
-                schemaPath: '#/properties/spec/properties/bfd/required',
-                keyword: 'required',
-                params: { missingProperty: 'minRxMilliseconds' },
-                message: "must have required property '" + 'minRxMilliseconds' + "'",
               };
               if (vErrors === null) {
                 vErrors = [err109];
@@ -27865,13 +28918,13 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data40.minTxMilliseconds === undefined) {
+            if (data40 < 1 || isNaN(data40)) {
               const err110 = {
-                instancePath: instancePath + '/spec/bfd',
-                schemaPath: '#/properties/spec/properties/bfd/required',
-                keyword: 'required',
-                params: { missingProperty: 'minTxMilliseconds' },
-                message: "must have required property '" + 'minTxMilliseconds' + "'",
+                instancePath: instancePath + '/spec/flowHistoryMinutes',
+                schemaPath: '#/properties/spec/properties/flowHistoryMinutes/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 1 },
+                message: 'must be >= 1',
               };
               if (vErrors === null) {
                 vErrors = [err110];
@@ -27880,13 +28933,18 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data40.multiplier === undefined) {
+          }
+        }
+        if (data3.bfd !== undefined) {
+          const data41 = data3.bfd;
+          if (data41 && typeof data41 == 'object' && !Array.isArray(data41)) {
+            if (data41.minRxMilliseconds === undefined) {
               const err111 = {
                 instancePath: instancePath + '/spec/bfd',
                 schemaPath: '#/properties/spec/properties/bfd/required',
                 keyword: 'required',
-                params: { missingProperty: 'multiplier' },
-                message: "must have required property '" + 'multiplier' + "'",
+                params: { missingProperty: 'minRxMilliseconds' },
+                message: "must have required property '" + 'minRxMilliseconds' + "'",
               };
               if (vErrors === null) {
                 vErrors = [err111];
@@ -27895,9 +28953,39 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            for (const key7 in data40) {
+            if (data41.minTxMilliseconds === undefined) {
+              const err112 = {
+                instancePath: instancePath + '/spec/bfd',
+                schemaPath: '#/properties/spec/properties/bfd/required',
+                keyword: 'required',
+                params: { missingProperty: 'minTxMilliseconds' },
+                message: "must have required property '" + 'minTxMilliseconds' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err112];
+              } else {
+                vErrors.push(err112);
+              }
+              errors++;
+            }
+            if (data41.multiplier === undefined) {
+              const err113 = {
+                instancePath: instancePath + '/spec/bfd',
+                schemaPath: '#/properties/spec/properties/bfd/required',
+                keyword: 'required',
+                params: { missingProperty: 'multiplier' },
+                message: "must have required property '" + 'multiplier' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err113];
+              } else {
+                vErrors.push(err113);
+              }
+              errors++;
+            }
+            for (const key7 in data41) {
               if (!(key7 === 'minRxMilliseconds' || key7 === 'minTxMilliseconds' || key7 === 'multiplier')) {
-                const err112 = {
+                const err114 = {
                   instancePath: instancePath + '/spec/bfd',
                   schemaPath: '#/properties/spec/properties/bfd/additionalProperties',
                   keyword: 'additionalProperties',
@@ -27905,17 +28993,17 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err112];
+                  vErrors = [err114];
                 } else {
-                  vErrors.push(err112);
+                  vErrors.push(err114);
                 }
                 errors++;
               }
             }
-            if (data40.minRxMilliseconds !== undefined) {
-              const data41 = data40.minRxMilliseconds;
-              if (!(typeof data41 == 'number' && !(data41 % 1) && !isNaN(data41) && isFinite(data41))) {
-                const err113 = {
+            if (data41.minRxMilliseconds !== undefined) {
+              const data42 = data41.minRxMilliseconds;
+              if (!(typeof data42 == 'number' && !(data42 % 1) && !isNaN(data42) && isFinite(data42))) {
+                const err115 = {
                   instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
                   schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/type',
                   keyword: 'type',
@@ -27923,15 +29011,15 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err113];
+                  vErrors = [err115];
                 } else {
-                  vErrors.push(err113);
+                  vErrors.push(err115);
                 }
                 errors++;
               }
-              if (typeof data41 == 'number' && isFinite(data41)) {
-                if (data41 > 60000 || isNaN(data41)) {
-                  const err114 = {
+              if (typeof data42 == 'number' && isFinite(data42)) {
+                if (data42 > 60000 || isNaN(data42)) {
+                  const err116 = {
                     instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
                     schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/maximum',
                     keyword: 'maximum',
@@ -27939,54 +29027,19 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 60000',
                   };
                   if (vErrors === null) {
-                    vErrors = [err114];
+                    vErrors = [err116];
                   } else {
-                    vErrors.push(err114);
+                    vErrors.push(err116);
                   }
                   errors++;
                 }
-                if (data41 < 100 || isNaN(data41)) {
-                  const err115 = {
+                if (data42 < 100 || isNaN(data42)) {
+                  const err117 = {
                     instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
                     schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/minimum',
                     keyword: 'minimum',
                     params: { comparison: '>=', limit: 100 },
                     message: 'must be >= 100',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err115];
-                  } else {
-                    vErrors.push(err115);
-                  }
-                  errors++;
-                }
-              }
-            }
-            if (data40.minTxMilliseconds !== undefined) {
-              const data42 = data40.minTxMilliseconds;
-              if (!(typeof data42 == 'number' && !(data42 % 1) && !isNaN(data42) && isFinite(data42))) {
-                const err116 = {
-                  instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                  schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/type',
-                  keyword: 'type',
-                  params: { type: 'integer' },
-                  message: 'must be integer',
-                };
-                if (vErrors === null) {
-                  vErrors = [err116];
-                } else {
-                  vErrors.push(err116);
-                }
-                errors++;
-              }
-              if (typeof data42 == 'number' && isFinite(data42)) {
-                if (data42 > 60000 || isNaN(data42)) {
-                  const err117 = {
-                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/maximum',
-                    keyword: 'maximum',
-                    params: { comparison: '<=', limit: 60000 },
-                    message: 'must be <= 60000',
                   };
                   if (vErrors === null) {
                     vErrors = [err117];
@@ -27995,48 +29048,48 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data42 < 100 || isNaN(data42)) {
-                  const err118 = {
-                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/minimum',
-                    keyword: 'minimum',
-                    params: { comparison: '>=', limit: 100 },
-                    message: 'must be >= 100',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err118];
-                  } else {
-                    vErrors.push(err118);
-                  }
-                  errors++;
-                }
               }
             }
-            if (data40.multiplier !== undefined) {
-              const data43 = data40.multiplier;
+            if (data41.minTxMilliseconds !== undefined) {
+              const data43 = data41.minTxMilliseconds;
               if (!(typeof data43 == 'number' && !(data43 % 1) && !isNaN(data43) && isFinite(data43))) {
-                const err119 = {
-                  instancePath: instancePath + '/spec/bfd/multiplier',
-                  schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/type',
+                const err118 = {
+                  instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                  schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/type',
                   keyword: 'type',
                   params: { type: 'integer' },
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err119];
+                  vErrors = [err118];
                 } else {
-                  vErrors.push(err119);
+                  vErrors.push(err118);
                 }
                 errors++;
               }
               if (typeof data43 == 'number' && isFinite(data43)) {
-                if (data43 > 20 || isNaN(data43)) {
-                  const err120 = {
-                    instancePath: instancePath + '/spec/bfd/multiplier',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/maximum',
+                if (data43 > 60000 || isNaN(data43)) {
+                  const err119 = {
+                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/maximum',
                     keyword: 'maximum',
-                    params: { comparison: '<=', limit: 20 },
-                    message: 'must be <= 20',
+                    params: { comparison: '<=', limit: 60000 },
+                    message: 'must be <= 60000',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err119];
+                  } else {
+                    vErrors.push(err119);
+                  }
+                  errors++;
+                }
+                if (data43 < 100 || isNaN(data43)) {
+                  const err120 = {
+                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 100 },
+                    message: 'must be >= 100',
                   };
                   if (vErrors === null) {
                     vErrors = [err120];
@@ -28045,8 +29098,43 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data43 < 2 || isNaN(data43)) {
-                  const err121 = {
+              }
+            }
+            if (data41.multiplier !== undefined) {
+              const data44 = data41.multiplier;
+              if (!(typeof data44 == 'number' && !(data44 % 1) && !isNaN(data44) && isFinite(data44))) {
+                const err121 = {
+                  instancePath: instancePath + '/spec/bfd/multiplier',
+                  schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err121];
+                } else {
+                  vErrors.push(err121);
+                }
+                errors++;
+              }
+              if (typeof data44 == 'number' && isFinite(data44)) {
+                if (data44 > 20 || isNaN(data44)) {
+                  const err122 = {
+                    instancePath: instancePath + '/spec/bfd/multiplier',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 20 },
+                    message: 'must be <= 20',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err122];
+                  } else {
+                    vErrors.push(err122);
+                  }
+                  errors++;
+                }
+                if (data44 < 2 || isNaN(data44)) {
+                  const err123 = {
                     instancePath: instancePath + '/spec/bfd/multiplier',
                     schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/minimum',
                     keyword: 'minimum',
@@ -28054,16 +29142,16 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 2',
                   };
                   if (vErrors === null) {
-                    vErrors = [err121];
+                    vErrors = [err123];
                   } else {
-                    vErrors.push(err121);
+                    vErrors.push(err123);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err122 = {
+            const err124 = {
               instancePath: instancePath + '/spec/bfd',
               schemaPath: '#/properties/spec/properties/bfd/type',
               keyword: 'type',
@@ -28071,18 +29159,18 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err122];
+              vErrors = [err124];
             } else {
-              vErrors.push(err122);
+              vErrors.push(err124);
             }
             errors++;
           }
         }
         if (data3.mirroring !== undefined) {
-          const data44 = data3.mirroring;
-          if (data44 && typeof data44 == 'object' && !Array.isArray(data44)) {
-            if (data44.nodeInterfaces === undefined) {
-              const err123 = {
+          const data45 = data3.mirroring;
+          if (data45 && typeof data45 == 'object' && !Array.isArray(data45)) {
+            if (data45.nodeInterfaces === undefined) {
+              const err125 = {
                 instancePath: instancePath + '/spec/mirroring',
                 schemaPath: '#/properties/spec/properties/mirroring/required',
                 keyword: 'required',
@@ -28090,55 +29178,20 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'nodeInterfaces' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err123];
+                vErrors = [err125];
               } else {
-                vErrors.push(err123);
+                vErrors.push(err125);
               }
               errors++;
             }
-            for (const key8 in data44) {
+            for (const key8 in data45) {
               if (!(key8 === 'nodeInterfaces' || key8 === 'collectors' || key8 === 'namespaceSelector')) {
-                const err124 = {
+                const err126 = {
                   instancePath: instancePath + '/spec/mirroring',
                   schemaPath: '#/properties/spec/properties/mirroring/additionalProperties',
                   keyword: 'additionalProperties',
                   params: { additionalProperty: key8 },
                   message: 'must NOT have additional properties',
-                };
-                if (vErrors === null) {
-                  vErrors = [err124];
-                } else {
-                  vErrors.push(err124);
-                }
-                errors++;
-              }
-            }
-            if (data44.nodeInterfaces !== undefined) {
-              const data45 = data44.nodeInterfaces;
-              if (typeof data45 !== 'string') {
-                const err125 = {
-                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
-                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
-                };
-                if (vErrors === null) {
-                  vErrors = [err125];
-                } else {
-                  vErrors.push(err125);
-                }
-                errors++;
-              }
-              if (!(data45 === 'Allowed' || data45 === 'Denied')) {
-                const err126 = {
-                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
-                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/enum',
-                  keyword: 'enum',
-                  params: {
-                    allowedValues: schema29.properties.spec.properties.mirroring.properties.nodeInterfaces.enum,
-                  },
-                  message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
                   vErrors = [err126];
@@ -28148,11 +29201,46 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data44.collectors !== undefined) {
-              const data46 = data44.collectors;
-              if (Array.isArray(data46)) {
-                if (data46.length > 32) {
-                  const err127 = {
+            if (data45.nodeInterfaces !== undefined) {
+              const data46 = data45.nodeInterfaces;
+              if (typeof data46 !== 'string') {
+                const err127 = {
+                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
+                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err127];
+                } else {
+                  vErrors.push(err127);
+                }
+                errors++;
+              }
+              if (!(data46 === 'Allowed' || data46 === 'Denied')) {
+                const err128 = {
+                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
+                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/enum',
+                  keyword: 'enum',
+                  params: {
+                    allowedValues: schema30.properties.spec.properties.mirroring.properties.nodeInterfaces.enum,
+                  },
+                  message: 'must be equal to one of the allowed values',
+                };
+                if (vErrors === null) {
+                  vErrors = [err128];
+                } else {
+                  vErrors.push(err128);
+                }
+                errors++;
+              }
+            }
+            if (data45.collectors !== undefined) {
+              const data47 = data45.collectors;
+              if (Array.isArray(data47)) {
+                if (data47.length > 32) {
+                  const err129 = {
                     instancePath: instancePath + '/spec/mirroring/collectors',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/maxItems',
                     keyword: 'maxItems',
@@ -28160,18 +29248,18 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 32 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err127];
+                    vErrors = [err129];
                   } else {
-                    vErrors.push(err127);
+                    vErrors.push(err129);
                   }
                   errors++;
                 }
-                const len7 = data46.length;
+                const len7 = data47.length;
                 for (let i7 = 0; i7 < len7; i7++) {
-                  const data47 = data46[i7];
-                  if (typeof data47 === 'string') {
-                    if (data47.length > 64) {
-                      const err128 = {
+                  const data48 = data47[i7];
+                  if (typeof data48 === 'string') {
+                    if (data48.length > 64) {
+                      const err130 = {
                         instancePath: instancePath + '/spec/mirroring/collectors/' + i7,
                         schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/items/maxLength',
                         keyword: 'maxLength',
@@ -28179,14 +29267,14 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 64 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err128];
+                        vErrors = [err130];
                       } else {
-                        vErrors.push(err128);
+                        vErrors.push(err130);
                       }
                       errors++;
                     }
                   } else {
-                    const err129 = {
+                    const err131 = {
                       instancePath: instancePath + '/spec/mirroring/collectors/' + i7,
                       schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/items/type',
                       keyword: 'type',
@@ -28194,25 +29282,25 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err129];
+                      vErrors = [err131];
                     } else {
-                      vErrors.push(err129);
+                      vErrors.push(err131);
                     }
                     errors++;
                   }
                 }
-                let i8 = data46.length;
+                let i8 = data47.length;
                 let j0;
                 if (i8 > 1) {
                   const indices0 = {};
                   for (; i8--; ) {
-                    const item0 = data46[i8];
+                    const item0 = data47[i8];
                     if (typeof item0 !== 'string') {
                       continue;
                     }
                     if (typeof indices0[item0] == 'number') {
                       j0 = indices0[item0];
-                      const err130 = {
+                      const err132 = {
                         instancePath: instancePath + '/spec/mirroring/collectors',
                         schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/uniqueItems',
                         keyword: 'uniqueItems',
@@ -28220,9 +29308,9 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have duplicate items (items ## ' + j0 + ' and ' + i8 + ' are identical)',
                       };
                       if (vErrors === null) {
-                        vErrors = [err130];
+                        vErrors = [err132];
                       } else {
-                        vErrors.push(err130);
+                        vErrors.push(err132);
                       }
                       errors++;
                       break;
@@ -28231,7 +29319,7 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                 }
               } else {
-                const err131 = {
+                const err133 = {
                   instancePath: instancePath + '/spec/mirroring/collectors',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/type',
                   keyword: 'type',
@@ -28239,19 +29327,19 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err131];
+                  vErrors = [err133];
                 } else {
-                  vErrors.push(err131);
+                  vErrors.push(err133);
                 }
                 errors++;
               }
             }
-            if (data44.namespaceSelector !== undefined) {
-              const data48 = data44.namespaceSelector;
-              if (data48 && typeof data48 == 'object' && !Array.isArray(data48)) {
-                for (const key9 in data48) {
+            if (data45.namespaceSelector !== undefined) {
+              const data49 = data45.namespaceSelector;
+              if (data49 && typeof data49 == 'object' && !Array.isArray(data49)) {
+                for (const key9 in data49) {
                   if (!(key9 === 'matchLabels' || key9 === 'matchExpressions')) {
-                    const err132 = {
+                    const err134 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/additionalProperties',
@@ -28260,18 +29348,18 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
-                      vErrors = [err132];
+                      vErrors = [err134];
                     } else {
-                      vErrors.push(err132);
+                      vErrors.push(err134);
                     }
                     errors++;
                   }
                 }
-                if (data48.matchLabels !== undefined) {
-                  const data49 = data48.matchLabels;
-                  if (data49 && typeof data49 == 'object' && !Array.isArray(data49)) {
-                    if (Object.keys(data49).length > 32) {
-                      const err133 = {
+                if (data49.matchLabels !== undefined) {
+                  const data50 = data49.matchLabels;
+                  if (data50 && typeof data50 == 'object' && !Array.isArray(data50)) {
+                    if (Object.keys(data50).length > 32) {
+                      const err135 = {
                         instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchLabels',
                         schemaPath:
                           '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/maxProperties',
@@ -28280,17 +29368,17 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 32 properties',
                       };
                       if (vErrors === null) {
-                        vErrors = [err133];
+                        vErrors = [err135];
                       } else {
-                        vErrors.push(err133);
+                        vErrors.push(err135);
                       }
                       errors++;
                     }
-                    for (const key10 in data49) {
-                      const data50 = data49[key10];
-                      if (typeof data50 === 'string') {
-                        if (data50.length > 63) {
-                          const err134 = {
+                    for (const key10 in data50) {
+                      const data51 = data50[key10];
+                      if (typeof data51 === 'string') {
+                        if (data51.length > 63) {
+                          const err136 = {
                             instancePath:
                               instancePath +
                               '/spec/mirroring/namespaceSelector/matchLabels/' +
@@ -28302,14 +29390,14 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 63 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err134];
+                            vErrors = [err136];
                           } else {
-                            vErrors.push(err134);
+                            vErrors.push(err136);
                           }
                           errors++;
                         }
                       } else {
-                        const err135 = {
+                        const err137 = {
                           instancePath:
                             instancePath +
                             '/spec/mirroring/namespaceSelector/matchLabels/' +
@@ -28321,15 +29409,15 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be string',
                         };
                         if (vErrors === null) {
-                          vErrors = [err135];
+                          vErrors = [err137];
                         } else {
-                          vErrors.push(err135);
+                          vErrors.push(err137);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err136 = {
+                    const err138 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchLabels',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/type',
@@ -28338,18 +29426,18 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err136];
+                      vErrors = [err138];
                     } else {
-                      vErrors.push(err136);
+                      vErrors.push(err138);
                     }
                     errors++;
                   }
                 }
-                if (data48.matchExpressions !== undefined) {
-                  const data51 = data48.matchExpressions;
-                  if (Array.isArray(data51)) {
-                    if (data51.length > 16) {
-                      const err137 = {
+                if (data49.matchExpressions !== undefined) {
+                  const data52 = data49.matchExpressions;
+                  if (Array.isArray(data52)) {
+                    if (data52.length > 16) {
+                      const err139 = {
                         instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions',
                         schemaPath:
                           '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/maxItems',
@@ -28358,18 +29446,18 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 16 items',
                       };
                       if (vErrors === null) {
-                        vErrors = [err137];
+                        vErrors = [err139];
                       } else {
-                        vErrors.push(err137);
+                        vErrors.push(err139);
                       }
                       errors++;
                     }
-                    const len8 = data51.length;
+                    const len8 = data52.length;
                     for (let i9 = 0; i9 < len8; i9++) {
-                      const data52 = data51[i9];
-                      if (data52 && typeof data52 == 'object' && !Array.isArray(data52)) {
-                        if (data52.key === undefined) {
-                          const err138 = {
+                      const data53 = data52[i9];
+                      if (data53 && typeof data53 == 'object' && !Array.isArray(data53)) {
+                        if (data53.key === undefined) {
+                          const err140 = {
                             instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                             schemaPath:
                               '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/required',
@@ -28378,14 +29466,14 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                             message: "must have required property '" + 'key' + "'",
                           };
                           if (vErrors === null) {
-                            vErrors = [err138];
+                            vErrors = [err140];
                           } else {
-                            vErrors.push(err138);
+                            vErrors.push(err140);
                           }
                           errors++;
                         }
-                        if (data52.operator === undefined) {
-                          const err139 = {
+                        if (data53.operator === undefined) {
+                          const err141 = {
                             instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                             schemaPath:
                               '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/required',
@@ -28394,59 +29482,21 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                             message: "must have required property '" + 'operator' + "'",
                           };
                           if (vErrors === null) {
-                            vErrors = [err139];
+                            vErrors = [err141];
                           } else {
-                            vErrors.push(err139);
+                            vErrors.push(err141);
                           }
                           errors++;
                         }
-                        for (const key11 in data52) {
+                        for (const key11 in data53) {
                           if (!(key11 === 'key' || key11 === 'operator' || key11 === 'values')) {
-                            const err140 = {
+                            const err142 = {
                               instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                               schemaPath:
                                 '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/additionalProperties',
                               keyword: 'additionalProperties',
                               params: { additionalProperty: key11 },
                               message: 'must NOT have additional properties',
-                            };
-                            if (vErrors === null) {
-                              vErrors = [err140];
-                            } else {
-                              vErrors.push(err140);
-                            }
-                            errors++;
-                          }
-                        }
-                        if (data52.key !== undefined) {
-                          const data53 = data52.key;
-                          if (typeof data53 === 'string') {
-                            if (data53.length > 317) {
-                              const err141 = {
-                                instancePath:
-                                  instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
-                                schemaPath:
-                                  '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/maxLength',
-                                keyword: 'maxLength',
-                                params: { limit: 317 },
-                                message: 'must NOT have more than 317 characters',
-                              };
-                              if (vErrors === null) {
-                                vErrors = [err141];
-                              } else {
-                                vErrors.push(err141);
-                              }
-                              errors++;
-                            }
-                          } else {
-                            const err142 = {
-                              instancePath:
-                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
-                              schemaPath:
-                                '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/type',
-                              keyword: 'type',
-                              params: { type: 'string' },
-                              message: 'must be string',
                             };
                             if (vErrors === null) {
                               vErrors = [err142];
@@ -28456,40 +29506,35 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                             errors++;
                           }
                         }
-                        if (data52.operator !== undefined) {
-                          const data54 = data52.operator;
-                          if (typeof data54 !== 'string') {
-                            const err143 = {
+                        if (data53.key !== undefined) {
+                          const data54 = data53.key;
+                          if (typeof data54 === 'string') {
+                            if (data54.length > 317) {
+                              const err143 = {
+                                instancePath:
+                                  instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
+                                schemaPath:
+                                  '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/maxLength',
+                                keyword: 'maxLength',
+                                params: { limit: 317 },
+                                message: 'must NOT have more than 317 characters',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err143];
+                              } else {
+                                vErrors.push(err143);
+                              }
+                              errors++;
+                            }
+                          } else {
+                            const err144 = {
                               instancePath:
-                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/operator',
+                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
                               schemaPath:
-                                '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/operator/type',
+                                '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/type',
                               keyword: 'type',
                               params: { type: 'string' },
                               message: 'must be string',
-                            };
-                            if (vErrors === null) {
-                              vErrors = [err143];
-                            } else {
-                              vErrors.push(err143);
-                            }
-                            errors++;
-                          }
-                          if (
-                            !(data54 === 'In' || data54 === 'NotIn' || data54 === 'Exists' || data54 === 'DoesNotExist')
-                          ) {
-                            const err144 = {
-                              instancePath:
-                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/operator',
-                              schemaPath:
-                                '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/operator/enum',
-                              keyword: 'enum',
-                              params: {
-                                allowedValues:
-                                  schema29.properties.spec.properties.mirroring.properties.namespaceSelector.properties
-                                    .matchExpressions.items.properties.operator.enum,
-                              },
-                              message: 'must be equal to one of the allowed values',
                             };
                             if (vErrors === null) {
                               vErrors = [err144];
@@ -28499,11 +29544,54 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                             errors++;
                           }
                         }
-                        if (data52.values !== undefined) {
-                          const data55 = data52.values;
-                          if (Array.isArray(data55)) {
-                            if (data55.length > 32) {
-                              const err145 = {
+                        if (data53.operator !== undefined) {
+                          const data55 = data53.operator;
+                          if (typeof data55 !== 'string') {
+                            const err145 = {
+                              instancePath:
+                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/operator',
+                              schemaPath:
+                                '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/operator/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err145];
+                            } else {
+                              vErrors.push(err145);
+                            }
+                            errors++;
+                          }
+                          if (
+                            !(data55 === 'In' || data55 === 'NotIn' || data55 === 'Exists' || data55 === 'DoesNotExist')
+                          ) {
+                            const err146 = {
+                              instancePath:
+                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/operator',
+                              schemaPath:
+                                '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/operator/enum',
+                              keyword: 'enum',
+                              params: {
+                                allowedValues:
+                                  schema30.properties.spec.properties.mirroring.properties.namespaceSelector.properties
+                                    .matchExpressions.items.properties.operator.enum,
+                              },
+                              message: 'must be equal to one of the allowed values',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err146];
+                            } else {
+                              vErrors.push(err146);
+                            }
+                            errors++;
+                          }
+                        }
+                        if (data53.values !== undefined) {
+                          const data56 = data53.values;
+                          if (Array.isArray(data56)) {
+                            if (data56.length > 32) {
+                              const err147 = {
                                 instancePath:
                                   instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/values',
                                 schemaPath:
@@ -28513,18 +29601,18 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 32 items',
                               };
                               if (vErrors === null) {
-                                vErrors = [err145];
+                                vErrors = [err147];
                               } else {
-                                vErrors.push(err145);
+                                vErrors.push(err147);
                               }
                               errors++;
                             }
-                            const len9 = data55.length;
+                            const len9 = data56.length;
                             for (let i10 = 0; i10 < len9; i10++) {
-                              const data56 = data55[i10];
-                              if (typeof data56 === 'string') {
-                                if (data56.length > 63) {
-                                  const err146 = {
+                              const data57 = data56[i10];
+                              if (typeof data57 === 'string') {
+                                if (data57.length > 63) {
+                                  const err148 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/mirroring/namespaceSelector/matchExpressions/' +
@@ -28538,14 +29626,14 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 63 characters',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err146];
+                                    vErrors = [err148];
                                   } else {
-                                    vErrors.push(err146);
+                                    vErrors.push(err148);
                                   }
                                   errors++;
                                 }
                               } else {
-                                const err147 = {
+                                const err149 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/mirroring/namespaceSelector/matchExpressions/' +
@@ -28559,15 +29647,15 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err147];
+                                  vErrors = [err149];
                                 } else {
-                                  vErrors.push(err147);
+                                  vErrors.push(err149);
                                 }
                                 errors++;
                               }
                             }
                           } else {
-                            const err148 = {
+                            const err150 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/values',
                               schemaPath:
@@ -28577,15 +29665,15 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be array',
                             };
                             if (vErrors === null) {
-                              vErrors = [err148];
+                              vErrors = [err150];
                             } else {
-                              vErrors.push(err148);
+                              vErrors.push(err150);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err149 = {
+                        const err151 = {
                           instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                           schemaPath:
                             '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/type',
@@ -28594,15 +29682,15 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be object',
                         };
                         if (vErrors === null) {
-                          vErrors = [err149];
+                          vErrors = [err151];
                         } else {
-                          vErrors.push(err149);
+                          vErrors.push(err151);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err150 = {
+                    const err152 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/type',
@@ -28611,56 +29699,20 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be array',
                     };
                     if (vErrors === null) {
-                      vErrors = [err150];
+                      vErrors = [err152];
                     } else {
-                      vErrors.push(err150);
+                      vErrors.push(err152);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err151 = {
+                const err153 = {
                   instancePath: instancePath + '/spec/mirroring/namespaceSelector',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/namespaceSelector/type',
                   keyword: 'type',
                   params: { type: 'object' },
                   message: 'must be object',
-                };
-                if (vErrors === null) {
-                  vErrors = [err151];
-                } else {
-                  vErrors.push(err151);
-                }
-                errors++;
-              }
-            }
-          } else {
-            const err152 = {
-              instancePath: instancePath + '/spec/mirroring',
-              schemaPath: '#/properties/spec/properties/mirroring/type',
-              keyword: 'type',
-              params: { type: 'object' },
-              message: 'must be object',
-            };
-            if (vErrors === null) {
-              vErrors = [err152];
-            } else {
-              vErrors.push(err152);
-            }
-            errors++;
-          }
-        }
-        if (data3.database !== undefined) {
-          const data57 = data3.database;
-          if (data57 && typeof data57 == 'object' && !Array.isArray(data57)) {
-            for (const key12 in data57) {
-              if (!(key12 === 'northbound' || key12 === 'southbound' || key12 === 'tlsSecret')) {
-                const err153 = {
-                  instancePath: instancePath + '/spec/database',
-                  schemaPath: '#/properties/spec/properties/database/additionalProperties',
-                  keyword: 'additionalProperties',
-                  params: { additionalProperty: key12 },
-                  message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
                   vErrors = [err153];
@@ -28670,11 +29722,47 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data57.northbound !== undefined) {
-              const data58 = data57.northbound;
-              if (Array.isArray(data58)) {
-                if (data58.length > 5) {
-                  const err154 = {
+          } else {
+            const err154 = {
+              instancePath: instancePath + '/spec/mirroring',
+              schemaPath: '#/properties/spec/properties/mirroring/type',
+              keyword: 'type',
+              params: { type: 'object' },
+              message: 'must be object',
+            };
+            if (vErrors === null) {
+              vErrors = [err154];
+            } else {
+              vErrors.push(err154);
+            }
+            errors++;
+          }
+        }
+        if (data3.database !== undefined) {
+          const data58 = data3.database;
+          if (data58 && typeof data58 == 'object' && !Array.isArray(data58)) {
+            for (const key12 in data58) {
+              if (!(key12 === 'northbound' || key12 === 'southbound' || key12 === 'tlsSecret')) {
+                const err155 = {
+                  instancePath: instancePath + '/spec/database',
+                  schemaPath: '#/properties/spec/properties/database/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key12 },
+                  message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err155];
+                } else {
+                  vErrors.push(err155);
+                }
+                errors++;
+              }
+            }
+            if (data58.northbound !== undefined) {
+              const data59 = data58.northbound;
+              if (Array.isArray(data59)) {
+                if (data59.length > 5) {
+                  const err156 = {
                     instancePath: instancePath + '/spec/database/northbound',
                     schemaPath: '#/properties/spec/properties/database/properties/northbound/maxItems',
                     keyword: 'maxItems',
@@ -28682,14 +29770,14 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 5 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err154];
+                    vErrors = [err156];
                   } else {
-                    vErrors.push(err154);
+                    vErrors.push(err156);
                   }
                   errors++;
                 }
-                if (data58.length < 1) {
-                  const err155 = {
+                if (data59.length < 1) {
+                  const err157 = {
                     instancePath: instancePath + '/spec/database/northbound',
                     schemaPath: '#/properties/spec/properties/database/properties/northbound/minItems',
                     keyword: 'minItems',
@@ -28697,18 +29785,18 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err155];
+                    vErrors = [err157];
                   } else {
-                    vErrors.push(err155);
+                    vErrors.push(err157);
                   }
                   errors++;
                 }
-                const len10 = data58.length;
+                const len10 = data59.length;
                 for (let i11 = 0; i11 < len10; i11++) {
-                  const data59 = data58[i11];
-                  if (typeof data59 === 'string') {
-                    if (data59.length > 253) {
-                      const err156 = {
+                  const data60 = data59[i11];
+                  if (typeof data60 === 'string') {
+                    if (data60.length > 253) {
+                      const err158 = {
                         instancePath: instancePath + '/spec/database/northbound/' + i11,
                         schemaPath: '#/properties/spec/properties/database/properties/northbound/items/maxLength',
                         keyword: 'maxLength',
@@ -28716,14 +29804,14 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 253 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err156];
+                        vErrors = [err158];
                       } else {
-                        vErrors.push(err156);
+                        vErrors.push(err158);
                       }
                       errors++;
                     }
                   } else {
-                    const err157 = {
+                    const err159 = {
                       instancePath: instancePath + '/spec/database/northbound/' + i11,
                       schemaPath: '#/properties/spec/properties/database/properties/northbound/items/type',
                       keyword: 'type',
@@ -28731,15 +29819,15 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err157];
+                      vErrors = [err159];
                     } else {
-                      vErrors.push(err157);
+                      vErrors.push(err159);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err158 = {
+                const err160 = {
                   instancePath: instancePath + '/spec/database/northbound',
                   schemaPath: '#/properties/spec/properties/database/properties/northbound/type',
                   keyword: 'type',
@@ -28747,18 +29835,18 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err158];
+                  vErrors = [err160];
                 } else {
-                  vErrors.push(err158);
+                  vErrors.push(err160);
                 }
                 errors++;
               }
             }
-            if (data57.southbound !== undefined) {
-              const data60 = data57.southbound;
-              if (Array.isArray(data60)) {
-                if (data60.length > 5) {
-                  const err159 = {
+            if (data58.southbound !== undefined) {
+              const data61 = data58.southbound;
+              if (Array.isArray(data61)) {
+                if (data61.length > 5) {
+                  const err161 = {
                     instancePath: instancePath + '/spec/database/southbound',
                     schemaPath: '#/properties/spec/properties/database/properties/southbound/maxItems',
                     keyword: 'maxItems',
@@ -28766,14 +29854,14 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 5 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err159];
+                    vErrors = [err161];
                   } else {
-                    vErrors.push(err159);
+                    vErrors.push(err161);
                   }
                   errors++;
                 }
-                if (data60.length < 1) {
-                  const err160 = {
+                if (data61.length < 1) {
+                  const err162 = {
                     instancePath: instancePath + '/spec/database/southbound',
                     schemaPath: '#/properties/spec/properties/database/properties/southbound/minItems',
                     keyword: 'minItems',
@@ -28781,18 +29869,18 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err160];
+                    vErrors = [err162];
                   } else {
-                    vErrors.push(err160);
+                    vErrors.push(err162);
                   }
                   errors++;
                 }
-                const len11 = data60.length;
+                const len11 = data61.length;
                 for (let i12 = 0; i12 < len11; i12++) {
-                  const data61 = data60[i12];
-                  if (typeof data61 === 'string') {
-                    if (data61.length > 253) {
-                      const err161 = {
+                  const data62 = data61[i12];
+                  if (typeof data62 === 'string') {
+                    if (data62.length > 253) {
+                      const err163 = {
                         instancePath: instancePath + '/spec/database/southbound/' + i12,
                         schemaPath: '#/properties/spec/properties/database/properties/southbound/items/maxLength',
                         keyword: 'maxLength',
@@ -28800,14 +29888,14 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 253 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err161];
+                        vErrors = [err163];
                       } else {
-                        vErrors.push(err161);
+                        vErrors.push(err163);
                       }
                       errors++;
                     }
                   } else {
-                    const err162 = {
+                    const err164 = {
                       instancePath: instancePath + '/spec/database/southbound/' + i12,
                       schemaPath: '#/properties/spec/properties/database/properties/southbound/items/type',
                       keyword: 'type',
@@ -28815,54 +29903,20 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err162];
+                      vErrors = [err164];
                     } else {
-                      vErrors.push(err162);
+                      vErrors.push(err164);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err163 = {
+                const err165 = {
                   instancePath: instancePath + '/spec/database/southbound',
                   schemaPath: '#/properties/spec/properties/database/properties/southbound/type',
                   keyword: 'type',
                   params: { type: 'array' },
                   message: 'must be array',
-                };
-                if (vErrors === null) {
-                  vErrors = [err163];
-                } else {
-                  vErrors.push(err163);
-                }
-                errors++;
-              }
-            }
-            if (data57.tlsSecret !== undefined) {
-              const data62 = data57.tlsSecret;
-              if (typeof data62 === 'string') {
-                if (data62.length > 253) {
-                  const err164 = {
-                    instancePath: instancePath + '/spec/database/tlsSecret',
-                    schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/maxLength',
-                    keyword: 'maxLength',
-                    params: { limit: 253 },
-                    message: 'must NOT have more than 253 characters',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err164];
-                  } else {
-                    vErrors.push(err164);
-                  }
-                  errors++;
-                }
-              } else {
-                const err165 = {
-                  instancePath: instancePath + '/spec/database/tlsSecret',
-                  schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
                 };
                 if (vErrors === null) {
                   vErrors = [err165];
@@ -28872,8 +29926,42 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
+            if (data58.tlsSecret !== undefined) {
+              const data63 = data58.tlsSecret;
+              if (typeof data63 === 'string') {
+                if (data63.length > 253) {
+                  const err166 = {
+                    instancePath: instancePath + '/spec/database/tlsSecret',
+                    schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 253 },
+                    message: 'must NOT have more than 253 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err166];
+                  } else {
+                    vErrors.push(err166);
+                  }
+                  errors++;
+                }
+              } else {
+                const err167 = {
+                  instancePath: instancePath + '/spec/database/tlsSecret',
+                  schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err167];
+                } else {
+                  vErrors.push(err167);
+                }
+                errors++;
+              }
+            }
           } else {
-            const err166 = {
+            const err168 = {
               instancePath: instancePath + '/spec/database',
               schemaPath: '#/properties/spec/properties/database/type',
               keyword: 'type',
@@ -28881,15 +29969,15 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err166];
+              vErrors = [err168];
             } else {
-              vErrors.push(err166);
+              vErrors.push(err168);
             }
             errors++;
           }
         }
       } else {
-        const err167 = {
+        const err169 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -28897,17 +29985,17 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err167];
+          vErrors = [err169];
         } else {
-          vErrors.push(err167);
+          vErrors.push(err169);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data63 = data.status;
-      if (!(data63 && typeof data63 == 'object' && !Array.isArray(data63))) {
-        const err168 = {
+      const data64 = data.status;
+      if (!(data64 && typeof data64 == 'object' && !Array.isArray(data64))) {
+        const err170 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -28915,15 +30003,15 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err168];
+          vErrors = [err170];
         } else {
-          vErrors.push(err168);
+          vErrors.push(err170);
         }
         errors++;
       }
     }
   } else {
-    const err169 = {
+    const err171 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -28931,18 +30019,18 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err169];
+      vErrors = [err171];
     } else {
-      vErrors.push(err169);
+      vErrors.push(err171);
     }
     errors++;
   }
-  validate28.errors = vErrors;
+  validate29.errors = vErrors;
   return errors === 0;
 }
 
-export const validateInspection = validate29;
-const schema30 = {
+export const validateInspection = validate30;
+const schema31 = {
   $id: 'Inspection',
   type: 'object',
   required: ['spec'],
@@ -29000,7 +30088,7 @@ const schema30 = {
   additionalProperties: false,
 };
 
-function validate29(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate30(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="Inspection" */
   let vErrors = null;
   let errors = 0;
@@ -29326,7 +30414,7 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                   instancePath: instancePath + '/spec/packet/protocol',
                   schemaPath: '#/properties/spec/properties/packet/properties/protocol/enum',
                   keyword: 'enum',
-                  params: { allowedValues: schema30.properties.spec.properties.packet.properties.protocol.enum },
+                  params: { allowedValues: schema31.properties.spec.properties.packet.properties.protocol.enum },
                   message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
@@ -29709,7 +30797,7 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                   instancePath: instancePath + '/spec/flows/verdict',
                   schemaPath: '#/properties/spec/properties/flows/properties/verdict/enum',
                   keyword: 'enum',
-                  params: { allowedValues: schema30.properties.spec.properties.flows.properties.verdict.enum },
+                  params: { allowedValues: schema31.properties.spec.properties.flows.properties.verdict.enum },
                   message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
@@ -29953,13 +31041,14 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate29.errors = vErrors;
+  validate30.errors = vErrors;
   return errors === 0;
 }
 
 export const validators = {
   Vpc: validateVpc,
   VpcPeering: validateVpcPeering,
+  RemoteCluster: validateRemoteCluster,
   Subnet: validateSubnet,
   IP: validateIP,
   Gateway: validateGateway,

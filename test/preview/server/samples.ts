@@ -139,6 +139,7 @@ Vpc {nodeAttachment: {cidrs: [100.65.0.0/16, fd00:100:65::/112], interface: ovn1
 Vpc {staticRoutes: [{name: a, destination: 10.9.0.0/16, blackhole: true}, {name: b, destination: 10.8.0.0/16, nextHops:
   [10.1.0.9]}]}
 VpcPeering {cidrs: [10.12.0.0/24, fd00:10:12::/64], peer: bakery, vpc: mill}
+RemoteCluster {server: "https://west.example:6443", secret: cluster-west, mtu: 1400, placement: {replicas: 2}}
 NodeKey {address: 192.0.2.1, keys: [{generation: 1, publicKey: abc}]}`;
 
 /** Objects of each of our kinds. */

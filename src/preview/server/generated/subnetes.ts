@@ -69,8 +69,42 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
     properties: {
       vpc: { type: 'string' },
       peer: { type: 'string' },
+      cluster: { type: 'string' },
       cidrs: { type: 'array', items: { type: 'string' }, keys: [] },
       peerCidrs: { type: 'array', items: { type: 'string' }, keys: [] },
+    },
+  },
+  RemoteCluster: {
+    type: 'object',
+    properties: {
+      server: { type: 'string' },
+      secret: { type: 'string' },
+      placement: {
+        type: 'object',
+        properties: {
+          nodeSelector: {
+            type: 'object',
+            properties: {
+              matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+              matchExpressions: {
+                type: 'array',
+                items: {
+                  type: 'object',
+                  properties: {
+                    key: { type: 'string' },
+                    operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                    values: { type: 'array', items: { type: 'string' } },
+                  },
+                },
+              },
+            },
+          },
+          replicas: { type: 'integer' },
+          preferredNodes: { type: 'array', items: { type: 'string' } },
+        },
+      },
+      mtu: { type: 'integer' },
+      clearTraffic: { type: 'string', enum: ['Allowed', 'Denied'] },
     },
   },
   Subnet: {
@@ -800,7 +834,11 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
     properties: {
       tunnel: {
         type: 'object',
-        properties: { address: { type: 'string' }, encapsulation: { type: 'string', enum: ['Geneve', 'VXLAN'] } },
+        properties: {
+          address: { type: 'string' },
+          externalAddress: { type: 'string' },
+          encapsulation: { type: 'string', enum: ['Geneve', 'VXLAN'] },
+        },
       },
       gateway: { type: 'string', enum: ['Allowed', 'Denied'] },
       providerNetworks: {
@@ -861,6 +899,7 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
           clearTraffic: { type: 'string', enum: ['Allowed', 'Denied'] },
         },
       },
+      clusterName: { type: 'string' },
       mtu: { type: 'integer' },
       podCidrs: { type: 'array', items: { type: 'string' } },
       joinCidrs: { type: 'array', items: { type: 'string' } },

@@ -1,0 +1,5 @@
+/** RemoteCluster: another cluster. It has no rows of its own: those belong to its VpcPeerings. */
+import type { Kind } from '../kind.ts';
+
+/** The kind. */
+export const remoteCluster: Kind = { name: 'RemoteCluster' };
