@@ -20,6 +20,7 @@ describe('kubectl', function () {
     await create('IP', 'db-0', { subnet: 'web', target: { kind: 'Pod', name: 'db-0' } });
     await create('IP', 'spare', { subnet: 'db' });
     await create('VpcPeering', 'a-b', { vpc: 'team-a', peer: 'team-b' });
+    await create('RemoteCluster', 'west', { server: 'https://west.example:6443', secret: 'cluster-west' });
     await create('NodeNetwork', 'n1');
     await create('NetworkConfig', 'default', { mtu: 1500 });
     await create('ProviderNetwork', 'ext', { uplinks: [{ interface: 'eth1' }] });
@@ -90,7 +91,7 @@ describe('kubectl', function () {
     await Promise.all([
       ...['web', 'db'].map((name) => remove('Subnet', name)),
       ...['db-0', 'spare'].map((name) => remove('IP', name)),
-      remove('VpcPeering', 'a-b'),
+      ...[remove('VpcPeering', 'a-b'), remove('RemoteCluster', 'west')],
       ...[remove('Vpc', 'team-a'), remove('NodeNetwork', 'n1'), remove('NetworkConfig', 'default')],
       ...[remove('Gateway', 'edge'), remove('ProviderNetwork', 'ext')],
       remove('LoadBalancerIPPool', 'outside'),
