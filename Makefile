@@ -84,8 +84,8 @@ release: ## build the last commit into dist/release: package, chart, plugin for 
 image: build ## write the container image to dist/subnetes-image.tar, without Docker (about ten seconds)
 	@$(RUN) tools/write-image.ts
 
-bench: build ## measure against baselines of the same run, into docs/bench (about 25 minutes); ONLY=pods,change chooses items, PORTS=… and other sizes stand in test/bench/main.ts
-	@$(RUN) tools/setup.ts --no-real-nodes
+bench: build ## measure against baselines of the same run, into docs/bench (about 40 minutes); ONLY=pods,change chooses items, PORTS=… and other sizes stand in test/bench/main.ts
+	@$(RUN) tools/setup.ts
 	@$(RUN) test/run/sweep.ts crashed
 	@DATAPATH=userspace $(RUN) test/bench/main.ts
 

@@ -1,20 +1,16 @@
 // Item `encryption`: TCP between pods beside plain WireGuard in the same guest, and what one node's new key costs the agents of all others.
 import { createHash } from 'node:crypto';
-import { fileURLToPath } from 'node:url';
 import { apiVersion, defaultName, kinds, type NetworkConfig } from '../../src/api/index.ts';
 import type { KubeObject } from '../../src/kube/index.ts';
 import { sources } from '../../src/model/sources.ts';
-import { run } from '../../tools/command.ts';
-import { guestKernel } from '../../tools/guest-kernel/build.ts';
 import { processorSeconds } from '../expect/cpu-time.ts';
 import { eventually } from '../packets/traffic.ts';
 import { BenchCluster, concurrency, eachOf, nodeCount } from './cluster.ts';
-import type { Finding } from './measurement.ts';
+import { inGuest } from './guest.ts';
+import { type Finding, paired } from './measurement.ts';
 import { rounded, size, sizeList, step } from './runner.ts';
-import { kubernetesVersions, ovsdbVersions } from './versions.ts';
+import { kubernetesVersions } from './versions.ts';
 import { Watchers } from './watchers.ts';
-
-const here = (name: string): string => fileURLToPath(new URL(name, import.meta.url));
 
 /** This item. */
 export const encryption = async (): Promise<readonly Finding[]> => [...(await throughput()), ...(await keyChanges())];
@@ -22,31 +18,26 @@ export const encryption = async (): Promise<readonly Finding[]> => [...(await th
 type Baseline = 'plain' | 'geneve';
 
 async function throughput(): Promise<readonly Finding[]> {
-  const node = [process.execPath, '--import', 'tsx'] as const;
-  const args = [...node.slice(1), here('../guest/run.ts'), ...node, here('encryption-worker.ts')];
-  const { stdout } = await run(node[0], args, { env: { PATIENCE: '3' }, timeout: 600_000 });
-  const rounds = JSON.parse(/^\[\{.*$/m.exec(stdout)?.[0] ?? '') as Record<'ours' | Baseline, number>[];
-  step(`Mbit/s of the rounds: ${JSON.stringify(rounds)}`);
-  const versions = { ...(await ovsdbVersions()), 'User-Mode Linux': (await guestKernel(console.log)).release };
-  const beside = (baseline: Baseline, what: string, note: string) => {
-    const ratioOf = (round: (typeof rounds)[number]): number => round.ours / round[baseline];
-    const middle = rounds.toSorted((a, b) => ratioOf(a) - ratioOf(b))[rounds.length >> 1]!;
-    return {
+  const { results: rounds, versions } = await inGuest<Record<'ours' | Baseline, number>>('encryption-worker.ts');
+  const beside = (baseline: Baseline, what: string, note: string) =>
+    ({
+      ...paired(
+        what,
+        rounds.map((round) => [round.ours, round[baseline]] as const),
+      ),
       item: 'encryption',
       versions,
       sizes: { ENCRYPTION_ROUNDS: rounds.length, ENCRYPTION_SECONDS: size('ENCRYPTION_SECONDS', 3) },
-      value: middle.ours,
       unit: 'Mbit/s',
-      ceiling: { what, value: middle[baseline] },
-      note: `Ratios of the rounds: ${rounds.map((round) => ratioOf(round).toFixed(2)).join(', ')}. ${note}`,
-    } as const;
-  };
+      note,
+    }) as const;
   const oneCore = 'Both nodes share the one core of a guest, whose cipher uses no vector instructions.';
   const segments = 'Linux splits large tunnel packets before they reach WireGuard, with or without Subnetes.';
   return [
     {
       ...beside('plain', 'plain WireGuard between the same nodes', oneCore),
       what: 'TCP between pods of two nodes',
+      headline: 'Encrypted TCP between pods of two nodes',
       goal: { of: 'ratio', atLeast: 0.85 },
     },
     {

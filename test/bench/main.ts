@@ -22,7 +22,9 @@
 //   cni           ADDS=40 of each sort, in ROUNDS=4 parts
 //   agent-cost    VPCS=5 private Vpcs with two pods each;  IDLE_SECONDS=60
 //   first-packet  IN_PLACE=100,1000,10000 pods, beyond 1,000 copies;  FIRST_PACKETS=50 of each sort
+//   pod-start     LONE_PODS=4 one by one, and BURST=50 at once, in START_ROUNDS=3
 //   data-path     DATA_POLICIES=100;  DATA_SECONDS=1 of TCP for each path, in DATA_ROUNDS=3
+//   kernel-path   the same, in a guest
 //   flows         FLOW_SECONDS=2 of new connections in FLOW_ROUNDS=5;  FLOOD=50000 connections a second
 //   encryption    ENCRYPTION_SECONDS=3 of TCP in ENCRYPTION_ROUNDS=5, in a guest;  KEY_CHANGES=10 beside AGENTS=200,2000 nodes
 
@@ -32,7 +34,7 @@ import { agents } from './agents.ts';
 import { change } from './change.ts';
 import { removeBenchCluster } from './cluster.ts';
 import { cni } from './cni.ts';
-import { dataPath } from './data-path.ts';
+import { dataPath, kernelPath } from './data-path.ts';
 import { economy } from './economy.ts';
 import { encryption } from './encryption.ts';
 import { firstPacket } from './first-packet.ts';
@@ -40,6 +42,7 @@ import { flows } from './flows.ts';
 import { latency } from './latency.ts';
 import { type Finding, type ItemName, itemNames, judged } from './measurement.ts';
 import { ovsdbClient } from './ovsdb-client.ts';
+import { podStart } from './pod-start.ts';
 import { eventLoop, podsToRows } from './pods.ts';
 import { profile } from './profile.ts';
 import { goalText, type ItemResult, writeReport } from './report.ts';
@@ -66,7 +69,9 @@ const items: Readonly<Record<ItemName, { readonly title: string; readonly measur
   cni: { title: 'CNI ADD', measure: cni },
   'agent-cost': { title: 'What an agent costs its node', measure: agentCost },
   'first-packet': { title: 'From a bound pod to its first packet', measure: firstPacket },
-  'data-path': { title: 'Packets between pods', measure: dataPath },
+  'pod-start': { title: 'From a new pod until it is Ready', measure: podStart },
+  'kernel-path': { title: "Packets on the kernel's datapath", measure: kernelPath },
+  'data-path': { title: 'Packets on the datapath in user space', measure: dataPath },
   flows: { title: 'Watching flows', measure: flows },
   encryption: { title: 'Encryption between nodes', measure: encryption },
 };

@@ -16,6 +16,8 @@ export const itemNames = [
   'cni',
   'agent-cost',
   'first-packet',
+  'pod-start',
+  'kernel-path',
   'data-path',
   'flows',
   'encryption',

@@ -11,6 +11,7 @@ import random
 import select
 import socket
 import statistics
+import struct
 import sys
 import time
 
@@ -19,6 +20,7 @@ STREAM_BYTES = 2_000_000
 WINDOW_BYTES = 65_536
 DATAGRAMS = 128
 DATAGRAM_BYTES = 64
+CONNECTIONS = 16
 DEADLINE = 10
 
 job = json.load(sys.stdin)
@@ -26,11 +28,15 @@ chunk = bytes(1 << 16)
 buffer = bytearray(1 << 18)
 
 
-def socket_in(netns, kind):
-    """A socket stays in the network namespace in which it was created."""
+def enter(netns):
     with open(f"/run/netns/{netns}") as file:
         if ctypes.CDLL(None, use_errno=True).setns(file.fileno(), 0) != 0:
             raise OSError(ctypes.get_errno(), f"cannot enter network namespace {netns}")
+
+
+def socket_in(netns, kind):
+    """A socket stays in the network namespace in which it was created."""
+    enter(netns)
     made = socket.socket(socket.AF_INET, kind)
     made.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
     made.settimeout(DEADLINE)
@@ -104,24 +110,50 @@ def datagrams(sender, receiver):
     return {"packets": received / (time.perf_counter() - began)}
 
 
+def connections(path):
+    """Opens connections one after the other. Only the handshakes are timed: creating a socket takes no way through the switch."""
+    with socket_in(path["to"]["netns"], socket.SOCK_STREAM) as server:
+        server.bind(("", job["port"]))
+        server.listen(CONNECTIONS)
+        enter(path["from"])
+        clients = [socket.socket() for _ in range(CONNECTIONS)]
+        for client in clients:
+            # A reset leaves no port in TIME_WAIT.
+            client.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
+            client.setsockopt(socket.SOL_SOCKET, socket.SO_SNDTIMEO, struct.pack("ll", DEADLINE, 0))
+        began = time.perf_counter()
+        for client in clients:
+            client.connect((path["to"]["address"], job["port"]))
+        seconds = time.perf_counter() - began
+        accepted = [server.accept()[0] for _ in clients]
+        for each in clients + accepted:
+            each.close()
+    return {"connections": CONNECTIONS / seconds}
+
+
 def trimmed_mean(values):
     """Without the lowest and the highest tenth. A median would jump between the machine's fast and slow periods."""
     tenth = len(values) // 10
     return statistics.fmean(sorted(values)[tenth : len(values) - tenth])
 
 
+def take_turns(turn, order, share):
+    end = time.perf_counter() + share * job["seconds"] * len(order)
+    while time.perf_counter() < end:
+        for arguments, kept in order:
+            for name, value in turn(*arguments).items():
+                kept.setdefault(name, []).append(value)
+        # A turn is faster after one that used the same parts of the switch.
+        random.shuffle(order)
+
+
 random.seed(1)
 samples = [{} for _ in job["paths"]]
 for turn, kind, share in [(round_trip, socket.SOCK_STREAM, 0.2), (datagrams, socket.SOCK_DGRAM, 0.3), (stream, socket.SOCK_STREAM, 1)]:
     order = [(connect(path, kind), kept) for path, kept in zip(job["paths"], samples)]
-    end = time.perf_counter() + share * job["seconds"] * len(order)
-    while time.perf_counter() < end:
-        for ends, kept in order:
-            for name, value in turn(*ends).items():
-                kept.setdefault(name, []).append(value)
-        # A turn is faster after one that used the same parts of the switch.
-        random.shuffle(order)
+    take_turns(turn, order, share)
     for ends, _ in order:
         for each in ends:
             each.close()
+take_turns(connections, [([path], kept) for path, kept in zip(job["paths"], samples)], 0.3)
 json.dump([{name: trimmed_mean(values) for name, values in kept.items()} for kept in samples], sys.stdout)
