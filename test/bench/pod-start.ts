@@ -6,6 +6,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { DebianPrograms, ownArchitecture } from '../../tools/debian-programs.ts';
 import { Cluster } from '../bed/cluster.ts';
 import type { KubeObject } from '../bed/kube-api.ts';
+import { cpuTimes, cpuUsed } from '../expect/cpu-time.ts';
 import { eventually } from '../packets/traffic.ts';
 import { type Finding, paired } from './measurement.ts';
 import { interleave, size, step } from './runner.ts';
@@ -46,12 +47,19 @@ export async function podStart(): Promise<readonly Finding[]> {
     };
     // The first pod of a node unpacks the image.
     for (const cluster of clusters) await startPods(cluster, 1);
-    return [
-      await figure('A new pod, until it is Ready', 1.15, (cluster) => meanOfLonePods(cluster, sizes.LONE_PODS)),
-      await figure(`${sizes.BURST} new pods on one node, until all are Ready`, 1.3, (cluster) =>
-        startPods(cluster, sizes.BURST),
-      ),
-    ];
+    const lone = await figure('A new pod, until it is Ready', 1.15, (cluster) =>
+      meanOfLonePods(cluster, sizes.LONE_PODS),
+    );
+    let note = '';
+    const burst = await figure(`${sizes.BURST} new pods on one node, until all are Ready`, 1.3, (cluster) => {
+      if (cluster === plain) return startPods(plain, sizes.BURST);
+      const before = cpuTimes(ours);
+      return startPods(ours, sizes.BURST, () => {
+        const used = [...cpuUsed(before, cpuTimes(ours))].sort((a, b) => b[1] - a[1]);
+        note = `Seconds of CPU time in the last round: ${used.map(([name, seconds]) => `${name.replace('n1 ', '')} ${seconds.toFixed(1)}`).join(', ')}.`;
+      });
+    });
+    return [lone, { ...burst, note }];
   } finally {
     await Promise.all(clusters.map((cluster) => cluster.down()));
   }
@@ -80,7 +88,7 @@ async function meanOfLonePods(cluster: Cluster, count: number): Promise<number> 
 }
 
 /** Seconds from the creation of so many pods until the last is Ready. Returns when they are gone again. */
-async function startPods(cluster: Cluster, count: number): Promise<number> {
+async function startPods(cluster: Cluster, count: number, whenReady = (): void => {}): Promise<number> {
   const { api } = cluster.bed.kube;
   const readyAt = new Map<string, number>();
   const present = new Set<string>();
@@ -102,6 +110,7 @@ async function startPods(cluster: Cluster, count: number): Promise<number> {
     const began = performance.now();
     await Promise.all(Array.from({ length: count }, () => api.call('POST', pods, pod)));
     await eventually(`${count} pods are Ready`, 300, async () => readyAt.size === count);
+    whenReady();
     await api.call('DELETE', pods);
     await eventually('the pods are gone', 300, async () => present.size === 0);
     return (Math.max(...readyAt.values()) - began) / 1000;

@@ -6,7 +6,7 @@ import type { Daemon } from '../bed/processes.ts';
 /** Ticks of `utime` and friends per second: USER_HZ, 100 on every architecture of Linux. */
 const ticks = 100;
 
-/** Seconds of processor time by program since each began; children that have ended are told apart: plugins and shims of containerd. */
+/** Seconds of processor time by program since each began; children that have ended are told apart: those of containerd and of agents. */
 export function cpuTimes(cluster: Cluster): ReadonlyMap<string, number> {
   const { bed } = cluster;
   const daemons: (readonly [string, Daemon])[] = [
@@ -24,7 +24,7 @@ export function cpuTimes(cluster: Cluster): ReadonlyMap<string, number> {
   return new Map(
     daemons.flatMap(([name, daemon]) => {
       const { own, ended } = timesOf(daemon.program);
-      return name.endsWith('containerd')
+      return /(containerd|agent)$/.test(name)
         ? [
             [name, own],
             [`${name}'s children`, ended],
