@@ -169,7 +169,7 @@ function toTemplate(manifests: readonly Manifest[]): string {
 }
 
 /** The term of a node affinity for the selector, as ovn-placement.ts writes it. */
-const selectorTerm = (indent: string): string => `{{- with .Values.ovn.databaseSelector }}
+const selectorTerm = (indent: string, last: string): string => `{{- with .Values.ovn.databaseSelector }}
 ${indent}- matchExpressions:
 {{- range splitList "," . }}
 ${indent}    - key: {{ splitList "=" . | first | quote }}
@@ -180,6 +180,7 @@ ${indent}      values: [{{ splitList "=" . | last | quote }}]
 ${indent}      operator: Exists
 {{- end }}
 {{- end }}
+${last}
 {{- end }}`;
 
 /** The bundled OVN; its objects differ with the datapath. */
@@ -187,12 +188,13 @@ function ovn(): string {
   const objects = (datapath: 'Kernel' | 'Userspace') =>
     toTemplate(bundledOvn(markedOvn(datapath), marked))
       .replace(
-        /^ *- matchFields:\n(?: +.*\n){3} +- ⟦?.*\{\{ \.Values\.node \}\}.*$/gm,
+        /^ *- matchFields:\n(?: +.*\n){3} +- ⟦?.*\{\{ \.Values\.node \}\}.*\n +matchExpressions:\n.*\n.*$/gm,
         (term) =>
           `{{- range .Values.ovn.databaseNodes }}\n${term.replace('.Values.node', '.name | quote')}\n{{- end }}`,
       )
-      .replace(/^( *)- matchExpressions:\n.*\.Values\.ovn\.databaseSelector.*\n.*$/m, (_, indent: string) =>
-        selectorTerm(indent),
+      .replace(
+        /^( *)- matchExpressions:\n.*\.Values\.ovn\.databaseSelector.*\n.*\n(.*\n.*)$/m,
+        (_, indent: string, last: string) => selectorTerm(indent, last),
       )
       .replace(
         '--nodes={{ .Values.node }}',

@@ -10,6 +10,7 @@ import {
   controllerSettings,
   inNodeNetwork,
   linuxNodes,
+  onOwnNodes,
   programContainer,
   pullSecrets,
 } from './programs.ts';
@@ -78,6 +79,7 @@ export function configJob(object: string, revision: string, settings: InstallSet
     ...inNodeNetwork,
     restartPolicy: 'Never',
     nodeSelector: linuxNodes,
+    affinity: onOwnNodes,
     tolerations: controllerSettings(settings).tolerations,
     securityContext: { runAsNonRoot: true, runAsUser: 65532, seccompProfile: { type: 'RuntimeDefault' } },
     containers: [container],

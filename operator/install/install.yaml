@@ -10332,6 +10332,16 @@ spec:
       nodeSelector:
         kubernetes.io/os: linux
       affinity:
+        nodeAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            nodeSelectorTerms:
+              - matchExpressions:
+                  - key: kubernetes.io/os
+                    operator: In
+                    values:
+                      - linux
+                  - key: subnetes.io/foreign
+                    operator: DoesNotExist
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             - labelSelector:
@@ -10437,6 +10447,17 @@ spec:
       priorityClassName: system-node-critical
       nodeSelector:
         kubernetes.io/os: linux
+      affinity:
+        nodeAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            nodeSelectorTerms:
+              - matchExpressions:
+                  - key: kubernetes.io/os
+                    operator: In
+                    values:
+                      - linux
+                  - key: subnetes.io/foreign
+                    operator: DoesNotExist
       tolerations:
         - operator: Exists
       containers:
@@ -10563,6 +10584,17 @@ spec:
       nodeSelector:
         kubernetes.io/os: linux
         subnetes.io/bgp-speaker: "true"
+      affinity:
+        nodeAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            nodeSelectorTerms:
+              - matchExpressions:
+                  - key: kubernetes.io/os
+                    operator: In
+                    values:
+                      - linux
+                  - key: subnetes.io/foreign
+                    operator: DoesNotExist
       tolerations:
         - operator: Exists
       securityContext:

@@ -1,19 +1,20 @@
 /** Where the pods of the bundled databases and of their helpers run. */
 import { databaseLabel } from '../ovn/databases/plan.ts';
 import { requirementsOf } from '../ovn/databases/selector.ts';
-import { programDefaults } from './programs.ts';
+import { notForeign, onNodes, programDefaults } from './programs.ts';
 import type { BundledOvnSettings } from './settings.ts';
 
 /** An `affinity` for the named nodes, and for those that meet a selector. */
 function namedOr({ databaseNodes = [] }: BundledOvnSettings, selector: string | undefined) {
   const named = databaseNodes.map(({ name }) => ({
     matchFields: [{ key: 'metadata.name', operator: 'In', values: [name] }],
+    matchExpressions: [notForeign],
   }));
   const matchExpressions = (selector === undefined ? [] : requirementsOf(selector)).map(({ key, value }) =>
     value === undefined ? { key, operator: 'Exists' } : { key, operator: 'In', values: [value] },
   );
-  const nodeSelectorTerms = [...named, ...(selector === undefined ? [] : [{ matchExpressions }])];
-  return { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms } } };
+  const selected = selector === undefined ? [] : [{ matchExpressions: [...matchExpressions, notForeign] }];
+  return onNodes([...named, ...selected]);
 }
 
 /** The nodes that hold the databases. The named ones need no label: an upgrade must not delete their pods before the keeper has set it. */

@@ -3,7 +3,7 @@
  * the pods' network does not exist before they run.
  */
 
-import { serviceAccounts, systemNamespace } from '../../src/api/group.ts';
+import { foreignLabel, osLabel, serviceAccounts, systemNamespace } from '../../src/api/group.ts';
 import { hostPort } from '../../src/net/text.ts';
 import { metricsPort } from '../monitoring/prometheus-operator.ts';
 import { installationLabels, type Manifest } from './manifest.ts';
@@ -34,7 +34,20 @@ export function pathsOf({ cni }: InstallSettings): Readonly<Record<keyof typeof 
 }
 
 /** The `nodeSelector` of all pods: the images are for Linux. */
-export const linuxNodes = { 'kubernetes.io/os': 'linux' } as const;
+export const linuxNodes = { [osLabel]: 'linux' } as const;
+
+/** In every term of a node affinity: another network plugin serves the nodes with this label. */
+export const notForeign = { key: foreignLabel, operator: 'DoesNotExist' } as const;
+
+/** An `affinity` for the nodes that meet one of the terms. */
+export const onNodes = <Term extends object>(nodeSelectorTerms: readonly Term[]) => ({
+  nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms } },
+});
+
+/** The `affinity` of pods that need no special node. It names Linux too, because the settings can replace the controller's `nodeSelector`. */
+export const onOwnNodes = onNodes([
+  { matchExpressions: [{ key: osLabel, operator: 'In', values: ['linux'] }, notForeign] },
+]);
 
 /** What the settings leave open; the values of the Helm chart start from it. */
 export const programDefaults = {
@@ -156,6 +169,7 @@ function controller(settings: InstallSettings): readonly Manifest[] {
             tolerations: chosen.tolerations,
             nodeSelector: chosen.nodeSelector,
             affinity: {
+              ...onOwnNodes,
               podAntiAffinity: {
                 requiredDuringSchedulingIgnoredDuringExecution: [
                   { labelSelector: selectorOf('controller'), topologyKey: 'kubernetes.io/hostname' },
@@ -261,8 +275,12 @@ export const containerBasics = ({ imagePullPolicy }: InstallSettings) => ({
   terminationMessagePolicy: 'FallbackToLogsOnError',
 });
 
-/** Fields of a pod that may run on every node with Linux, whatever its taints. */
-export const onEveryNode = { nodeSelector: linuxNodes, tolerations: [{ operator: 'Exists' }] } as const;
+/** Fields of a pod that may run on every node that is not foreign, whatever its taints. */
+export const onEveryNode = {
+  nodeSelector: linuxNodes,
+  affinity: onOwnNodes,
+  tolerations: [{ operator: 'Exists' }],
+} as const;
 
 /** Fields of a pod in the node's own network. */
 export const inNodeNetwork = {

@@ -180,6 +180,17 @@ spec:
       priorityClassName: system-node-critical
       nodeSelector:
         kubernetes.io/os: linux
+      affinity:
+        nodeAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            nodeSelectorTerms:
+              - matchExpressions:
+                  - key: kubernetes.io/os
+                    operator: In
+                    values:
+                      - linux
+                  - key: subnetes.io/foreign
+                    operator: DoesNotExist
       tolerations:
         - operator: Exists
       containers:
@@ -293,6 +304,17 @@ spec:
       restartPolicy: OnFailure
       nodeSelector:
         kubernetes.io/os: linux
+      affinity:
+        nodeAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            nodeSelectorTerms:
+              - matchExpressions:
+                  - key: kubernetes.io/os
+                    operator: In
+                    values:
+                      - linux
+                  - key: subnetes.io/foreign
+                    operator: DoesNotExist
       tolerations:
         - operator: Exists
       securityContext:

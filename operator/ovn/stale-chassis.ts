@@ -1,9 +1,10 @@
 /**
- * Deletes each chassis that has no Node. The controller can't, because it reaches the bundled southbound database through the relay, where only a
+ * Deletes each chassis that has no Node, or a foreign one. The controller can't, because it reaches the bundled southbound database through the relay, where only a
  * chassis may delete itself. A stale chassis would keep its address from the next node that gets it.
  */
 import { KeyedQueue, type KubeClient, KubeError, type Reflector } from '../../src/kube/index.ts';
 import type { Log } from '../../src/log.ts';
+import { hasForeignLabels } from '../../src/model/foreign-nodes.ts';
 import { hostPort } from '../../src/net/text.ts';
 import { OvsdbClient, type TlsMaterial } from '../../src/ovsdb/index.ts';
 import { type SouthboundTables, southboundDatabase } from '../../src/southbound/tables.ts';
@@ -88,11 +89,11 @@ export class StaleChassis {
   /** The watch may lag behind a new Node, so the server has the last word. */
   async #hasNode(name: string): Promise<boolean> {
     const { client, nodes: known } = this.#options;
-    if (known.get(name)) return true;
+    const node = known.get(name);
+    if (node && !hasForeignLabels(node.metadata.labels)) return true;
     if (!/^[a-z0-9][a-z0-9.-]*$/.test(name)) return false;
     try {
-      await client.get(nodes, { name });
-      return true;
+      return !hasForeignLabels((await client.get(nodes, { name })).metadata.labels);
     } catch (error) {
       if (error instanceof KubeError && error.status === 404) return false;
       throw error;

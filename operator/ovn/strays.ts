@@ -8,14 +8,18 @@ import type { Log } from '../../src/log.ts';
 import { ovnPrograms } from '../install/ovn-workloads.ts';
 import { type Node, type Placement, pods, podsOf, readinessOf } from './workloads.ts';
 
-/** Whether a pod is on a node that its affinity forbids, and another node that is up could take it. Our affinities use only `In` and `Exists`. */
+/** Whether a pod is on a node that its affinity forbids, and another node that is up could take it. Our affinities use only `In`, `Exists` and `DoesNotExist`. */
 export function isStray({ nodeName, affinity }: Placement, nodes: readonly Node[]): boolean {
   const terms = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
   const allows = ({ metadata: { name, labels = {} } }: Node): boolean =>
     terms.some(
       ({ matchFields = [], matchExpressions = [] }) =>
         matchFields.every(({ values }) => values.includes(name)) &&
-        matchExpressions.every(({ key, values }) => key in labels && (values?.includes(labels[key] ?? '') ?? true)),
+        matchExpressions.every(({ key, operator, values }) =>
+          operator === 'DoesNotExist'
+            ? !(key in labels)
+            : key in labels && (values?.includes(labels[key] ?? '') ?? true),
+        ),
     );
   const own = nodes.find(({ metadata }) => metadata.name === nodeName);
   const isUp = (node: Node): boolean => readinessOf(node)?.status !== 'Unknown';

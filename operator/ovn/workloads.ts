@@ -24,7 +24,11 @@ export interface Placement {
       readonly requiredDuringSchedulingIgnoredDuringExecution?: {
         readonly nodeSelectorTerms: readonly {
           readonly matchFields?: readonly { readonly values: readonly string[] }[];
-          readonly matchExpressions?: readonly { readonly key: string; readonly values?: readonly string[] }[];
+          readonly matchExpressions?: readonly {
+            readonly key: string;
+            readonly operator?: string;
+            readonly values?: readonly string[];
+          }[];
         }[];
       };
     };

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { defaultOvnImage } from '../../operator/install/ovn-workloads.ts';
 import { defaultImage } from '../../operator/install/settings.ts';
+import { speakerImage } from '../../operator/install/speaker.ts';
 import { CommandError, run } from '../../tools/command.ts';
 import { debianMirror } from '../../tools/debian-suite.ts';
 
@@ -99,8 +100,9 @@ describe('on another machine', () => {
       assert.deepEqual(lines, [
         `docker build -f operator/install/Dockerfile --target subnetes -t ${defaultImage} .`,
         `docker build -f operator/install/Dockerfile --target subnetes-ovn -t ${defaultOvnImage} .`,
+        `docker build -f operator/install/Dockerfile --target subnetes-bgp -t ${speakerImage({})} .`,
         'kind create cluster --name subnetes --config tools/kind/cluster.yaml',
-        `kind load docker-image --name subnetes ${defaultImage} ${defaultOvnImage}`,
+        `kind load docker-image --name subnetes ${defaultImage} ${defaultOvnImage} ${speakerImage({})}`,
         'subnetes.js install --context kind-subnetes',
       ]);
       const dockerfile = await readFile(join(repository, 'operator/install/Dockerfile'), 'utf8');

@@ -1,5 +1,5 @@
 #!/bin/sh
-# "make kind": builds both images with Docker, creates the kind cluster "subnetes" unless it exists, and installs Subnetes there.
+# "make kind": builds the images with Docker, creates the kind cluster "subnetes" unless it exists, and installs Subnetes there.
 set -eu
 cd "$(dirname "$0")/../.."
 for program in docker kind node npm; do
@@ -11,11 +11,11 @@ step() {
 }
 version=$(node -p 'require("./package.json").version')
 
-for image in subnetes subnetes-ovn; do
+for image in subnetes subnetes-ovn subnetes-bgp; do
   step docker build -f operator/install/Dockerfile --target $image -t "$image:$version" .
 done
 kind get clusters | grep -qx subnetes || step kind create cluster --name subnetes --config tools/kind/cluster.yaml
-step kind load docker-image --name subnetes "subnetes:$version" "subnetes-ovn:$version"
+step kind load docker-image --name subnetes "subnetes:$version" "subnetes-ovn:$version" "subnetes-bgp:$version"
 [ -d node_modules ] || step npm ci
 step node --import tsx tools/package.ts
 step dist/cli/subnetes.js install --context kind-subnetes

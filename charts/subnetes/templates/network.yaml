@@ -105,6 +105,17 @@ spec:
       restartPolicy: Never
       nodeSelector:
         kubernetes.io/os: linux
+      affinity:
+        nodeAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            nodeSelectorTerms:
+              - matchExpressions:
+                  - key: kubernetes.io/os
+                    operator: In
+                    values:
+                      - linux
+                  - key: subnetes.io/foreign
+                    operator: DoesNotExist
       tolerations:
 {{- toYaml .Values.controller.tolerations | nindent 8 }}
       securityContext:

@@ -242,6 +242,9 @@ spec:
                     operator: In
                     values:
                       - {{ .name | quote }}
+                matchExpressions:
+                  - key: subnetes.io/foreign
+                    operator: DoesNotExist
 {{- end }}
 {{- with .Values.ovn.databaseSelector }}
               - matchExpressions:
@@ -254,6 +257,8 @@ spec:
                     operator: Exists
 {{- end }}
 {{- end }}
+                  - key: subnetes.io/foreign
+                    operator: DoesNotExist
 {{- end }}
       tolerations:
         - key: node.kubernetes.io/not-ready
@@ -535,10 +540,15 @@ spec:
                     operator: In
                     values:
                       - {{ .name | quote }}
+                matchExpressions:
+                  - key: subnetes.io/foreign
+                    operator: DoesNotExist
 {{- end }}
               - matchExpressions:
                   - key: subnetes.io.node-restriction.kubernetes.io/databases
                     operator: Exists
+                  - key: subnetes.io/foreign
+                    operator: DoesNotExist
       tolerations:
         - key: node.kubernetes.io/not-ready
           operator: Exists
@@ -648,10 +658,6 @@ spec:
       priorityClassName: system-node-critical
       nodeSelector:
         kubernetes.io/os: linux
-      tolerations:
-        - operator: Exists
-      automountServiceAccountToken: true
-      serviceAccountName: ovn-central
       affinity:
         nodeAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
@@ -662,16 +668,25 @@ spec:
                     operator: In
                     values:
                       - {{ .name | quote }}
+                matchExpressions:
+                  - key: subnetes.io/foreign
+                    operator: DoesNotExist
 {{- end }}
               - matchExpressions:
                   - key: subnetes.io.node-restriction.kubernetes.io/databases
                     operator: Exists
+                  - key: subnetes.io/foreign
+                    operator: DoesNotExist
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             - labelSelector:
                 matchLabels:
                   app.kubernetes.io/component: ovn-central
               topologyKey: kubernetes.io/hostname
+      tolerations:
+        - operator: Exists
+      automountServiceAccountToken: true
+      serviceAccountName: ovn-central
       securityContext:
         seLinuxOptions:
           type: spc_t
@@ -948,6 +963,17 @@ spec:
       priorityClassName: system-node-critical
       nodeSelector:
         kubernetes.io/os: linux
+      affinity:
+        nodeAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            nodeSelectorTerms:
+              - matchExpressions:
+                  - key: kubernetes.io/os
+                    operator: In
+                    values:
+                      - linux
+                  - key: subnetes.io/foreign
+                    operator: DoesNotExist
       tolerations:
         - operator: Exists
       automountServiceAccountToken: false
@@ -1070,6 +1096,17 @@ spec:
       priorityClassName: system-node-critical
       nodeSelector:
         kubernetes.io/os: linux
+      affinity:
+        nodeAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            nodeSelectorTerms:
+              - matchExpressions:
+                  - key: kubernetes.io/os
+                    operator: In
+                    values:
+                      - linux
+                  - key: subnetes.io/foreign
+                    operator: DoesNotExist
       tolerations:
         - operator: Exists
       automountServiceAccountToken: true
@@ -1390,6 +1427,9 @@ spec:
                     operator: In
                     values:
                       - {{ .name | quote }}
+                matchExpressions:
+                  - key: subnetes.io/foreign
+                    operator: DoesNotExist
 {{- end }}
 {{- with .Values.ovn.databaseSelector }}
               - matchExpressions:
@@ -1402,6 +1442,8 @@ spec:
                     operator: Exists
 {{- end }}
 {{- end }}
+                  - key: subnetes.io/foreign
+                    operator: DoesNotExist
 {{- end }}
       tolerations:
         - key: node.kubernetes.io/not-ready
@@ -1683,10 +1725,15 @@ spec:
                     operator: In
                     values:
                       - {{ .name | quote }}
+                matchExpressions:
+                  - key: subnetes.io/foreign
+                    operator: DoesNotExist
 {{- end }}
               - matchExpressions:
                   - key: subnetes.io.node-restriction.kubernetes.io/databases
                     operator: Exists
+                  - key: subnetes.io/foreign
+                    operator: DoesNotExist
       tolerations:
         - key: node.kubernetes.io/not-ready
           operator: Exists
@@ -1796,10 +1843,6 @@ spec:
       priorityClassName: system-node-critical
       nodeSelector:
         kubernetes.io/os: linux
-      tolerations:
-        - operator: Exists
-      automountServiceAccountToken: true
-      serviceAccountName: ovn-central
       affinity:
         nodeAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
@@ -1810,16 +1853,25 @@ spec:
                     operator: In
                     values:
                       - {{ .name | quote }}
+                matchExpressions:
+                  - key: subnetes.io/foreign
+                    operator: DoesNotExist
 {{- end }}
               - matchExpressions:
                   - key: subnetes.io.node-restriction.kubernetes.io/databases
                     operator: Exists
+                  - key: subnetes.io/foreign
+                    operator: DoesNotExist
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             - labelSelector:
                 matchLabels:
                   app.kubernetes.io/component: ovn-central
               topologyKey: kubernetes.io/hostname
+      tolerations:
+        - operator: Exists
+      automountServiceAccountToken: true
+      serviceAccountName: ovn-central
       securityContext:
         seLinuxOptions:
           type: spc_t
@@ -2096,6 +2148,17 @@ spec:
       priorityClassName: system-node-critical
       nodeSelector:
         kubernetes.io/os: linux
+      affinity:
+        nodeAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            nodeSelectorTerms:
+              - matchExpressions:
+                  - key: kubernetes.io/os
+                    operator: In
+                    values:
+                      - linux
+                  - key: subnetes.io/foreign
+                    operator: DoesNotExist
       tolerations:
         - operator: Exists
       automountServiceAccountToken: false
@@ -2228,6 +2291,17 @@ spec:
       priorityClassName: system-node-critical
       nodeSelector:
         kubernetes.io/os: linux
+      affinity:
+        nodeAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            nodeSelectorTerms:
+              - matchExpressions:
+                  - key: kubernetes.io/os
+                    operator: In
+                    values:
+                      - linux
+                  - key: subnetes.io/foreign
+                    operator: DoesNotExist
       tolerations:
         - operator: Exists
       automountServiceAccountToken: true

@@ -698,6 +698,16 @@ spec:
 {{- toYaml .Values.controller.nodeSelector | nindent 8 }}
 {{- end }}
       affinity:
+        nodeAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            nodeSelectorTerms:
+              - matchExpressions:
+                  - key: kubernetes.io/os
+                    operator: In
+                    values:
+                      - linux
+                  - key: subnetes.io/foreign
+                    operator: DoesNotExist
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             - labelSelector:
@@ -836,6 +846,17 @@ spec:
       priorityClassName: system-node-critical
       nodeSelector:
         kubernetes.io/os: linux
+      affinity:
+        nodeAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            nodeSelectorTerms:
+              - matchExpressions:
+                  - key: kubernetes.io/os
+                    operator: In
+                    values:
+                      - linux
+                  - key: subnetes.io/foreign
+                    operator: DoesNotExist
       tolerations:
         - operator: Exists
       containers:
@@ -980,6 +1001,17 @@ spec:
       nodeSelector:
         kubernetes.io/os: linux
         subnetes.io/bgp-speaker: "true"
+      affinity:
+        nodeAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            nodeSelectorTerms:
+              - matchExpressions:
+                  - key: kubernetes.io/os
+                    operator: In
+                    values:
+                      - linux
+                  - key: subnetes.io/foreign
+                    operator: DoesNotExist
       tolerations:
         - operator: Exists
       securityContext:

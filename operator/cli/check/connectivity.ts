@@ -7,7 +7,7 @@ import type { Manifest } from '../../install/manifest.ts';
 import { Api } from '../cluster/api.ts';
 import { type NodeObject, nodes, secrets } from '../cluster/cluster-facts.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
-import { isLinux, isReady } from '../cluster/node-states.ts';
+import { isOwn, isReady } from '../cluster/node-states.ts';
 import type { PodState } from '../cluster/pod-trouble.ts';
 import {
   type ProgramImage,
@@ -131,7 +131,7 @@ async function copyPullSecrets(api: Api, { imagePullSecrets }: ProgramImage, nam
 
 async function nodesFor(api: Api, count: number): Promise<readonly string[]> {
   const all = await api.listAll<NodeObject>(nodes);
-  const usable = all.filter((node) => node.spec?.unschedulable !== true && isLinux(node) && isReady(node));
+  const usable = all.filter((node) => node.spec?.unschedulable !== true && isOwn(node) && isReady(node));
   if (usable.length === 0) throw new UsageError('no node is Ready: subnetes status');
   return usable.slice(0, Math.max(1, count)).map(({ metadata }) => metadata.name);
 }

@@ -1,11 +1,24 @@
 /** What the installer concludes from Nodes: which ones it waits for, and how many controllers they can run. Pure. */
+import { osLabel } from '../../../src/api/index.ts';
+import { hasForeignLabels } from '../../../src/model/foreign-nodes.ts';
 import { controllerSettings } from '../../install/programs.ts';
-import type { InstallSettings } from '../../install/settings.ts';
+import type { BundledOvnSettings, InstallSettings } from '../../install/settings.ts';
+import { matches } from '../../ovn/databases/selector.ts';
 import { conditionOf, type NodeObject } from './cluster-facts.ts';
 
 /** Whether the pods of Subnetes are meant for the node. */
-export const isLinux = ({ metadata }: NodeObject): boolean =>
-  (metadata.labels?.['kubernetes.io/os'] ?? 'linux') === 'linux';
+export const isOwn = ({ metadata }: NodeObject): boolean => !hasForeignLabels(metadata.labels);
+
+export const isLinux = ({ metadata }: NodeObject): boolean => (metadata.labels?.[osLabel] ?? 'linux') === 'linux';
+
+/** Whether the settings allow the bundled databases on the node, once it is not foreign. */
+export const mayHoldDatabases = (
+  node: NodeObject,
+  { databaseNodes = [], databaseSelector = '' }: BundledOvnSettings,
+): boolean =>
+  isLinux(node) &&
+  (databaseNodes.some(({ name }) => name === node.metadata.name) ||
+    matches(databaseSelector, { [osLabel]: 'linux', ...node.metadata.labels }));
 
 /** Whether the node takes pods. */
 export const isReady = (node: NodeObject): boolean => conditionOf(node, 'Ready')?.status === 'True';
@@ -32,6 +45,7 @@ export function controllerReplicas(nodes: readonly NodeObject[], settings: Insta
   if (nodes.length === 0) return replicas;
   const fitting = nodes.filter(
     (node) =>
+      isOwn(node) &&
       !isDown(node) &&
       Object.entries(nodeSelector).every(([key, value]) => node.metadata.labels?.[key] === value) &&
       (node.spec?.taints ?? []).every(

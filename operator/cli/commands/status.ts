@@ -15,14 +15,17 @@ import {
 import { type KubeList, type KubeObject, type Lease, leases, type ResourceType } from '../../../src/kube/index.ts';
 import type { DatabaseLag } from '../../controller/database-lag.ts';
 import { removalName } from '../../install/removal.ts';
+import { type InstallSettings, isBundled } from '../../install/settings.ts';
 import { type Both, databases } from '../../ovn/databases/plan.ts';
 import type { Summary } from '../../ovn/databases/record.ts';
 import { Api, unlessForbidden, unlessMissing } from '../cluster/api.ts';
 import { activitiesOf, databaseRecord } from '../cluster/bundled-databases.ts';
 import { daemonSets, type NodeObject, nodes } from '../cluster/cluster-facts.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
+import { isOwn, mayHoldDatabases } from '../cluster/node-states.ts';
 import { UsageError } from '../errors.ts';
 import { isIdleSpeaker, type Rollout, rolloutOf } from '../install/apply.ts';
+import { settingsInForce } from '../install/installed-settings.ts';
 import { doing, type Format, type Level, marked, result } from '../report.ts';
 import { type BGPStatus, bgpLines, bgpOf } from './bgp-status.ts';
 import { type EncryptionStatus, encryptionLines, encryptionOf } from './encryption-status.ts';
@@ -59,6 +62,8 @@ export interface Status {
     readonly lag: DatabaseLag;
     /** Of the bundled databases: members, leaders, and what is being done. */
     readonly clusters?: Both<Summary> | undefined;
+    /** Says so if no node may hold the bundled databases. */
+    readonly placement?: string | undefined;
   };
   /** Absent while it is off. */
   readonly encryption?: EncryptionStatus;
@@ -110,14 +115,16 @@ export async function status(flags: StatusFlags, signal: AbortSignal): Promise<n
 /** Reads the state. @throws UsageError when Subnetes is not installed */
 export async function readStatus(api: Api): Promise<Status> {
   const inSystem = { namespace: systemNamespace, labelSelector: 'app.kubernetes.io/part-of=subnetes' };
-  const [controllers, agents, lease, config, nodeList, record] = await Promise.all([
+  const [controllers, agents, lease, config, allNodes, record, settings] = await Promise.all([
     api.listAll<never>(deployments, inSystem),
     api.listAll<never>(daemonSets, inSystem),
     api.find(leases, 'controller', systemNamespace),
     api.find(kinds.NetworkConfig, defaultName),
     api.listAll<NodeObject>(nodes),
     unlessForbidden(databaseRecord(api)),
+    unlessForbidden(settingsInForce(api)),
   ]);
+  const nodeList = allNodes.filter(isOwn);
   const workloads = [...controllers, ...agents]
     .map(rolloutOf)
     .filter((each) => each.name !== removalName && !isIdleSpeaker(each));
@@ -131,8 +138,9 @@ export async function readStatus(api: Api): Promise<Status> {
     ...databaseOf(config as Observed | undefined),
     lag: lagOf(lease as Observed | undefined),
     clusters,
+    placement: placementTrouble(allNodes, settings ?? {}),
   };
-  const isSettled = database.ready && activitiesOf(clusters).length === 0;
+  const isSettled = database.ready && database.placement === undefined && activitiesOf(clusters).length === 0;
   const nodesNotReady = nodeList.flatMap(({ metadata, status: state }) => {
     const ready = state?.conditions?.find(({ type }) => type === 'Ready');
     return ready?.status === 'True'
@@ -157,6 +165,20 @@ export async function readStatus(api: Api): Promise<Status> {
     objects: { total, notReady, expired },
     problems,
   };
+}
+
+/** The keeper can't say this: it runs only on such a node. */
+export function placementTrouble(all: readonly NodeObject[], { ovn }: InstallSettings): string | undefined {
+  if (!isBundled(ovn)) return undefined;
+  const eligible = all.filter((node) => mayHoldDatabases(node, ovn));
+  if (eligible.some(isOwn)) return undefined;
+  if (eligible[0] !== undefined)
+    return `all nodes that may hold the databases are foreign: if they run Flannel, run "subnetes move ${eligible[0].metadata.name}"`;
+  const wishes = [
+    ...(ovn.databaseNodes ?? []).map(({ name }) => `the name ${name}`),
+    ...(ovn.databaseSelector ? [`the labels ${ovn.databaseSelector}`] : []),
+  ];
+  return `no node may hold the databases, because none has ${wishes.join(' or ')}: label a node, or change --database-selector (Helm: ovn.databaseSelector)`;
 }
 
 function databaseOf(config: Observed | undefined): Omit<Status['database'], 'lag'> {
@@ -226,6 +248,7 @@ export function screen(status: Status): string {
       database.ready,
       `databases: ${database.ready ? `connected${schema}${times(database.lag)}` : database.message}`,
     ),
+    ...(database.placement === undefined ? [] : [line(false, database.placement)]),
     ...clusterLines(database.clusters),
     ...[...activitiesOf(database.clusters), ...stuck(database.lag)].map((text) => line(false, text, 'warning')),
     ...(status.encryption ? encryptionLines(status.encryption) : []),

@@ -13,7 +13,7 @@ import { speakerName } from '../../install/speaker.ts';
 import { Api } from '../cluster/api.ts';
 import { type ClusterFacts, configMaps, type NodeObject, readCluster, secrets } from '../cluster/cluster-facts.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
-import { controllerReplicas, isDown, isLinux, nodeNames } from '../cluster/node-states.ts';
+import { controllerReplicas, isDown, isOwn, nodeNames } from '../cluster/node-states.ts';
 import { UsageError } from '../errors.ts';
 import { kindSchemas } from '../kind-schemas.ts';
 import { type Format, progress, result } from '../report.ts';
@@ -130,7 +130,7 @@ async function apply(api: Api, settings: InstallSettings, plan: Plan, signal: Ab
     outcome.ready.map(({ metadata }) => metadata.name),
   );
   if (problem !== undefined) progress('warning', problem);
-  const down = nodes.filter((node) => isLinux(node) && isDown(node));
+  const down = nodes.filter((node) => isOwn(node) && isDown(node));
   if (down.length > 0) progress('warning', `not waited for, because down: ${nodeNames(down)}`);
   const data = {
     version: packageFile.version,

@@ -1,10 +1,9 @@
 /** Whether OVN and Open vSwitch come along as pods, and which nodes hold the databases. */
-import type { NetworkConfig } from '../../../src/api/index.ts';
+import { foreignLabel, type NetworkConfig } from '../../../src/api/index.ts';
 import type { BundledOvnSettings } from '../../install/ovn.ts';
 import { type InstallSettings, isBundled } from '../../install/settings.ts';
-import { matches } from '../../ovn/databases/selector.ts';
 import type { NodeObject } from '../cluster/cluster-facts.ts';
-import { isLinux } from '../cluster/node-states.ts';
+import { isLinux, isOwn, mayHoldDatabases } from '../cluster/node-states.ts';
 import { UsageError } from '../errors.ts';
 import { imageIn, refuseWrongSelector } from './values.ts';
 
@@ -16,6 +15,7 @@ export interface OvnFlags {
   readonly datapath?: 'kernel' | 'userspace';
   readonly registry?: string;
   readonly northbound?: readonly string[];
+  readonly fromFlannel?: boolean;
 }
 
 /**
@@ -65,7 +65,8 @@ export function chooseOvn(
     ...(flags.registry === undefined ? {} : { image: imageIn(flags.registry, 'subnetes-ovn') }),
     ...(flags.datapath === undefined ? {} : { datapath: flags.datapath === 'kernel' ? 'Kernel' : 'Userspace' }),
   };
-  if (nodes) refuseWithoutPlace(chosen, nodes);
+  if (nodes)
+    refuseWithoutPlace(chosen, nodes, flags.fromFlannel === true || installed?.hybridOverlay?.agent === 'Flannel');
   return chosen;
 }
 
@@ -83,25 +84,18 @@ function named(name: string, nodes: readonly NodeObject[]) {
     throw new UsageError(
       `node ${name} does not exist; there are ${nodes.map(({ metadata }) => metadata.name).join(', ')}`,
     );
+  if (!isLinux(node)) throw new UsageError(`node ${name} has no Linux, which the OVN databases need: name another`);
   return { name, address: addressOf(node) ?? refuseWithoutAddress(node) };
 }
 
-/** Without such a node the keeper would wait for ever. */
-function refuseWithoutPlace(
-  { databaseNodes = [], databaseSelector = '' }: BundledOvnSettings,
-  nodes: readonly NodeObject[],
-): void {
+/** Without such a node the keeper would wait for ever. @param nodesMove whether foreign nodes are about to become ours */
+function refuseWithoutPlace(settings: BundledOvnSettings, nodes: readonly NodeObject[], nodesMove: boolean): void {
   if (nodes.length === 0)
     throw new UsageError('the cluster has no nodes, and the OVN databases need one: let one join, then install');
-  const eligible = nodes.filter(
-    (node) =>
-      isLinux(node) &&
-      (databaseNodes.some(({ name }) => name === node.metadata.name) ||
-        matches(databaseSelector, { 'kubernetes.io/os': 'linux', ...node.metadata.labels })),
-  );
+  const eligible = nodes.filter((node) => (nodesMove || isOwn(node)) && mayHoldDatabases(node, settings));
   if (eligible[0] === undefined)
     throw new UsageError(
-      `no node with Linux has the labels ${databaseSelector}, and the OVN databases need one: label one, or give another --database-selector`,
+      `no node with Linux has the labels ${settings.databaseSelector}, and the OVN databases need one: label one, or give another --database-selector. Nodes with the label ${foreignLabel} do not count`,
     );
   if (!eligible.some(addressOf)) refuseWithoutAddress(eligible[0]);
 }

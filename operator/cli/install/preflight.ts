@@ -4,7 +4,7 @@ import { type Cidr, overlaps, parseCidr } from '../../../src/net/cidr.ts';
 import { controllerSettings, nodePaths } from '../../install/programs.ts';
 import type { InstallSettings } from '../../install/settings.ts';
 import type { ClusterFacts, NodeObject } from '../cluster/cluster-facts.ts';
-import { controllerReplicas, isDown, isLinux, isReady, nodeNames } from '../cluster/node-states.ts';
+import { controllerReplicas, isDown, isOwn, isReady, nodeNames } from '../cluster/node-states.ts';
 import type { Level } from '../report.ts';
 import { dnsServiceOf } from './detected-settings.ts';
 import { distributionOf } from './distributions.ts';
@@ -86,7 +86,7 @@ function encryptionFindings(facts: ClusterFacts, { networkConfig, ovn }: Install
     return [error('encryption', 'the userspace datapath cannot encrypt: use --datapath kernel, or --no-encryption')];
   const old = facts.nodes.filter((node) => {
     const [, major, minor] = /^(\d+)\.(\d+)/.exec(node.status?.nodeInfo?.kernelVersion ?? '') ?? [];
-    return isLinux(node) && Number(major) * 1000 + Number(minor) < 5010;
+    return isOwn(node) && Number(major) * 1000 + Number(minor) < 5010;
   });
   return old.length === 0
     ? []
@@ -142,15 +142,15 @@ function nodeFindings(nodes: readonly NodeObject[]): readonly Finding[] {
   const findings = [
     ok('nodes', `${nodes.length} ${nodes.length === 1 ? 'node' : 'nodes'} with ${[...runtimes].sort().join(', ')}`),
   ];
-  const linux = nodes.filter(isLinux);
-  const others = nodes.filter((node) => !isLinux(node));
-  if (others.length > 0) findings.push(warning('nodes', `Subnetes needs Linux, and leaves out ${nodeNames(others)}`));
-  const down = linux.filter(isDown);
+  const own = nodes.filter(isOwn);
+  const others = nodes.filter((node) => !isOwn(node));
+  if (others.length > 0) findings.push(ok('nodes', `foreign, so nothing of Subnetes runs there: ${nodeNames(others)}`));
+  const down = own.filter(isDown);
   if (down.length > 0)
     findings.push(
       warning('nodes', `down: ${nodeNames(down)}; the pods of Subnetes start there when the kubelet is back`),
     );
-  const architectures = new Set(linux.flatMap(({ status }) => status?.nodeInfo?.architecture ?? []));
+  const architectures = new Set(own.flatMap(({ status }) => status?.nodeInfo?.architecture ?? []));
   if (architectures.size > 1)
     findings.push(
       warning(
@@ -174,7 +174,7 @@ function networkFindings(facts: ClusterFacts): readonly Finding[] {
         `${otherPlugins[name(set)]} (DaemonSet ${set}) already gives the pods their network, and a node uses one network plugin: ${withoutPlugin ?? 'remove it first, or use another cluster'}`,
       ),
     );
-  const ready = nodes.filter((node) => isLinux(node) && isReady(node));
+  const ready = nodes.filter((node) => isOwn(node) && isReady(node));
   // Without a network plugin no node is Ready.
   if (others.length === 0 && networkConfig === undefined && ready.length > 0)
     findings.push(

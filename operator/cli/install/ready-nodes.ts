@@ -3,7 +3,7 @@ import { pathsOf } from '../../install/programs.ts';
 import type { InstallSettings } from '../../install/settings.ts';
 import type { Api } from '../cluster/api.ts';
 import { conditionOf, type NodeObject, nodes } from '../cluster/cluster-facts.ts';
-import { isDown, isLinux, isReady } from '../cluster/node-states.ts';
+import { isDown, isOwn, isReady } from '../cluster/node-states.ts';
 import { type Patience, type Trouble, waitUntil } from '../cluster/waiting.ts';
 import { reportedProblem } from './own-conditions.ts';
 import { missedPluginFolder } from './preflight.ts';
@@ -18,7 +18,7 @@ export function readyNodes(
   settings: InstallSettings,
   patience: Patience,
 ): Promise<NodesOutcome> {
-  const names = new Set(before.filter((node) => isLinux(node) && !isDown(node)).map(({ metadata }) => metadata.name));
+  const names = new Set(before.filter((node) => isOwn(node) && !isDown(node)).map(({ metadata }) => metadata.name));
   let lateSince: number | undefined;
   return waitUntil<NodesOutcome>('a node', patience, async () => {
     const all = (await api.listAll<NodeObject>(nodes)).filter(({ metadata }) => names.has(metadata.name));

@@ -1,5 +1,6 @@
 /** What the keeper needs to know of Nodes. Pure. */
 import type { KubeObject } from '../../../src/kube/index.ts';
+import { hasForeignLabels } from '../../../src/model/foreign-nodes.ts';
 import { matches } from './selector.ts';
 
 /** A Node, as far as it is read. */
@@ -35,9 +36,11 @@ export interface Wishes {
 const hasTaint = ({ spec }: NodeObject, key: string): boolean =>
   spec?.taints?.some((each) => each.key === key) ?? false;
 
-/** The nodes by name, without those of which the admin says that they are shut down. */
+/** The nodes by name, without those of which the admin says that they are shut down. No member runs on a foreign node either. */
 export function viewsOf(nodes: Iterable<NodeObject>, wishes: Wishes): ReadonlyMap<string, NodeView> {
-  const inService = [...nodes].filter((node) => !hasTaint(node, 'node.kubernetes.io/out-of-service'));
+  const inService = [...nodes].filter(
+    (node) => !hasTaint(node, 'node.kubernetes.io/out-of-service') && !hasForeignLabels(node.metadata.labels),
+  );
   return new Map(inService.map((node) => [node.metadata.name, viewOf(node, wishes)]));
 }
 
@@ -50,7 +53,7 @@ function viewOf(node: NodeObject, { nodes, selector }: Wishes): NodeView {
     address: node.status?.addresses?.find(({ type }) => type === 'InternalIP')?.address,
     zone: labels['topology.kubernetes.io/zone'],
     isNamed,
-    isEligible: (isNamed || isSelected) && (labels['kubernetes.io/os'] ?? 'linux') === 'linux',
+    isEligible: isNamed || isSelected,
     // A node without a network plugin is not Ready either, but it starts pods in its own network.
     isDown: node.status?.conditions?.find(({ type }) => type === 'Ready')?.status === 'Unknown',
     isDraining:

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { screen } from '../../../operator/cli/commands/status.ts';
+import { placementTrouble, screen } from '../../../operator/cli/commands/status.ts';
 
 describe('the bundled databases in "subnetes status"', () => {
   it('have their members and leaders, and each activity once', () => {
@@ -22,5 +22,24 @@ describe('the bundled databases in "subnetes status"', () => {
       'northbound and southbound: removing the member on n3',
       'southbound: waiting for a leader',
     ]);
+  });
+
+  it('need a node that may hold them', () => {
+    const node = (labels: Readonly<Record<string, string>>) => ({ metadata: { name: 'n1', labels } });
+    const settings = { ovn: { databaseSelector: 'pool=db' } };
+    assert.equal(placementTrouble([node({ pool: 'db' })], settings), undefined);
+    assert.equal(placementTrouble([node({})], {}), undefined);
+    assert.equal(
+      placementTrouble([node({})], { ovn: { databaseNodes: [{ name: 'n1' }], databaseSelector: '' } }),
+      undefined,
+    );
+    assert.match(
+      placementTrouble([node({ pool: 'web' })], settings) ?? '',
+      /none has the labels pool=db: label a node/,
+    );
+    assert.match(
+      placementTrouble([node({ pool: 'db', 'subnetes.io/foreign': '' })], settings) ?? '',
+      /subnetes move n1/,
+    );
   });
 });

@@ -38,12 +38,14 @@ describe('the manifests of the bundled OVN', () => {
     const termsOf = (name: string): unknown =>
       JSON.parse(JSON.stringify(manifests.find(({ metadata, spec }) => metadata.name === name && spec))).spec.template
         .spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms;
-    const named = { matchFields: [{ key: 'metadata.name', operator: 'In', values: ['n1'] }] };
+    const own = { key: 'subnetes.io/foreign', operator: 'DoesNotExist' };
+    const named = { matchFields: [{ key: 'metadata.name', operator: 'In', values: ['n1'] }], matchExpressions: [own] };
     for (const name of ['ovn-central', 'ovn-certificates'])
-      assert.deepEqual(termsOf(name), [named, { matchExpressions: [{ key: databaseLabel, operator: 'Exists' }] }]);
+      assert.deepEqual(termsOf(name), [named, { matchExpressions: [{ key: databaseLabel, operator: 'Exists' }, own] }]);
     const matchExpressions = [
       { key: 'pool', operator: 'In', values: ['system'] },
       { key: 'ssd', operator: 'Exists' },
+      own,
     ];
     assert.deepEqual(termsOf('ovn-keeper'), [named, { matchExpressions }]);
   });

@@ -4,10 +4,12 @@ import { installation } from '../../../operator/install/objects.ts';
 import { bundledOvnRemoval } from '../../../operator/install/ovn.ts';
 import { removal } from '../../../operator/install/removal.ts';
 import type { InstallSettings } from '../../../operator/install/settings.ts';
+import type { Placement } from '../../../operator/ovn/workloads.ts';
 
 interface Pod {
   readonly imagePullSecrets?: unknown;
   readonly nodeSelector?: unknown;
+  readonly affinity?: Placement['affinity'];
   readonly tolerations: readonly { readonly key?: string; readonly effect?: string }[];
   readonly securityContext?: { readonly seLinuxOptions?: { readonly type: string } };
   readonly volumes?: readonly { readonly hostPath?: unknown }[];
@@ -44,6 +46,15 @@ describe('every pod template', () => {
         pod.tolerations.some(({ key = taint }) => key === taint),
         name,
       );
+    }
+  });
+
+  it('avoids foreign nodes, whichever term of its affinity a node meets', () => {
+    for (const { name, pod } of pods) {
+      const terms = pod.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
+      assert.ok(terms.length > 0, name);
+      for (const { matchExpressions } of terms)
+        assert.deepEqual(matchExpressions?.at(-1), { key: 'subnetes.io/foreign', operator: 'DoesNotExist' }, name);
     }
   });
 

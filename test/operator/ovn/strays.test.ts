@@ -20,6 +20,12 @@ describe('a pod that can get the keys of the databases', () => {
     assert.equal(isStray(issuer, [node('n1', holder), node('n2', holder)]), false);
   });
 
+  it('leaves a node that has become foreign', () => {
+    const foreign = { ...holder, 'subnetes.io/foreign': 'flannel' };
+    assert.equal(isStray(issuer, [node('n1', foreign), node('n2', holder)]), true);
+    assert.equal(isStray(issuer, [node('n1'), node('n2', foreign)]), false);
+  });
+
   it('stays while no other node can take it', () => {
     assert.equal(isStray(issuer, [node('n1'), node('n2')]), false);
     assert.equal(isStray(issuer, [node('n1'), node('n2', holder, 'Unknown')]), false);
