@@ -165,11 +165,20 @@ function newStatus(
   const sameFields = fields.length === 0 && present.status?.observedGeneration === generation;
   if (sameFields && sameConditions(conditions, previous)) return undefined;
   return {
-    ...Object.fromEntries(fields.map(([name, value]) => [name, value ?? null])),
+    ...Object.fromEntries(fields.map(([name, value]) => [name, replacing(present.status?.[name], value)])),
     observedGeneration: generation,
     conditions,
   };
 }
+
+/** The part of a merge patch (RFC 7396) that replaces a value: members that it does not name would stay. */
+function replacing(old: unknown, value: unknown): unknown {
+  if (!isRecord(old) || !isRecord(value)) return value ?? null;
+  return Object.fromEntries(Object.keys({ ...old, ...value }).map((key) => [key, replacing(old[key], value[key])]));
+}
+
+const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 function endedByPerson(reason: string): boolean {
   const entries: readonly ReasonEntry[] = reasonEntries;

@@ -4,6 +4,7 @@ import { formatCidr, parseCidr } from '../net/cidr.ts';
 import { isEvpnDevice } from '../net/evpn.ts';
 import {
   agentProtocol,
+  borderDevice,
   generationOfDevice,
   interfaceTables,
   isEncryptionTable,
@@ -74,6 +75,7 @@ export function diffLinks(wanted: readonly (Link | Route)[], seen: SeenNetwork):
           ((isLinkDevice(name) && peer !== undefined) ||
             isUplinkDevice(name) ||
             isEvpnDevice(name) ||
+            name === borderDevice ||
             generationOfDevice(name) !== undefined) &&
           !names.has(name),
       )

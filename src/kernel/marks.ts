@@ -50,6 +50,9 @@ export function generationOfDevice(name: string): number | undefined {
   return number === undefined ? undefined : Number(number);
 }
 
+/** The WireGuard device under the links to other clusters. */
+export const borderDevice = 'subnetes-link';
+
 /** The table that drops clear tunnel packets. operator/ovn/image/encryption-guard.sh writes it, too. */
 export const guardTable = 'subnetes-encryption';
 

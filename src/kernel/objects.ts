@@ -222,15 +222,17 @@ export interface WireGuard {
   readonly kind: 'WireGuard';
   readonly name: string;
   readonly port: number;
+  /** Present if that link has addresses. */
+  readonly isAddressed?: true;
   readonly in?: never;
 }
 
-/** All peers of such a device. Each listens at its address, on the same port, and may send from that address alone. */
+/** All peers of such a device. Each listens at its endpoint, or else its address, on the same port, and may send from its address alone. */
 export interface WireGuardPeers {
   readonly kind: 'WireGuardPeers';
   readonly device: string;
   readonly port: number;
-  readonly peers: readonly { readonly publicKey: string; readonly address: string }[];
+  readonly peers: readonly { readonly publicKey: string; readonly address: string; readonly endpoint?: string }[];
   readonly in?: never;
 }
 

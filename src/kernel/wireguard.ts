@@ -50,12 +50,12 @@ export function peerChanges({ peers, port }: WireGuardPeers, seen: SeenWireGuard
   const wanted = new Set(peers.map(({ publicKey }) => publicKey));
   return [
     ...[...seen.peers.keys()].filter((key) => !wanted.has(key)).map((key) => ['peer', key, 'remove']),
-    ...peers.flatMap(({ publicKey, address }) => {
+    ...peers.flatMap(({ publicKey, address, endpoint: host = address }) => {
       const [present, allowed] = [seen.peers.get(publicKey), networkOfHost(address)];
       // The kernel ignores a peer with the device's own key.
       if (publicKey === seen.publicKey) return [];
       if (present?.allowed === allowed && present.hasEndpoint && present.keepalive === KEEPALIVE) return [];
-      const endpoint = hostPort(address, port);
+      const endpoint = hostPort(host, port);
       return [['peer', publicKey, 'allowed-ips', allowed, 'endpoint', endpoint, 'persistent-keepalive', KEEPALIVE]];
     }),
   ];

@@ -28,6 +28,7 @@ export { KeyedQueue, type KeyedQueueOptions } from './keyed-queue.ts';
 export { credentialsOf, type KubeconfigEntry, serverOf, textField, tokenFile } from './kubeconfig-entries.ts';
 export { microTime } from './micro-time.ts';
 export type { ReflectorEvent } from './object-copy.ts';
+export { pause } from './pause.ts';
 export { Reflector, type ReflectorOptions } from './reflector.ts';
 export {
   apiVersionOf,

@@ -12,6 +12,8 @@ export const internalRanges = {
   nodeLink: { ipv4: '169.254.128.0/30', ipv6: 'fdc7:9b1e:5ad2:1::/126' },
   /** Between the routers of two Vpcs: a /30 and a /126 for each peering. */
   peerings: { ipv4: '169.254.144.0/20', ipv6: 'fdc7:9b1e:5ad2:3::/64' },
+  /** Between the border routers of two clusters, the same in every peering. Both clusters must agree on it, so it never changes. */
+  clusterLink: { ipv4: '169.254.160.0/30', ipv6: 'fdc7:9b1e:5ad2:6::/126' },
   /** Between the routers of a Vpc and its Gateways: a /30 and a /127 for each Gateway. */
   transit: { ipv4: '169.254.192.0/18', ipv6: 'fdc7:9b1e:5ad2::/64' },
 } as const;

@@ -4,6 +4,7 @@ import { type KernelObject, type WantedKernel, withoutIPv6 } from '../kernel/obj
 import type { Derivation, World } from '../store/store.ts';
 import { attachmentsKernel, mirrorsKernel } from './attachments/kernel.ts';
 import { bgpKernel } from './bgp/kernel.ts';
+import { borderKernel } from './border/kernel.ts';
 import { egressKernel } from './egress/kernel.ts';
 import { podRoutesKernel } from './egress/pod-routes-kernel.ts';
 import { encryptedRoutesKernel, guardKernel, routesOwner, wireGuardKernel } from './encryption/kernel.ts';
@@ -71,6 +72,7 @@ export const kernelFeatures: readonly KernelFeature[] = [
   { name: 'encryption-guard', kernel: guardKernel, note: String, isLocal: true },
   { name: 'encryption', kernel: wireGuardKernel, note: encryptionNote },
   { name: routesOwner, kernel: encryptedRoutesKernel, note: String },
+  { name: 'border', kernel: borderKernel, note: encryptionNote },
   { name: 'encrypted-mtu', kernel: encryptedMtuKernel, note: String },
 ];
 

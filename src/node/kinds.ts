@@ -2,6 +2,7 @@
 import type { Translation } from '../reconcile/output.ts';
 import type { Key, World } from '../store/store.ts';
 import { translateAttachments } from './attachments/attachment.ts';
+import { translateBorder } from './border/bridges.ts';
 import type { AgentInputs } from './facts.ts';
 import { translateChassis } from './host/chassis.ts';
 import { translateFlowExport } from './mirrors/flow-export.ts';
@@ -26,5 +27,6 @@ export const nodeKinds: readonly NodeKind[] = [
   { kind: 'MirrorSession', translate: translateMirrorSession },
   { kind: 'FlowExport', translate: translateFlowExport },
   { kind: 'Vpc', translate: translateLink },
+  { kind: 'VpcPeering', translate: translateBorder },
   { kind: 'Subnet', translate: translateAddressCheck },
 ];

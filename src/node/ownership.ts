@@ -127,11 +127,11 @@ export const vswitch: Ownership = {
       parent: { table: 'Open_vSwitch', column: 'bridges' },
     },
     Port: {
-      ours: ['name', 'interfaces', 'trunks', 'tag', 'other_config', 'external_ids'],
+      ours: ['name', 'interfaces', 'trunks', 'tag', 'protected', 'other_config', 'external_ids'],
       parent: { table: 'Bridge', column: 'ports' },
     },
     Interface: {
-      ours: ['name', 'type', 'mac', 'mtu_request', 'ofport_request', 'options'],
+      ours: ['name', 'type', 'mac', 'mtu_request', 'ofport_request', 'options', 'bfd'],
       ourKeys: { external_ids: Object.values(interfaceKeys) },
       // A Port must have an interface. The agent removes the reference to the Port, and the server deletes both.
       garbageCollected: true,
@@ -165,7 +165,7 @@ export const vswitchTables = {
     indexes: ['name', 'external_ids:subnetes-owner'],
   },
   Port: {
-    columns: ['name', 'interfaces', 'trunks', 'tag', 'other_config', 'external_ids'],
+    columns: ['name', 'interfaces', 'trunks', 'tag', 'protected', 'other_config', 'external_ids'],
     indexes: ['external_ids:subnetes-owner'],
   },
   Mirror: {
@@ -185,8 +185,8 @@ export const vswitchTables = {
   NetFlow: { columns: ['targets', 'active_timeout', 'external_ids'], indexes: ['external_ids:subnetes-owner'] },
   Interface: {
     columns: [
-      ...['name', 'type', 'mac', 'mtu_request', 'ofport_request', 'options'],
-      ...['ofport', 'error', 'link_state', 'external_ids'],
+      ...['name', 'type', 'mac', 'mtu_request', 'ofport_request', 'options', 'bfd'],
+      ...['ofport', 'error', 'link_state', 'bfd_status', 'external_ids'],
     ],
     indexes: ['name', 'external_ids:subnetes-owner'],
   },

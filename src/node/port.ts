@@ -13,6 +13,8 @@ export interface VswitchPort {
   readonly incarnation?: number | undefined;
   /** `Port.other_config`. */
   readonly otherConfig?: ReadonlyMap<string, string>;
+  /** `Port.protected`. */
+  readonly isProtected?: true;
   /** `Port.trunks`. */
   readonly trunks?: ReadonlySet<number>;
   /** `Port.tag`: the VLAN of an access port. */
@@ -24,9 +26,10 @@ export function portRows(owner: Owner, bridge: Uuid | undefined, port: VswitchPo
   const { name, columns, otherConfig = new Map(), trunks, tag, incarnation } = port;
   const key = incarnation === undefined ? name : `${name}/${incarnation}`;
   const vlans = { ...(trunks ? { trunks } : {}), ...(tag === undefined ? {} : { tag }) };
+  const guarded = port.isProtected ? { protected: true } : {};
   const interfaces = new Set([interfaceId(owner, key)]);
   return [
-    row('Port', owner, name, { name, interfaces, other_config: otherConfig, ...vlans }, bridge),
+    row('Port', owner, name, { name, interfaces, other_config: otherConfig, ...vlans, ...guarded }, bridge),
     row('Interface', owner, key, { ...columns, name }),
   ];
 }

@@ -1,5 +1,6 @@
 // Input as people type it. Each field of each kind gets the ordinary slips for its type: the API server either accepts them with the same
 // meaning or says what to write instead. It never answers with a regular expression.
+// It is long because it has an example of every field.
 import assert from 'node:assert/strict';
 import { type KindName, kindNames } from '../../src/api/generated/kinds.ts';
 import { violations } from '../../src/api/validate.ts';

@@ -2,15 +2,17 @@
 // pod and the node's rules for ports come from the agent's own functions.
 
 import assert from 'node:assert/strict';
-import { gatewayExternalPortName, nodePortName } from '../../src/model/port-names.ts';
+import { borderPortName, gatewayExternalPortName, nodePortName } from '../../src/model/port-names.ts';
 import { parseAddress } from '../../src/net/address.ts';
 import { contains, parseCidr } from '../../src/net/cidr.ts';
+import { borderAddress } from '../../src/net/cluster-link.ts';
 import { routesIntoVpc } from '../../src/node/egress/pod-routes.ts';
 import { nodeServices } from '../../src/node/services/node-services.ts';
 import { gatewayTransitPortName, physicalPortName, switchPortName } from '../../src/northbound/names.ts';
 import { readOvnTrace } from '../../src/preview/trace/ovn-trace.ts';
 import { routedLinks } from '../../src/topology/egress/provider-networks.ts';
 import { campus, History } from '../topology/history.ts';
+import { border, mirror, west } from '../topology/remote-objects.ts';
 import {
   clusterPolicies,
   around as everywhere,
@@ -36,10 +38,12 @@ const around = {
   node: ['172.30.0.11', 'fd30::11'],
   join: ['100.64.0.2', 'fd00:100:64::2'],
   metadata: ['169.254.169.254', 'fd00:ec2::254'],
+  stranger: ['10.77.0.9', 'fd01:77::9'],
   peerService: ['10.96.4.1', 'fd00:10:96::4001'],
   router: physicalNetworks.campus.prefixes.map((prefix) => `${prefix}1`),
 } as const;
 const physicalRouter = '02:00:00:00:00:01';
+const linkPort = 'peering/across/link/tunnels';
 const nodeMac = '0a:00:00:00:00:01';
 
 /** No feature, each one, and every two. */
@@ -61,14 +65,17 @@ const slices = (history: History, namespace: string, service: string): readonly 
 function clusterWith(settings: string): History {
   const history = History.of(
     ...campus,
-    'NetworkConfig default {serviceCidrs: [10.96.0.0/16, "fd00:10:96::/112"]}',
+    'NetworkConfig default {clusterName: east, serviceCidrs: [10.96.0.0/16, "fd00:10:96::/112"]}',
     `Vpc default {nodeAttachment: {}, ${settings}}`,
     ...campus.filter((line) => line.startsWith('Subnet default')).map((line) => line.replace('{', `{${virtualIPs}, `)),
     ...networks,
     ...fabric,
     ...campus
       .filter((line) => line.startsWith('NodeNetwork'))
-      .map((line) => line.replace('[{', `[{name: routed, interface: ${routedLinks('routed').port}, state: Ready}, {`)),
+      .map((line) => line.replace('[{', `[{name: routed, interface: ${routedLinks('routed').port}, state: Ready}, {`))
+      .map((line) => line.replace('chassis: n1', `chassis: n1, ${border()}`)),
+    west(`peerings: [${mirror('green', 'default')}]`),
+    'VpcPeering across {vpc: default, cluster: west, peer: green, peerCidrs: [10.77.0.0/24, "fd01:77::/64"]}',
     clusterPolicies[0]!,
   ).apply(
     ...Object.values(others).flatMap(({ key, place }) => [
@@ -125,9 +132,13 @@ class Paths {
       from: physicalRouter,
       to: this.#macOfRouter(gatewayExternalPortName('default')),
     };
+    const tunnels = { port: linkPort, from: physicalRouter, to: this.#macOfRouter(borderPortName('across')) };
     const paths: { readonly [path in Path]?: () => Promise<string> } = {
       'to a pod of another node': () => to(this.#address('IP/peer/p')),
       'to a pod of a peered Vpc': () => to(this.#address('IP/friend/p')),
+      'to a pod of another cluster': () => to(at('stranger')),
+      'from a pod of another cluster': () => ask(tunnels, at('stranger'), pod),
+      'from another cluster with a foreign source': () => ask(tunnels, this.#address('IP/peer/p'), pod),
       'to a ClusterIP': () => to(at('peerService')),
       'to its node': () => to(at('node')),
       'to a node-local address': () => to(at('nodeLocal')),
@@ -245,6 +256,7 @@ class Paths {
     assert.ok(steps.length > 0, text);
     if (ending.kind !== 'output') return ending.kind === 'drop' ? 'dropped' : 'rejected';
     const seen = [...text.matchAll(/^ *ct_snat\w*\(ip[46]\.src=([^)]+)\)/gm)].at(-1)?.[1] ?? source;
+    if (ending.port === linkPort) return seen === source ? 'stranger' : `stranger as ${seen}`;
     if (ending.type === 'localnet')
       return `${[...Object.keys(physicalNetworks), 'fabric'].find((name) => ending.port.startsWith(`subnet/${name}/`))} as ${this.#holderOf(seen)}`;
     const names = {
@@ -281,7 +293,12 @@ for (const [title, settings] of Object.entries(vpcSettings))
       const routers = Object.entries({ default: around.router, routed: routed.node }).flatMap(([gateway, all]) =>
         all.map((address) => ({ port: gatewayExternalPortName(gateway), address, mac: physicalRouter })),
       );
-      await tracer.start([...history.now.objects.values()], routers);
+      const borders = (['ipv4', 'ipv6'] as const).map((family) => ({
+        port: borderPortName('across'),
+        address: borderAddress('west', 'east', family),
+        mac: physicalRouter,
+      }));
+      await tracer.start([...history.now.objects.values()], [...routers, ...borders]);
     });
 
     after(() => tracer.stop());

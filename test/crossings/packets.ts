@@ -110,6 +110,10 @@ class Asking {
       // No packet of a test goes to the metadata address, and the paths above include their answers.
       'to the metadata address': undefined,
       'query of multicast': undefined,
+      // test/e2e/clusters.test.ts has two clusters.
+      'to a pod of another cluster': undefined,
+      'from a pod of another cluster': undefined,
+      'from another cluster with a foreign source': undefined,
       'answer to a probe': undefined,
       'answer through a NodePort': undefined,
       'answer through a hostPort': undefined,

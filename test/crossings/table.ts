@@ -8,6 +8,8 @@ export type End =
   | 'peer'
   | 'neighbour'
   | 'friend'
+  /** A pod of another cluster. */
+  | 'stranger'
   | 'public pod'
   | 'store'
   | 'DNS'
@@ -40,6 +42,7 @@ const plain = {
   'to a pod of another node': 'peer as pod',
   'to a pod of its node': 'neighbour as pod',
   'to a pod of a peered Vpc': 'friend as pod',
+  'to a pod of another cluster': 'stranger as pod',
   'to a ClusterIP': 'peer as pod',
   'to its own ClusterIP': 'pod',
   'to a NodePort of another node': 'peer as other join',
@@ -58,6 +61,8 @@ const plain = {
   'from a pod of another node': 'pod as peer',
   'from a pod of its node': 'pod as neighbour',
   'from a pod of a peered Vpc': 'pod as friend',
+  'from a pod of another cluster': 'pod as stranger',
+  'from another cluster with a foreign source': 'dropped',
   'from a pod to its ClusterIP': 'pod as peer',
   'from a multicast sender': 'pod as peer',
   'from a probe': 'pod as join',
@@ -158,6 +163,8 @@ const separate: Outcomes = {
   'to the cluster DNS': 'DNS',
   'to a pod of a peered Vpc': 'friend as pod',
   'from a pod of a peered Vpc': 'pod as friend',
+  'to a pod of another cluster': 'stranger as pod',
+  'from a pod of another cluster': 'pod as stranger',
   'from a probe': 'pod',
 };
 
@@ -186,6 +193,9 @@ export const features: Readonly<Record<string, Feature>> = {
       ...leaves('office as pod'),
       ...hidesClients,
       'to another node': 'other node as node',
+      // docs/clusters.md: pods on physical networks take no part.
+      'to a pod of another cluster': 'office as pod',
+      'from a pod of another cluster': 'dropped',
       'from a multicast sender': 'dropped',
       'from a host of its physical network': 'pod as office',
     }),

@@ -4,6 +4,7 @@ import type { Reason } from '../../src/api/index.ts';
 import { addresses } from './addresses.ts';
 import { bgp } from './bgp.ts';
 import type { Elsewhere, Entry } from './case.ts';
+import { clusters } from './clusters.ts';
 import { fabric } from './fabric.ts';
 import { networks } from './networks.ts';
 import { pods } from './pods.ts';
@@ -55,6 +56,7 @@ const elsewhere: Partial<Record<Reason, Elsewhere>> = {
 export const cures: Partial<Record<Reason, Entry>> = {
   ...addresses,
   ...bgp,
+  ...clusters,
   ...fabric,
   ...networks,
   ...pods,

@@ -16,6 +16,7 @@ import {
   subnet,
   vpc,
 } from './objects.ts';
+import { someRemoteId, someRemoteObject, west } from './random-clusters.ts';
 
 /** One change. `recreate` deletes and makes anew under the same name, in one breath. */
 export type Change =
@@ -110,6 +111,7 @@ const nodeNetwork = (name: string, of: string): AnyObject =>
     metadata: { name },
     status: {
       chassis: `chassis-${name}`,
+      border: { peerings: [{ name: 'far1', reached: [] }] },
       providerNetworks: [{ name: 'phys', interface: 'eth1', bridge: 'br-phys', state: 'Ready' }],
       attachments: [
         {
@@ -451,7 +453,7 @@ const someConfig = fc
     { mirroring: { nodeInterfaces: 'Allowed', collectors: ['192.0.2.0/24'] } },
     { bfd: { minRxMilliseconds: 100, minTxMilliseconds: 100, multiplier: 3 } },
   )
-  .map((spec) => config({ serviceCidrs: ['10.96.0.0/16'], ...spec }));
+  .map((spec) => config({ clusterName: 'east', serviceCidrs: ['10.96.0.0/16'], ...spec }));
 
 const http = { name: 'http', protocol: 'TCP', port: 80 };
 const dns = { name: 'dns', protocol: 'UDP', port: 53 };
@@ -516,6 +518,7 @@ const someObject = fc.oneof(
   { weight: 4, arbitrary: someVpc },
   { weight: 6, arbitrary: someSubnet },
   { weight: 3, arbitrary: somePeering },
+  { weight: 4, arbitrary: someRemoteObject },
   { weight: 6, arbitrary: someIp },
   { weight: 4, arbitrary: somePod },
   { weight: 4, arbitrary: someNetworkPolicy },
@@ -560,6 +563,7 @@ const someId = fc.oneof(
   fc.constantFrom('ClusterNetworkPolicy/cnp1', 'ClusterNetworkPolicy/cnp2', 'ClusterNetworkPolicy/cnp3'),
   fc.constantFrom('MirrorSession/t/m1', 'MirrorSession/t/m2'),
   fc.constantFrom('Service/t/v1', 'Service/t/v2', 'EndpointSlice/t/x1', 'EndpointSlice/t/x2'),
+  someRemoteId,
   fc.constantFrom('BGPPeer/b1', 'BGPPeer/b2'),
   fc.constantFrom('IP/t/u1', 'IP/t/u2', 'NodeNetwork/n1'),
   fc.constantFrom('IP/t/f1', 'IP/t/f2', 'LoadBalancerIPPool/pool'),
@@ -573,8 +577,13 @@ const someChange: fc.Arbitrary<Change> = fc.oneof(
 
 /** A world that works, with which every sequence begins. */
 export const beginning: readonly AnyObject[] = [
-  config({ serviceCidrs: ['10.96.0.0/16'], mirroring: { nodeInterfaces: 'Allowed', collectors: ['192.0.2.0/24'] } }),
+  config({
+    clusterName: 'east',
+    serviceCidrs: ['10.96.0.0/16'],
+    mirroring: { nodeInterfaces: 'Allowed', collectors: ['192.0.2.0/24'] },
+  }),
   namespace('t'),
+  west,
   node('n1', '192.0.2.11'),
   nodeNetwork('n1', 'a'),
   provider([{ interface: 'eth1' }]),

@@ -2,6 +2,7 @@
 
 import type { Core, Task } from '../task.ts';
 import { bgp } from './bgp.ts';
+import { borderKey, borderSessions } from './border.ts';
 import { databaseFacts } from './database-facts.ts';
 import { domainNames } from './domain-names.ts';
 import { encryption } from './encryption.ts';
@@ -28,6 +29,8 @@ export const tasks: readonly ((core: Core) => Task)[] = [
   bgp,
   domainNames,
   encryption,
+  borderSessions,
+  borderKey,
   uplinks,
   routeRescue,
   tunnelProbes,

@@ -1,5 +1,6 @@
 /** RemoteCluster: another cluster. It has no rows of its own: those belong to its VpcPeerings. */
 import type { Kind } from '../kind.ts';
+import { report } from './report.ts';
 
 /** The kind. */
-export const remoteCluster: Kind = { name: 'RemoteCluster' };
+export const remoteCluster: Kind = { name: 'RemoteCluster', report };

@@ -9,14 +9,19 @@ import type { World } from '../../store/store.ts';
 import { configOf } from '../../topology/addressing/join-network.ts';
 import { hasWayOut } from '../../topology/egress/egress.ts';
 import { routerPriority } from '../../topology/egress/priorities.ts';
-import { type PeeringSide, peering } from '../../topology/peerings/peerings.ts';
+import { type PeeringSide, peering, remotePeering } from '../../topology/peerings/peerings.ts';
+import { borderRows } from './border-rows.ts';
 import { physicalPodRows } from './physical-pods.ts';
 
 /** The rows of one peering. */
 export function northbound(context: Northbound, world: World<Inputs>, name: string): Translation {
+  const across = configOf(world) && world.derive(remotePeering, name);
+  if (across) return { resolved: true, output: { rows: borderRows(context, world, across), contributions: [] } };
   const found = configOf(world) && world.derive(peering, name);
   if (!found) {
-    const { vpc = '', peer = '' } = world.get('VpcPeering', name)?.spec ?? {};
+    const { vpc = '', peer = '', cluster } = world.get('VpcPeering', name)?.spec ?? {};
+    // No rows are held for another cluster: they could outlast its consent.
+    if (cluster !== undefined) return { resolved: configOf(world) !== undefined, output: nothing };
     // When one of the Vpcs is deleted, nothing is left to connect, and the rows in the other one's router go as well.
     return { resolved: !world.get('Vpc', vpc) || !world.get('Vpc', peer), output: nothing };
   }

@@ -5,21 +5,25 @@ import { noNetworkConfig, verdict } from '../../model/verdict.ts';
 import { formatCidr, overlaps, parseCidr } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
 import { configOf } from '../../topology/addressing/join-network.ts';
+import { clusterLink, linkActivity, tunnelOf } from '../../topology/clusters/links.ts';
 import {
   type Peering,
   type PeeringSide,
   peering,
   peeringFinding,
   peeringReference,
+  remotePeering,
 } from '../../topology/peerings/peerings.ts';
 import { subnetRanges } from '../../topology/peerings/ranges.ts';
 import type { Report } from '../kind.ts';
 import { programmed, realised } from '../programmed.ts';
+import { clusterReference, linkReady } from './link-state.ts';
 
 /** The status of one peering. */
 export function report(world: World<Inputs>, name: string): Report | undefined {
   const rows = programmed(world, `VpcPeering/${name}`);
   if (!world.get('VpcPeering', name) || !rows) return undefined;
+  if (world.get('VpcPeering', name)?.spec.cluster !== undefined) return remoteReport(world, name, rows);
   const found = world.derive(peering, name);
   return {
     verdicts: {
@@ -37,8 +41,36 @@ export function report(world: World<Inputs>, name: string): Report | undefined {
   };
 }
 
+/** The status of a peering with another cluster. */
+function remoteReport(world: World<Inputs>, name: string, rows: Verdict): Report {
+  const { spec, link: stored } = world.get('VpcPeering', name)!;
+  const found = world.derive(remotePeering, name);
+  const link = world.derive(clusterLink, name);
+  const reference = peeringReference(world, name) ?? clusterReference(world, spec.cluster ?? '');
+  const unknown = unknownRange(world, 'cidrs', spec.cidrs, spec.vpc, undefined);
+  const verdicts = {
+    Accepted: verdict('Accepted', world.derive(peeringFinding, name)),
+    ResolvedRefs: verdict('ResolvedRefs', configOf(world) ? reference : noNetworkConfig),
+    Programmed: found || rows.reason !== 'Programmed' ? rows : withheld,
+    Ready: realised(world, `VpcPeering/${name}`, found ? linkReady(world, found, unknown) : withheld),
+  };
+  // The rows stay while the NetworkConfig is missing, so the tunnels do too.
+  if (!configOf(world)) return { verdicts, status: {} };
+  return {
+    verdicts,
+    status: {
+      cidrs: found && rangesOf({ reached: found.cidrs }),
+      peerCidrs: found && rangesOf({ reached: found.peerCidrs }),
+      link: found?.link ?? stored,
+      tunnel: link && tunnelOf(world, link),
+      activeNode: world.derive(linkActivity, name).node,
+    },
+  };
+}
+
 /** As many as the schema allows. */
-const rangesOf = ({ reached }: PeeringSide): readonly string[] => reached.slice(0, 4096).map(formatCidr);
+const rangesOf = ({ reached }: Pick<PeeringSide, 'reached'>): readonly string[] =>
+  reached.slice(0, 4096).map(formatCidr);
 
 /** Without one of its Vpcs a peering has no rows. */
 const withheld: Verdict = {
@@ -73,7 +105,7 @@ function unknownRange(
   field: 'cidrs' | 'peerCidrs',
   cidrs: readonly string[] | undefined,
   vpc: string,
-  other: string,
+  other: string | undefined,
 ): string | undefined {
   const isIn = (text: string, name: string): boolean => {
     const range = parseCidr(text);
@@ -81,8 +113,9 @@ function unknownRange(
   };
   const unknown = cidrs?.find((text) => !isIn(text, vpc));
   if (unknown === undefined) return undefined;
-  const cure = isIn(unknown, other)
-    ? `It is in Vpc ${other}: move it to ${field === 'cidrs' ? 'peerCidrs' : 'cidrs'}.`
-    : 'Create such a Subnet, or correct the range.';
+  const cure =
+    other !== undefined && isIn(unknown, other)
+      ? `It is in Vpc ${other}: move it to ${field === 'cidrs' ? 'peerCidrs' : 'cidrs'}.`
+      : 'Create such a Subnet, or correct the range.';
   return `${field}: ${unknown} is in no Subnet of Vpc ${vpc}. ${cure}`;
 }

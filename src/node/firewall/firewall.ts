@@ -1,7 +1,7 @@
 /** What a node needs of its own firewall, and of a kube-proxy that was there before. */
 
 import type { NodePortNeed } from '../../kernel/firewall/findings.ts';
-import { wireGuardPrefix } from '../../kernel/marks.ts';
+import { borderDevice, wireGuardPrefix } from '../../kernel/marks.ts';
 import type { KernelObject } from '../../kernel/objects.ts';
 import { familyOf, parseAddress } from '../../net/address.ts';
 import { contains, parseCidr } from '../../net/cidr.ts';
@@ -12,6 +12,7 @@ import { hostOfEndpoint } from '../../topology/addressing/host-networks.ts';
 import { configOf } from '../../topology/addressing/join-network.ts';
 import { encryptionState } from '../../topology/encryption/state.ts';
 import { nodeAttachments } from '../attachments/node-attachments.ts';
+import { encryptsLinks } from '../border/kernel.ts';
 import { type AgentInputs, local } from '../facts.ts';
 import { encapsulationOf, hasAddress, tunnelAddressOf } from '../host/chassis.ts';
 import { routedDevices } from '../routed/uplinks.ts';
@@ -31,7 +32,7 @@ export function firewallKernel(world: World<AgentInputs>, node: string): readonl
   const interfaces = world
     .derive(nodeAttachments, node)
     ?.map((each) => each.interface)
-    .concat(inner, routedDevices(world, node));
+    .concat(inner, encryptsLinks(world, node) ? [borderDevice] : [], routedDevices(world, node));
   const tunnels = tunnelNeeds(world, node);
   const ports = [...(isEncrypted ? tunnels.flatMap(encryptionNeeds) : tunnels), ...databaseNeeds(world, node)];
   return [{ kind: 'Firewall', ...(interfaces ? { interfaces } : {}), ports }];

@@ -9,6 +9,7 @@ import { evpnPort } from '../../net/evpn.ts';
 import { type Contribution, nothing, type Translation } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
 import { configOf } from '../../topology/addressing/join-network.ts';
+import { borderMappings } from '../border/bridges.ts';
 import { vtepAddress } from '../evpn/vteps.ts';
 import { type AgentInputs, local } from '../facts.ts';
 import {
@@ -100,7 +101,7 @@ export function translateChassis(world: World<AgentInputs>): Translation {
       rows: [],
       contributions: [
         ...chassisKeys.flatMap((key) => setting(key, valueFor(key))),
-        ...setting(bridgeMappingsKey, bridgeMappings(world)),
+        ...setting(bridgeMappingsKey, bridgeMappings(world, borderMappings(world, host.node))),
         ...setting(evpnKeys.address, vtep),
         ...setting(evpnKeys.ports, vtep && String(evpnPort)),
         ...setting(registrationKey, database.registration),

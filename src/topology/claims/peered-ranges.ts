@@ -11,6 +11,7 @@ import type { Derivation, World } from '../../store/store.ts';
 /** Ranges of another Vpc that are reached. */
 export interface ReachedRanges {
   readonly peering: string;
+  /** Of another cluster: `green of cluster west`, which names no Vpc of this one. */
   readonly vpc: string;
   readonly cidrs: readonly string[];
   /** The ranges to which that Vpc can answer. */
@@ -25,11 +26,12 @@ export const reachedByVpc: Derivation<Inputs, ReadonlyMap<string, readonly Reach
     for (const name of world.all('VpcPeering')) {
       const { spec, accepted, reached } = world.get('VpcPeering', name)!;
       if (!accepted) continue;
-      const { vpc, peer } = spec;
-      for (const [from, to, cidrs, senders] of [
-        [vpc, peer, reached.peerCidrs, reached.cidrs],
+      const { vpc, peer, cluster } = spec;
+      const ways = [
+        [vpc, cluster === undefined ? peer : `${peer} of cluster ${cluster}`, reached.peerCidrs, reached.cidrs],
         [peer, vpc, reached.cidrs, reached.peerCidrs],
-      ] as const)
+      ] as const;
+      for (const [from, to, cidrs, senders] of ways.slice(0, cluster === undefined ? 2 : 1))
         found.set(from, [...(found.get(from) ?? []), { peering: name, vpc: to, cidrs, senders }]);
     }
     return found;

@@ -66,6 +66,9 @@ export const gatewayRouterPriority = {
   untranslated: 999,
 } as const;
 
+/** `Logical_Router_Policy.priority` in the border router of a peering with another cluster. */
+export const borderRouterPriority = { allow: 1000, drop: 1 } as const;
+
 /**
  * `NAT.priority` in a Gateway's router, for rows with a `match` (OVN 24.03). Rows without a match lose to all of these.
  * An Egress has at most 3003: {@link egressPriority} less 12999.

@@ -5,7 +5,7 @@ import type { Finding } from '../../model/verdict.ts';
 import { formatCidr, overlaps, parseCidr } from '../../net/cidr.ts';
 import type { DisjointRanges } from '../../net/disjoint-ranges.ts';
 import type { World } from '../../store/store.ts';
-import { cure, type Known, obstacle } from './ranges.ts';
+import { cureOf, type Known, obstacle } from './ranges.ts';
 
 /** What a direction is made of. */
 interface DirectionOptions {
@@ -87,7 +87,7 @@ export class Direction {
         : `, which Vpc ${from} reaches through VpcPeering ${other.peering}`;
     return {
       reason: 'Overlap',
-      message: `${formatCidr(offer.range)} of ${offer.holder} overlaps ${formatCidr(other.range)} of ${other.holder}${where}. ${cure}`,
+      message: `${formatCidr(offer.range)} of ${offer.holder} overlaps ${formatCidr(other.range)} of ${other.holder}${where}. ${cureOf(offer)}`,
     };
   }
 }

@@ -14,7 +14,7 @@ export const mostLinks = 1024;
 export const linkClaim = ({ meta, spec, link }: VpcPeeringFacts): NumberClaim => ({
   name: meta.name,
   stored: link,
-  scopes: [spec.vpc, spec.peer],
+  scopes: spec.cluster === undefined ? [spec.vpc, spec.peer] : [spec.vpc],
 });
 
 /** The numbers of the links, of which these peerings keep those that they have. */

@@ -3,7 +3,7 @@
  * range only once. Ranges that are in force come first, so nothing that runs gives way to a new Subnet or peering; then the order of precedence counts.
  */
 import type { Inputs, VpcPeeringFacts } from '../../model/facts.ts';
-import { precedes } from '../../model/precedence.ts';
+import { compare, precedes } from '../../model/precedence.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { type Family, parseAddress } from '../../net/address.ts';
 import { type Cidr, contains } from '../../net/cidr.ts';
@@ -15,6 +15,7 @@ import { vpcObstacle } from '../addressing/join-network.ts';
 import { Direction } from './direction.ts';
 import { linkAddress, linkClaim, linkNumbers, mostLinks } from './links.ts';
 import { type Known, offered, ownRanges, subnetRanges } from './ranges.ts';
+import { clusterName, LinkKeys, type RemotePeering, remoteRanges } from './remote.ts';
 
 /** One side of a peering. */
 export interface PeeringSide {
@@ -46,6 +47,7 @@ export interface Peering {
 /** All peerings, decided together. */
 interface Decisions {
   readonly peerings: ReadonlyMap<string, Peering>;
+  readonly remotes: ReadonlyMap<string, RemotePeering>;
   readonly findings: ReadonlyMap<string, Finding>;
   /** The other sides of the peerings of each Vpc. */
   readonly peers: ReadonlyMap<string, readonly PeeringSide[]>;
@@ -54,14 +56,16 @@ interface Decisions {
 /** A peering whose Vpcs are there. */
 interface Candidate {
   readonly facts: VpcPeeringFacts;
-  /** What each side reaches: the pods of `spec.vpc`, and those of `spec.peer`. */
-  readonly directions: readonly [Direction, Direction];
+  /** What each side reaches: the pods of `spec.vpc`, and those of `spec.peer` if that is in this cluster. */
+  readonly directions: readonly [Direction, Direction | undefined];
 }
 
 const decisions: Derivation<Inputs, Decisions> = {
   name: 'peeringDecisions',
   compute(world) {
     const peerings = new Map<string, Peering>();
+    const remotes = new Map<string, RemotePeering>();
+    const keys = new LinkKeys(world.derive(clusterName, ''));
     const findings = new Map<string, Finding>();
     const peers = new Map<string, PeeringSide[]>();
     const pairs = new Map<string, string>();
@@ -71,9 +75,16 @@ const decisions: Derivation<Inputs, Decisions> = {
         .map((name) => world.get('VpcPeering', name)!)
         .sort(precedes),
     );
-    for (const { facts, directions } of candidates(world)) {
+    for (const { facts, directions: both } of candidates(world)) {
       const { name } = facts.meta;
       const { vpc, peer } = facts.spec;
+      if (!both[1]) {
+        const decided = decideRemote(world, facts, both[0], { keys, links });
+        if ('reason' in decided) findings.set(name, decided);
+        else remotes.set(name, decided);
+        continue;
+      }
+      const directions = [both[0], both[1]] as const;
       const pair = [vpc, peer].sort().join(' ');
       const twin = pairs.get(pair);
       const conflict = directions[0].conflict ?? directions[1].conflict;
@@ -103,9 +114,36 @@ const decisions: Derivation<Inputs, Decisions> = {
       getOrCreate(peers, vpc, () => []).push(sides[1]);
       getOrCreate(peers, peer, () => []).push(sides[0]);
     }
-    return { peerings, findings, peers };
+    return { peerings, remotes, findings, peers };
   },
 };
+
+/** A peering with another cluster, or why it is refused. */
+function decideRemote(
+  world: World<Inputs>,
+  facts: VpcPeeringFacts,
+  direction: Direction,
+  { keys, links }: { readonly keys: LinkKeys; readonly links: ReturnType<typeof linkNumbers> },
+): RemotePeering | Finding {
+  const { vpc, peer, cluster = '', cidrs } = facts.spec;
+  const leftOut = direction.conflict;
+  const refusal = keys.refusal(facts) ?? (isInForce(facts) ? undefined : direction.refusal);
+  const link = refusal ? undefined : links.of(linkClaim(facts));
+  if (link === undefined) return refusal ?? tooMany(vpc, peer);
+  direction.takeRest();
+  keys.take(facts);
+  return {
+    name: facts.meta.name,
+    vpc,
+    cluster,
+    peer,
+    link,
+    ends: { vpc: linkAddress(link, 'vpc'), border: linkAddress(link, 'peer') },
+    cidrs: offered(world, vpc, cidrs).flatMap(({ range, physical }) => (physical === undefined ? [range] : [])),
+    peerCidrs: direction.reached.map(({ range }) => range),
+    leftOut,
+  };
+}
 
 /** The peerings whose Vpcs are there, in the order of precedence. Those in force have what they reach already. */
 function candidates(world: World<Inputs>): readonly Candidate[] {
@@ -119,12 +157,14 @@ function candidates(world: World<Inputs>): readonly Candidate[] {
   const all = world
     .all('VpcPeering')
     .map((name) => world.get('VpcPeering', name)!)
-    .filter(({ spec }) => !missing(world, spec.vpc) && !missing(world, spec.peer))
+    .filter(({ meta }) => !peeringReference(world, meta.name))
     .sort(precedes)
     .map((facts): Candidate => {
       const { vpc, peer, cidrs, peerCidrs } = facts.spec;
       const from = (name: string, offers: readonly Known[]) =>
         new Direction({ world, peering: facts.meta.name, from: name, known: knownOf(name), offers });
+      if (facts.spec.cluster !== undefined)
+        return { facts, directions: [from(vpc, remoteRanges(facts.spec)), undefined] };
       return {
         facts,
         directions: [from(vpc, offered(world, peer, peerCidrs)), from(peer, offered(world, vpc, cidrs))],
@@ -133,7 +173,7 @@ function candidates(world: World<Inputs>): readonly Candidate[] {
   for (const { facts, directions } of all) {
     if (!isInForce(facts)) continue;
     directions[0].keep(facts.reached.peerCidrs);
-    directions[1].keep(facts.reached.cidrs);
+    directions[1]?.keep(facts.reached.cidrs);
   }
   return all;
 }
@@ -162,7 +202,27 @@ function missing(world: World<Inputs>, vpc: string): Finding | undefined {
   return finding && { reason: 'RefNotAccepted', message: `Vpc ${vpc} is not accepted: ${finding.message}` };
 }
 
-/** A peering that is in force. */
+/** An accepted peering with another cluster. {@link peering} and {@link peersOf} never show these. */
+export const remotePeering: Derivation<Inputs, RemotePeering | undefined> = {
+  name: 'remotePeering',
+  compute: (world, name) => world.derive(decisions, '').remotes.get(name),
+};
+
+const remotesWhere = (field: 'vpc' | 'cluster'): Derivation<Inputs, readonly RemotePeering[]> => ({
+  name: `remotePeerings by ${field}`,
+  compute: (world, value) =>
+    [...world.derive(decisions, '').remotes.values()]
+      .filter((each) => each[field] === value)
+      .sort((a, b) => compare(a.name, b.name)),
+});
+
+/** Those of a Vpc, by name. */
+export const remotePeeringsOf = remotesWhere('vpc');
+
+/** Those with a cluster, by name. */
+export const remotePeeringsWith = remotesWhere('cluster');
+
+/** A peering within this cluster that is in force. */
 export const peering: Derivation<Inputs, Peering | undefined> = {
   name: 'peering',
   compute: (world, name) => world.derive(decisions, '').peerings.get(name),
@@ -176,9 +236,9 @@ export const peeringFinding: Derivation<Inputs, Finding | undefined> = {
 
 /** What the Vpcs of a peering lack. */
 export function peeringReference(world: World<Inputs>, name: string): Finding | undefined {
-  const { vpc, peer } = world.get('VpcPeering', name)?.spec ?? {};
+  const { vpc, peer, cluster } = world.get('VpcPeering', name)?.spec ?? {};
   if (vpc === undefined || peer === undefined) return undefined;
-  return missing(world, vpc) ?? missing(world, peer);
+  return missing(world, vpc) ?? (cluster === undefined ? missing(world, peer) : undefined);
 }
 
 /** What a Vpc reaches of others. */

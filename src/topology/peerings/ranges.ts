@@ -23,6 +23,8 @@ export interface Known {
   readonly physical?: string;
   /** Ranges that the Subnet has outgrown. */
   readonly earlier?: readonly string[];
+  /** Present if it is in another cluster. */
+  readonly isRemote?: true;
 }
 
 /** The ranges of a Vpc's Subnets that are accepted, or that stay in force although their spec has a mistake. */
@@ -73,7 +75,9 @@ export function offered(world: World<Inputs>, vpc: string, cidrs: readonly strin
  * Why pods of a Vpc can't reach a new range through a peering, although its router is not connected to it: they reach something else there, by a
  * static route, through a Gateway, or through the nodes.
  */
-export function obstacle(world: World<Inputs>, vpc: string, { range, holder, physical }: Known): Finding | undefined {
+export function obstacle(world: World<Inputs>, vpc: string, offer: Known): Finding | undefined {
+  const { range, holder, physical } = offer;
+  const cure = cureOf(offer);
   // The peering takes only packets for pods there, so it displaces no other way to a physical network.
   if (physical !== undefined) return undefined;
   const text = formatCidr(range);
@@ -108,7 +112,10 @@ export function obstacle(world: World<Inputs>, vpc: string, { range, holder, phy
 }
 
 /** The ranges of a Subnet that is in use can only grow. */
-export const cure = 'Replace a Subnet by one with another range, or leave this one out with cidrs or peerCidrs.';
+export const cureOf = ({ isRemote }: Known): string =>
+  isRemote
+    ? 'Write ranges into peerCidrs that this Vpc does not use: addresses are not translated between clusters.'
+    : 'Replace a Subnet by one with another range, or leave this one out with cidrs or peerCidrs.';
 
 const canonical = (text: string): string | undefined => {
   const cidr = parseCidr(text);

@@ -4,7 +4,7 @@ import type { Inputs } from '../../model/facts.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { formatCidr, parseCidr } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
-import { peersOf } from './peerings.ts';
+import { peersOf, remotePeeringsOf } from './peerings.ts';
 
 /** Why a static route of a Vpc is left out. A peering never takes the destination of a route that was there first. */
 export function staticRouteFinding(
@@ -14,8 +14,14 @@ export function staticRouteFinding(
 ): Finding | undefined {
   const range = parseCidr(destination ?? '');
   const text = range && formatCidr(range);
-  const side =
-    text && world.derive(peersOf, vpc).find(({ routed }) => routed.some((each) => formatCidr(each) === text));
+  const remotes = world.derive(remotePeeringsOf, vpc).map(({ name: peering, peer, cluster, peerCidrs }) => ({
+    peering,
+    vpc: `${peer} of cluster ${cluster}`,
+    routed: peerCidrs,
+  }));
+  const side = [...world.derive(peersOf, vpc), ...remotes].find(({ routed }) =>
+    routed.some((each) => formatCidr(each) === text),
+  );
   if (!side) return undefined;
   return {
     reason: 'Overlap',

@@ -3,13 +3,15 @@
  * does not notice when another program deletes it, and goes on sending to the datapath's port of that number.
  */
 import type { TunnelDevices } from '../../../../src/kernel/objects.ts';
+import { linkPorts } from '../../../../src/net/cluster-link.ts';
 import { askSwitch } from '../../host/control-socket.ts';
 import type { Driver } from '../driver.ts';
 
-/** The devices of the tunnels that OVN creates, by type. */
+/** The devices of the tunnels that OVN creates, by type, and of those to other clusters. */
 const devices: Readonly<Record<string, { readonly name: string; readonly port: number }>> = {
   geneve: { name: 'genev_sys_6081', port: 6081 },
   vxlan: { name: 'vxlan_sys_4789', port: 4789 },
+  [`geneve ${linkPorts.clear}`]: { name: `genev_sys_${linkPorts.clear}`, port: linkPorts.clear },
 };
 
 /** The driver of these devices. */
@@ -22,12 +24,15 @@ export const tunnelDevicesDriver: Driver<TunnelDevices> = {
     if (!object) return [];
     // Lines such as `ovn-n2-0 2/3: (geneve: key=flow, …)`. An ovs-vswitchd that is down creates the devices when it starts.
     const ports = await askSwitch('dpif/show').catch(() => '');
-    const tunnels = ports.matchAll(/^ +\S+ \d+\/(\d+): \((geneve|vxlan):(?!.*dst_port=)/gm);
-    const numbers = new Map([...tunnels].map(([, number, type = '']) => [type, number]));
+    const tunnels = ports.matchAll(/^ +\S+ \d+\/(\d+): \((geneve|vxlan):(?:.*dst_port=(\d+))?/gm);
+    const numbers = new Map(
+      [...tunnels].map(([, number, type = '', port]) => [port ? `${type} ${port}` : type, number]),
+    );
+    for (const key of numbers.keys()) if (!devices[key]) numbers.delete(key);
     if (numbers.size === 0) return [];
     const present = await askSwitch('dpctl/show', object.datapath).catch(() => undefined);
-    return [...numbers].flatMap(([type, number]) => {
-      const { name, port } = devices[type]!;
+    return [...numbers].flatMap(([key, number]) => {
+      const [{ name, port }, [type]] = [devices[key]!, key.split(' ')];
       if (present === undefined || present.includes(`: ${name} (`)) return [];
       const device = `${name},type=${type},port_no=${number},remote_ip=flow,dst_port=${port}`;
       return { object, text: `add ${name}`, run: () => askSwitch('dpctl/add-if', object.datapath, device) };

@@ -34,7 +34,7 @@ export const wireGuardDriver: Driver<WireGuard> = {
       const { name, port } = object;
       const link = (await showDevice(name))?.link;
       const seen = link && (await showWireGuard(name));
-      const hasAddress = link?.addr_info?.some(({ local }) => local === wireGuardAddress);
+      const hasAddress = object.isAddressed || link?.addr_info?.some(({ local }) => local === wireGuardAddress);
       const commands = [
         ...(link ? [] : [['ip', 'link', 'add', 'name', name, 'type', 'wireguard']]),
         ...(hasAddress ? [] : [['ip', 'address', 'replace', `${wireGuardAddress}/32`, 'dev', name, 'scope', 'host']]),

@@ -1,0 +1,118 @@
+/** On a border node: feeds the BFD sessions with other clusters and the node's public key into the store, and keeps the bridges' memory fresh. */
+import { borderDevice } from '../../../src/kernel/marks.ts';
+import { bridgeOfTunnel, isBorderBridge } from '../../../src/node/border/bridges.ts';
+import { borderDeviceOwner, encryptsLinks } from '../../../src/node/border/kernel.ts';
+import { local } from '../../../src/node/facts.ts';
+import { equal } from '../../../src/store/equal.ts';
+import { CommandError } from '../host/command.ts';
+import { askSwitch } from '../host/control-socket.ts';
+import { gather, Retrigger } from '../host/retrigger.ts';
+import { showWireGuard } from '../kernel/drivers/wireguard.ts';
+import type { Core, Task } from '../task.ts';
+
+/** Milliseconds after which it counts that a bridge has sessions, or none. By then, the other border nodes have found the same. */
+const SETTLED_MS = 5_000;
+
+/** Milliseconds after a change of sessions at which a bridge forgets what it has learnt. A node that returns can act on old rows for a while. */
+const FLUSHES_MS = [0, 5_000, 20_000];
+
+/** Milliseconds between two checks of the WireGuard device. The kernel does not announce changes of its key and peers. */
+const CHECK_MS = 10_000;
+
+interface Bridge {
+  up: readonly string[];
+  isSettled: boolean;
+  settling?: NodeJS.Timeout;
+  flushes: readonly NodeJS.Timeout[];
+}
+
+/** The task for the sessions. */
+export function borderSessions({ database, facts, log }: Core): Task {
+  const { replica } = database.client;
+  const bridges = new Map<string, Bridge>();
+  let hasLooked = false;
+  const tell = (name: string, { up, isSettled }: Bridge): void => facts('BorderBridge')(name, { up, isSettled });
+  const cancel = ({ settling, flushes }: Bridge): void => {
+    for (const timer of [settling, ...flushes]) clearTimeout(timer);
+  };
+  // It then sends to all border nodes there, until the active one answers. It may have missed the gratuitous ARP of that node.
+  const flush = (name: string): void => {
+    askSwitch('fdb/flush', name).catch((error: unknown) => log.debug('cannot flush a bridge', { name, error }));
+  };
+  const settle = (name: string, bridge: Bridge): void => {
+    clearTimeout(bridge.settling);
+    bridge.isSettled = false;
+    bridge.settling = setTimeout(() => tell(name, Object.assign(bridge, { isSettled: true })), SETTLED_MS).unref();
+  };
+  const update = (name: string, up: readonly string[]): void => {
+    const known = bridges.get(name);
+    if (equal(known?.up, up)) return;
+    // What an earlier agent left has had its time.
+    const bridge = known ?? { up, isSettled: true, flushes: [] };
+    if (known ? known.up.length > 0 !== up.length > 0 : hasLooked) settle(name, bridge);
+    for (const timer of bridge.flushes) clearTimeout(timer);
+    if (known) bridge.flushes = FLUSHES_MS.map((ms) => setTimeout(flush, ms, name).unref());
+    bridge.up = up;
+    bridges.set(name, bridge);
+    tell(name, bridge);
+  };
+  const look = (): void => {
+    const found = new Map<string, string[]>();
+    const interfaces = [...replica.table('Interface').rows()];
+    // ovs-vswitchd gives the bridge's own port a number once it has created the bridge.
+    for (const { name, ofport } of interfaces) if (isBorderBridge(name) && Number(ofport) > 0) found.set(name, []);
+    for (const { name, bfd_status: status } of interfaces)
+      if (status.get('state') === 'up') found.get(bridgeOfTunnel(name))?.push(name);
+    for (const [name, up] of found) update(name, up.sort());
+    for (const [name, bridge] of bridges) {
+      if (found.has(name)) continue;
+      cancel(bridge);
+      bridges.delete(name);
+      facts('BorderBridge')(name, undefined);
+    }
+  };
+  database.onRows((name) => isBorderBridge(bridgeOfTunnel(name)), look);
+  return {
+    recall() {
+      look();
+      hasLooked = true;
+    },
+    stop: () => bridges.forEach(cancel),
+  };
+}
+
+/** The task for the key. */
+export function borderKey({ node, followed, facts, kernel, log }: Core): Task {
+  let timer: NodeJS.Timeout | undefined;
+  const due = new Retrigger(
+    async () => {
+      await kernel.check([borderDeviceOwner]);
+      const publicKey = (await showWireGuard(borderDevice))?.publicKey;
+      if (timer) facts('BorderKey')(local, { publicKey });
+    },
+    {
+      gatherMs: gather.briefly,
+      onError(error) {
+        if (!(error instanceof CommandError)) throw error;
+        log.warn('cannot read the WireGuard device for other clusters; retrying', { error });
+      },
+    },
+  );
+  kernel.onChanged((object) => timer && object?.kind === 'WireGuard' && object.name === borderDevice && due.raise());
+  followed.add(
+    'border key',
+    (world) => encryptsLinks(world, node),
+    (isWanted) => {
+      clearInterval(timer);
+      timer = isWanted ? setInterval(() => due.raise(), CHECK_MS).unref() : undefined;
+      if (isWanted) due.raise();
+      else facts('BorderKey')(local, undefined);
+    },
+  );
+  return {
+    stop() {
+      clearInterval(timer);
+      return due.stop();
+    },
+  };
+}

@@ -1,0 +1,52 @@
+/** Keeps a listener for each accepted RemoteCluster while this process leads. Nothing waits for them: a dead cluster must not stop this one. */
+import { equal } from '../../../src/store/equal.ts';
+import { remote } from '../../../src/topology/clusters/remote-clusters.ts';
+import { Stage, type StageContext } from '../stage.ts';
+import { Listener, type Source } from './listener.ts';
+
+/** The stage. */
+export class Hearings {
+  readonly #context: StageContext;
+  readonly #stage: Stage;
+  readonly #listeners = new Map<string, Listener>();
+
+  constructor(context: StageContext) {
+    this.#context = context;
+    this.#stage = new Stage('remote clusters', context).add<Source | undefined>({
+      kind: 'RemoteCluster',
+      ask(world, name) {
+        const other = world.derive(remote, name);
+        return other && { name, own: other.own, server: other.spec.server, secret: other.spec.secret };
+      },
+      calls: () => true,
+      act: async (name, source) => this.#listen(name, source),
+    });
+    context.feed.listen({ remove: (kind, name) => kind === 'RemoteCluster' && this.#listen(name, undefined) });
+  }
+
+  /** Begins to read: this process leads. */
+  activate(): void {
+    this.#stage.activate();
+  }
+
+  /** Reads nothing more. */
+  stop(): void {
+    this.#stage.stop();
+    for (const listener of this.#listeners.values()) listener.stop();
+  }
+
+  #listen(name: string, source: Source | undefined): false {
+    const { client, line, log } = this.#context;
+    const present = this.#listeners.get(name);
+    if (equal(source, present?.source)) return false;
+    present?.stop();
+    this.#listeners.delete(name);
+    if (present) line.remove('Hearing', name);
+    if (source)
+      this.#listeners.set(
+        name,
+        new Listener({ source, client, log, onFacts: (facts) => line.put('Hearing', name, facts) }),
+      );
+    return false;
+  }
+}

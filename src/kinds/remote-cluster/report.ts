@@ -1,0 +1,57 @@
+/** What `kubectl get vclus` shows, and what the other cluster reads. */
+import type { Inputs } from '../../model/facts.ts';
+import { type Finding, noNetworkConfig, trueFor, verdict } from '../../model/verdict.ts';
+import type { World } from '../../store/store.ts';
+import { configOf } from '../../topology/addressing/join-network.ts';
+import { borderFinding, borderNodes } from '../../topology/clusters/border-nodes.ts';
+import { offerTo } from '../../topology/clusters/offer.ts';
+import { agreement, type Remote, remote, remoteFinding } from '../../topology/clusters/remote-clusters.ts';
+import { remoteNodes } from '../../topology/clusters/remote-nodes.ts';
+import type { Report } from '../kind.ts';
+
+/** The status of one RemoteCluster. */
+export function report(world: World<Inputs>, name: string): Report | undefined {
+  const facts = world.get('RemoteCluster', name);
+  if (!facts) return undefined;
+  const fine = {
+    Accepted: trueFor('Accepted'),
+    ResolvedRefs: trueFor('ResolvedRefs'),
+    Programmed: trueFor('Programmed'),
+    Ready: trueFor('Ready'),
+  };
+  // The rows stay while the NetworkConfig is missing, so the offer does too.
+  if (!configOf(world))
+    return { verdicts: { ...fine, ResolvedRefs: verdict('ResolvedRefs', noNetworkConfig) }, status: {} };
+  const other = world.derive(remote, name);
+  if (!other) {
+    const verdicts = { ...fine, Accepted: verdict('Accepted', remoteFinding(world, name)) };
+    return { verdicts, status: { nodes: undefined, link: undefined, offer: undefined, heard: undefined } };
+  }
+  const hearing = world.get('Hearing', name);
+  const failure = hearing ? hearing.failure : facts.lastFailure;
+  const agreed = agreement(world, other);
+  return {
+    verdicts: {
+      ...fine,
+      ResolvedRefs: verdict('ResolvedRefs', failure?.reason === 'RefNotFound' ? failure : undefined),
+      Ready: verdict('Ready', failure ?? unreadiness(world, other)),
+    },
+    status: {
+      nodes: world.derive(borderNodes, name).map((node) => node.name),
+      link: typeof agreed === 'string' ? agreed : undefined,
+      offer: world.derive(offerTo, name),
+      heard: hearing && !hearing.failure ? hearing.offer : facts.heard,
+    },
+  };
+}
+
+function unreadiness(world: World<Inputs>, other: Remote): Finding | undefined {
+  const { name, own } = other;
+  const agreed = agreement(world, other);
+  const waiting: Finding = {
+    reason: 'WaitingForPeer',
+    message: `No offer of cluster ${name} is known. It needs a RemoteCluster ${own}, which subnetes connect creates.`,
+  };
+  const refusal = typeof agreed === 'string' ? undefined : (agreed ?? waiting);
+  return borderFinding(world, name) ?? refusal ?? world.derive(remoteNodes, name).finding;
+}

@@ -1,0 +1,174 @@
+/**
+ * A VpcPeering with another cluster in OVN_Northbound: Vpc's router ─ link ─ border router ─ switch ─ localnet port. The border router's outer
+ * port is on one node at a time, as that of a Gateway. Its policies let only the ranges of the peering pass, whatever the other cluster sends.
+ */
+import type { Inputs } from '../../model/facts.ts';
+import { borderName, borderPortName } from '../../model/port-names.ts';
+import { type Family, parseAddress } from '../../net/address.ts';
+import { type Cidr, formatCidr } from '../../net/cidr.ts';
+import { borderAddress } from '../../net/cluster-link.ts';
+import { macOf } from '../../net/mac.ts';
+import { ipOf, map, type Northbound, routerOf, row, uuidOf } from '../../northbound/rows.ts';
+import type { Row } from '../../reconcile/output.ts';
+import type { World } from '../../store/store.ts';
+import { type ClusterLink, carriers, clusterLink } from '../../topology/clusters/links.ts';
+import { hasWayOut } from '../../topology/egress/egress.ts';
+import { borderRouterPriority, routerPriority } from '../../topology/egress/priorities.ts';
+import type { RemotePeering } from '../../topology/peerings/remote.ts';
+
+const families = ['ipv4', 'ipv6'] as const;
+
+/** `HA_Chassis.priority` of the first node; each further one has one less. */
+const FIRST = 100;
+
+const ownerOf = ({ name }: RemotePeering): string => `VpcPeering/${name}`;
+const insidePortName = ({ name }: RemotePeering): string => `${borderName(name)}/border/inside`;
+const textsOf = (cidrs: readonly Cidr[], family: Family): readonly string[] =>
+  cidrs.filter((cidr) => cidr.family === family).map(formatCidr);
+const setOf = (items: readonly string[]): string => `{${items.join(', ')}}`;
+
+/** The rows. Without a link, packets for the peer are discarded: they must not leave by the default route, perhaps in clear. */
+export function borderRows(context: Northbound, world: World<Inputs>, peering: RemotePeering): readonly Row[] {
+  const link = world.derive(clusterLink, peering.name);
+  const [owner, router] = [ownerOf(peering), routerOf(context, peering.vpc)];
+  const routes = peering.peerCidrs.map((cidr) => {
+    const nexthop = link ? peering.ends.border[cidr.family] : 'discard';
+    const columns = { ip_prefix: formatCidr(cidr), nexthop, policy: 'dst-ip' };
+    return row(context, 'Logical_Router_Static_Route', owner, `vpc/${formatCidr(cidr)}`, columns, router);
+  });
+  if (!link) return routes;
+  // Where there is a way out, the policies of egress would take these packets.
+  const policies = (world.derive(hasWayOut, peering.vpc) ? families : []).flatMap((family) => {
+    const networks = textsOf(peering.peerCidrs, family);
+    const columns = {
+      priority: routerPriority.local,
+      match: `${ipOf(family)}.dst == ${setOf(networks)}`,
+      action: 'allow',
+    };
+    return networks.length === 0
+      ? []
+      : [row(context, 'Logical_Router_Policy', owner, `vpc/${family}`, columns, router)];
+  });
+  return [
+    ...routes,
+    ...policies,
+    ...portRows(context, link),
+    ...families.flatMap((family) => forwardingRows(context, link, family)),
+    ...switchRows(context, peering),
+    ...groupRows(context, world, peering),
+  ];
+}
+
+/** The border router with its two ports, and the port of the Vpc's router. */
+function portRows(context: Northbound, { peering, own, mtu }: ClusterLink): readonly Row[] {
+  const { name, cluster, ends } = peering;
+  const owner = ownerOf(peering);
+  const border = uuidOf(context, 'Logical_Router', owner);
+  const at = ({ ipv4, ipv6 }: Readonly<Record<Family, string>>) => ({
+    mac: macOf(parseAddress(ipv4)!),
+    networks: new Set([`${ipv4}/30`, `${ipv6}/126`]),
+  });
+  const [inVpc, inside] = [`${borderName(name)}/${peering.vpc}`, insidePortName(peering)];
+  const outside = {
+    name: borderPortName(name),
+    ...at({ ipv4: borderAddress(own, cluster, 'ipv4'), ipv6: borderAddress(own, cluster, 'ipv6') }),
+    ha_chassis_group: uuidOf(context, 'HA_Chassis_Group', owner),
+    options: map({ gateway_mtu: String(mtu) }),
+  };
+  const port = 'Logical_Router_Port';
+  return [
+    row(context, 'Logical_Router', owner, '', { name: borderName(name) }),
+    row(
+      context,
+      port,
+      owner,
+      'border/vpc',
+      { name: inVpc, peer: inside, ...at(ends.vpc) },
+      routerOf(context, peering.vpc),
+    ),
+    row(context, port, owner, 'border/inside', { name: inside, peer: inVpc, ...at(ends.border) }, border),
+    row(context, port, owner, 'border/outside', outside, border),
+  ];
+}
+
+/** The routes and policies of the border router. The errors that both border routers send, such as "packet too big", pass too. */
+function forwardingRows(context: Northbound, { peering, own }: ClusterLink, family: Family): readonly Row[] {
+  const owner = ownerOf(peering);
+  const border = uuidOf(context, 'Logical_Router', owner);
+  const [here, there] = [textsOf(peering.cidrs, family), textsOf(peering.peerCidrs, family)];
+  const [near, far] = [borderAddress(own, peering.cluster, family), borderAddress(peering.cluster, own, family)];
+  const [inside, outside] = [`"${insidePortName(peering)}"`, `"${borderPortName(peering.name)}"`];
+  const ip = ipOf(family);
+  const route = (nexthop: string) => (text: string) =>
+    row(
+      context,
+      'Logical_Router_Static_Route',
+      owner,
+      `border/${nexthop}/${text}`,
+      { ip_prefix: text, nexthop, policy: 'dst-ip' },
+      border,
+    );
+  const policy = (key: string, action: 'allow' | 'drop', match: string): Row =>
+    row(
+      context,
+      'Logical_Router_Policy',
+      owner,
+      `border/${key}/${family}`,
+      { priority: borderRouterPriority[action], match, action },
+      border,
+    );
+  const allow = (key: string, port: string, sources: readonly string[], destinations: readonly string[]): Row =>
+    policy(key, 'allow', `inport == ${port} && ${ip}.src == ${setOf(sources)} && ${ip}.dst == ${setOf(destinations)}`);
+  const rest = policy(
+    'rest',
+    'drop',
+    `inport == ${setOf([inside, outside])} && ${ip}.src != ${setOf([peering.ends.border[family], near])}`,
+  );
+  if (here.length === 0 || there.length === 0) return [rest];
+  return [
+    ...here.map(route(peering.ends.vpc[family])),
+    ...there.map(route(far)),
+    allow('in', outside, [...there, far], here),
+    allow('out', inside, here, there),
+    rest,
+  ];
+}
+
+/** The switch that leads to the bridge with the tunnels. */
+function switchRows(context: Northbound, peering: RemotePeering): readonly Row[] {
+  const [owner, prefix] = [ownerOf(peering), borderName(peering.name)];
+  const parent = uuidOf(context, 'Logical_Switch', owner);
+  const toRouter = {
+    name: `${prefix}/link/router`,
+    type: 'router',
+    addresses: new Set(['router']),
+    // Sends gratuitous ARP when another node takes over, from which the other cluster's bridges learn.
+    options: map({ 'router-port': borderPortName(peering.name), 'nat-addresses': 'router' }),
+  };
+  const toTunnels = {
+    name: `${prefix}/link/tunnels`,
+    type: 'localnet',
+    addresses: new Set(['unknown']),
+    options: map({ network_name: prefix }),
+  };
+  return [
+    row(context, 'Logical_Switch', owner, '', { name: `${prefix}/link` }),
+    row(context, 'Logical_Switch_Port', owner, 'router', toRouter, parent),
+    row(context, 'Logical_Switch_Port', owner, 'tunnels', toTunnels, parent),
+  ];
+}
+
+/** OVN would leave the port on a node without the bridge, so a node joins only when it reports that. */
+function groupRows(context: Northbound, world: World<Inputs>, peering: RemotePeering): readonly Row[] {
+  const owner = ownerOf(peering);
+  const group = uuidOf(context, 'HA_Chassis_Group', owner);
+  return [
+    row(context, 'HA_Chassis_Group', owner, '', { name: borderName(peering.name) }),
+    ...world
+      .derive(carriers, peering.name)
+      .filter(({ state }) => state)
+      .map(({ name, chassis }, index) =>
+        row(context, 'HA_Chassis', owner, name, { chassis_name: chassis, priority: FIRST - index }, group),
+      ),
+  ];
+}

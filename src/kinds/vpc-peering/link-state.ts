@@ -1,0 +1,109 @@
+/** What the conditions of a VpcPeering with another cluster say about that cluster and the link. */
+import { apiVersion, type Verdict } from '../../api/index.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { type Finding, verdict } from '../../model/verdict.ts';
+import { type Cidr, formatCidr, overlaps, parseCidr, without } from '../../net/cidr.ts';
+import { linkPorts } from '../../net/cluster-link.ts';
+import type { World } from '../../store/store.ts';
+import { borderFinding } from '../../topology/clusters/border-nodes.ts';
+import { type ClusterLink, carriers, clusterLink, linkActivity } from '../../topology/clusters/links.ts';
+import { agreement, remote, remoteFinding } from '../../topology/clusters/remote-clusters.ts';
+import { remoteNodes } from '../../topology/clusters/remote-nodes.ts';
+import type { RemotePeering } from '../../topology/peerings/remote.ts';
+
+/** Entries of `spec.peerCidrs`. */
+const MOST_PEER_CIDRS = 16;
+
+/** What the RemoteCluster of a peering lacks. */
+export function clusterReference(world: World<Inputs>, cluster: string): Finding | undefined {
+  if (world.derive(remote, cluster)) return undefined;
+  if (!world.get('RemoteCluster', cluster))
+    return {
+      reason: 'RefNotFound',
+      message: `RemoteCluster ${cluster} not found. Create it with subnetes connect, or recreate this VpcPeering with another one: kubectl get vclus`,
+    };
+  const message = `RemoteCluster ${cluster} is not accepted: ${remoteFinding(world, cluster)?.message}`;
+  return { reason: 'RefNotAccepted', message };
+}
+
+/** `Ready`. @param unknownRange says that a range of `spec.cidrs` is in no Subnet */
+export function linkReady(world: World<Inputs>, peering: RemotePeering, unknownRange: string | undefined): Verdict {
+  const link = world.derive(clusterLink, peering.name);
+  if (!link) return verdict('Ready', lackOfConsent(world, peering));
+  const down = borderFinding(world, peering.cluster) ?? linkFinding(world, link);
+  if (down) return verdict('Ready', down);
+  const { vpc, peer, cluster, cidrs, peerCidrs, leftOut } = peering;
+  const [theirs, accepted] = [parsed(link.mirror.cidrs), parsed(link.mirror.peerCidrs)];
+  const [unreached] = cidrs.flatMap((range) => without(range, accepted));
+  const [unasked] = theirs.flatMap((range) => without(range, peerCidrs));
+  const message = [
+    unknownRange,
+    leftOut?.message,
+    cidrs.length === 0 ? `Vpc ${vpc} has no Subnet of type Overlay yet. Create one.` : undefined,
+    theirs.length === 0 ? `Vpc ${peer} of cluster ${cluster} offers no Subnet yet. Create one there.` : undefined,
+    unreached &&
+      `Cluster ${cluster} does not reach ${formatCidr(unreached)} of Vpc ${vpc}. Add it to peerCidrs of the VpcPeering there, or leave it out with cidrs here.`,
+    unasked &&
+      `Vpc ${vpc} does not reach ${formatCidr(unasked)} of Vpc ${peer} in cluster ${cluster}. Add it to peerCidrs here, or leave it out with cidrs of the VpcPeering there.`,
+  ].find((each) => each !== undefined);
+  const meet = (ours: readonly Cidr[], others: readonly Cidr[]): boolean =>
+    ours.some((range) => others.some((each) => overlaps(each, range)));
+  const isEmpty = !meet(cidrs, accepted) || !meet(peerCidrs, theirs);
+  return verdict(isEmpty ? 'NothingToReach' : message === undefined ? 'Ready' : 'PartlyReachable', undefined, message);
+}
+
+const parsed = (texts: readonly string[]): readonly Cidr[] => texts.flatMap((text) => parseCidr(text) ?? []);
+
+function lackOfConsent(world: World<Inputs>, { name, vpc, peer, cluster, cidrs }: RemotePeering): Finding {
+  const other = world.derive(remote, cluster);
+  const agreed = other && agreement(world, other);
+  if (!other || agreed === undefined)
+    return {
+      reason: 'WaitingForPeer',
+      message: `No offer of cluster ${cluster} is known. See why: kubectl describe vclus ${cluster}`,
+    };
+  if (typeof agreed !== 'string') return agreed;
+  if (cidrs.length === 0)
+    return {
+      reason: 'WaitingForPeer',
+      message: `Cluster ${cluster} has no VpcPeering for Vpc ${vpc}, which offers no Subnet yet. Create one: this message then shows what that cluster needs.`,
+    };
+  const spec = { vpc: peer, cluster: other.own, peer: vpc, peerCidrs: cidrs.slice(0, MOST_PEER_CIDRS).map(formatCidr) };
+  const mirror = JSON.stringify({ apiVersion, kind: 'VpcPeering', metadata: { name }, spec });
+  return {
+    reason: 'WaitingForPeer',
+    message: `Cluster ${cluster} has no accepted VpcPeering for Vpc ${vpc}. Its admin consents by applying this there: ${mirror}`,
+  };
+}
+
+/** Why no packets pass although both clusters consent. */
+function linkFinding(world: World<Inputs>, { peering, own, isEncrypted }: ClusterLink): Finding | undefined {
+  const { name, cluster } = peering;
+  const { node, isUp } = world.derive(linkActivity, name);
+  if (isUp) return undefined;
+  const down = (message: string): Finding => ({ reason: 'LinkDown', message });
+  const nodes = world.derive(carriers, name);
+  const first = nodes.find((each) => each.name === node) ?? nodes.find(({ state }) => state) ?? nodes[0]!;
+  const problem = world.get('NodeNetwork', first.name)?.border?.problem;
+  if (isEncrypted && problem !== undefined) return down(`Node ${first.name} cannot encrypt the link. ${problem}`);
+  if (!first.state)
+    return down(
+      `Node ${first.name} has not reported its bridge yet. If this stays, see whether its agent runs, in this release.`,
+    );
+  const { usable, finding } = world.derive(remoteNodes, cluster);
+  if (usable.length === 0)
+    return (
+      finding ??
+      down(
+        `Cluster ${cluster} offers no border node${isEncrypted ? ' with a key' : ''}. If this stays, see there: kubectl describe vclus ${own}`,
+      )
+    );
+  if (node === undefined)
+    return down(
+      `No border node has taken the link yet. If this stays, see the log of ovn-controller on node ${first.name}.`,
+    );
+  const addresses = usable.map(({ address }) => address).join(' or ');
+  return down(
+    `Node ${node} (${first.address}) has no BFD session with ${addresses} of cluster ${cluster}. Open UDP ${linkPorts[isEncrypted ? 'encrypted' : 'clear']} between them in both directions. Behind NAT, write spec.tunnel.externalAddress of the NodeNetworks.`,
+  );
+}

@@ -1,0 +1,46 @@
+/** The wire format of links between clusters. The other cluster may run another release, so nothing here ever changes. */
+import { createHash } from 'node:crypto';
+import { type Family, formatAddress } from './address.ts';
+import { parseCidr } from './cidr.ts';
+import { internalRanges } from './internal-ranges.ts';
+import { wireGuardRoom } from './wireguard.ts';
+
+/** The UDP ports. They are not those of the tunnels inside a cluster, which can therefore stay closed to the other one. */
+export const linkPorts = { clear: 6082, encrypted: 51_882 } as const;
+
+/** The addresses of border nodes inside WireGuard. Their own addresses can be the same in both clusters. */
+export const innerRange = '169.254.176.0/20';
+
+/** A Vpc of a cluster. */
+export interface LinkEnd {
+  readonly cluster: string;
+  readonly vpc: string;
+}
+
+const hashOf = (text: string): number => createHash('sha256').update(text).digest().readUInt32BE(0);
+
+/** The Geneve VNI of a peering, which both clusters compute. Never 0, which Open vSwitch takes for no key. */
+export function linkKey(one: LinkEnd, other: LinkEnd): number {
+  const ends = [one, other].map(({ cluster, vpc }) => `${cluster}/${vpc}`).sort();
+  return (hashOf(ends.join(' ')) % 0xff_ffff) + 1;
+}
+
+/** The address of a cluster's border router on the link to another one. */
+export function borderAddress(cluster: string, other: string, family: Family): string {
+  const { first } = parseCidr(internalRanges.clusterLink[family])!;
+  return formatAddress({ family, value: first + (cluster < other ? 1n : 2n) });
+}
+
+/** The address inside WireGuard of a cluster's border node, from the address that the cluster offers for it. */
+export function innerAddress(cluster: string, address: string): string {
+  const { first, last } = parseCidr(innerRange)!;
+  const offset = BigInt(hashOf(`${cluster}/${address}`)) % (last - first - 1n);
+  return formatAddress({ family: 'ipv4', value: first + 1n + offset });
+}
+
+/** Bytes that Geneve without options adds: the IP header, UDP 8, its own header 8, and Ethernet 14. */
+export const linkOverhead: Readonly<Record<Family, number>> = { ipv4: 50, ipv6: 70 };
+
+/** The largest packet of a pod that crosses a network with this MTU unfragmented. */
+export const linkRoom = (mtu: number, family: Family, isEncrypted: boolean): number =>
+  isEncrypted ? wireGuardRoom(mtu, family) - linkOverhead.ipv4 : mtu - linkOverhead[family];

@@ -1,0 +1,86 @@
+/** What links to other clusters need of a border node's kernel: a guard for their tunnels, and WireGuard under those that are encrypted. */
+import { borderDevice } from '../../kernel/marks.ts';
+import { chain, ipOf, set } from '../../kernel/nft.ts';
+import { type KernelObject, link, sysctl, type Table, table } from '../../kernel/objects.ts';
+import { familyOf } from '../../net/address.ts';
+import { parseCidr } from '../../net/cidr.ts';
+import { innerRange, linkOverhead, linkPorts } from '../../net/cluster-link.ts';
+import type { World } from '../../store/store.ts';
+import type { AgentInputs } from '../facts.ts';
+import { type BorderLink, borderLinks } from './bridges.ts';
+
+/** The owner of the WireGuard device. */
+export const borderDeviceOwner = 'border/wireguard';
+
+/** Bytes by which OVN lets packets exceed `gateway_mtu`: it leaves room for a VLAN tag. */
+const TAG = 4;
+
+/** Whether a node has an encrypted link. */
+export const encryptsLinks = (world: World<AgentInputs>, node: string): boolean =>
+  world.derive(borderLinks, node).some(({ tunnel }) => tunnel.encrypted);
+
+/** The objects, in groups that fail on their own. */
+export function borderKernel(world: World<AgentInputs>, node: string): ReadonlyMap<string, readonly KernelObject[]> {
+  const links = world.derive(borderLinks, node);
+  const groups = new Map<string, readonly KernelObject[]>();
+  const clear = links.flatMap(({ tunnel }) => (tunnel.encrypted ? [] : tunnel.remotes.map(({ address }) => address)));
+  if (clear.length > 0) groups.set('guard', [clearGuard([...new Set(clear)].sort())]);
+  const encrypted = links.filter(({ tunnel }) => tunnel.encrypted);
+  return encrypted.length > 0 ? groups.set('wireguard', deviceObjects(encrypted)) : groups;
+}
+
+/** The other cluster knows tunnels by their source address, and this node gives its address to what pods send. */
+const clearGuard = (addresses: readonly string[]): Table =>
+  table(
+    'subnetes-border',
+    chain(
+      'forward',
+      'type filter hook forward priority raw; policy accept;',
+      (['ipv4', 'ipv6'] as const).flatMap((family) => {
+        const own = addresses.filter((address) => familyOf(address) === family);
+        return own.length === 0 ? [] : [`${ipOf(family)} daddr ${set(own)} udp dport ${linkPorts.clear} drop`];
+      }),
+    ),
+  );
+
+const device = `"${borderDevice}"`;
+
+/** Only tunnel packets pass the device, and those between inner addresses pass nothing else. */
+const encryptedGuard: Table = table('subnetes-border-wireguard', [
+  ...chain('input', 'type filter hook input priority raw; policy accept;', [
+    `iifname ${device} ip daddr ${innerRange} udp dport ${linkPorts.clear} accept`,
+    `iifname ${device} drop`,
+    `ip daddr ${innerRange} udp dport ${linkPorts.clear} drop`,
+  ]),
+  ...chain('forward', 'type filter hook forward priority raw; policy accept;', [
+    `iifname ${device} drop`,
+    `oifname ${device} drop`,
+  ]),
+  ...chain('output', 'type filter hook output priority 300; policy accept;', [
+    `ip daddr ${innerRange} oifname != ${device} oifname != "lo" drop`,
+  ]),
+]);
+
+/** One device for all clusters. Its key is not one of those for the nodes' own tunnels, whose replacement would wait for other clusters. */
+function deviceObjects(links: readonly BorderLink[]): readonly KernelObject[] {
+  const [name, port] = [borderDevice, linkPorts.encrypted];
+  const peers = new Map(
+    links
+      .flatMap(({ tunnel }) => tunnel.remotes)
+      .flatMap(({ address: endpoint, innerAddress: address, publicKey }) =>
+        address && publicKey ? [[publicKey, { publicKey, address, endpoint }] as const] : [],
+      ),
+  );
+  const addresses = [...new Set(links.flatMap(({ innerAddress }) => innerAddress ?? []))];
+  return [
+    encryptedGuard,
+    { kind: 'WireGuard', name, port, isAddressed: true },
+    sysctl(`net/ipv4/conf/${name}/rp_filter`, 2),
+    link({
+      name,
+      mtu: Math.max(...links.map(({ tunnel }) => tunnel.mtu)) + TAG + linkOverhead.ipv4,
+      addresses: addresses.map((address) => `${address}/${parseCidr(innerRange)!.prefix}`),
+    }),
+    { kind: 'WireGuardPeers', device: name, port, peers: [...peers.values()] },
+  ];
+}

@@ -1,0 +1,84 @@
+/** The nodes that carry the links to another cluster. They keep their place, because the other cluster must hear of each new one. */
+import type { Inputs } from '../../model/facts.ts';
+import { compare } from '../../model/precedence.ts';
+import { selects } from '../../model/selector.ts';
+import type { Finding } from '../../model/verdict.ts';
+import { familyOf } from '../../net/address.ts';
+import { canonicalAddress } from '../../net/loose.ts';
+import { tunnelOverhead } from '../../net/tunnel.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { reportedChassis } from '../addressing/chassis-names.ts';
+import { configOf } from '../addressing/join-network.ts';
+import { nodeObstacle, weight } from '../egress/gateway-placement.ts';
+import { isForeignAddress } from './heard.ts';
+import { remote } from './remote-clusters.ts';
+
+/** A border node. */
+export interface BorderNode {
+  readonly name: string;
+  /** Its `Chassis.name` (OVN_Southbound). */
+  readonly chassis: string;
+  /** The address at which other clusters reach it. */
+  readonly address: string;
+  /** The MTU of its network, if its agent has told. */
+  readonly mtu: number | undefined;
+  readonly isCordoned: boolean;
+}
+
+/** A node as a border node, or why it cannot be one. Its agent chooses no address: it may be that of any other host. */
+const candidate: Derivation<Inputs, BorderNode | string> = {
+  name: 'borderCandidate',
+  compute(world, name) {
+    const obstacle = nodeObstacle(world, name);
+    if (obstacle !== undefined) return obstacle;
+    const [node, { spec, tunnelAddress = '', tunnelMtu }] = [world.get('Node', name)!, world.get('NodeNetwork', name)!];
+    const reported = node.addresses.find((each) => canonicalAddress(each) === tunnelAddress);
+    const chosen = spec.tunnel?.externalAddress ?? spec.tunnel?.address ?? reported ?? node.internalAddresses[0];
+    const address = canonicalAddress(chosen ?? '');
+    if (!isForeignAddress(address)) return 'It has no address that another cluster can reach.';
+    const encapsulation = spec.tunnel?.encapsulation ?? configOf(world)?.spec.encapsulation ?? 'Geneve';
+    const mtu = tunnelMtu && tunnelMtu + tunnelOverhead[encapsulation][familyOf(tunnelAddress) ?? 'ipv4'];
+    return { name, chassis: world.derive(reportedChassis, name)!, address, mtu, isCordoned: node.cordoned === true };
+  },
+};
+
+function selectedNodes(world: World<Inputs>, cluster: string): readonly string[] {
+  const selector = world.derive(remote, cluster)?.spec.placement.nodeSelector ?? {};
+  return world.all('Node').filter((name) => selects(selector, world.get('Node', name)!.labels));
+}
+
+/** The border nodes for a RemoteCluster: preferred nodes, then the present ones, then others by a hash. Cordoned nodes come last. */
+export const borderNodes: Derivation<Inputs, readonly BorderNode[]> = {
+  name: 'borderNodes',
+  compute(world, cluster) {
+    const other = world.derive(remote, cluster);
+    if (!other) return [];
+    const { replicas, preferredNodes = [] } = other.spec.placement;
+    const order = [...preferredNodes, ...other.nodes];
+    const rank = (node: string): number => (order.includes(node) ? order.indexOf(node) : order.length);
+    const eligible = selectedNodes(world, cluster)
+      .map((name) => world.derive(candidate, name))
+      .filter((each) => typeof each !== 'string')
+      .map((node) => ({ node, rank: rank(node.name), weight: weight(cluster, node.name) }))
+      .sort(
+        (a, b) =>
+          Number(a.node.isCordoned) - Number(b.node.isCordoned) || a.rank - b.rank || compare(b.weight, a.weight),
+      );
+    // The other cluster tells nodes apart by their addresses.
+    const chosen = new Map<string, BorderNode>();
+    for (const { node } of eligible)
+      if (chosen.size < replicas && !chosen.has(node.address)) chosen.set(node.address, node);
+    return [...chosen.values()];
+  },
+};
+
+/** Why a RemoteCluster has no border node. */
+export function borderFinding(world: World<Inputs>, cluster: string): Finding | undefined {
+  if (world.derive(borderNodes, cluster).length > 0) return undefined;
+  const [first] = selectedNodes(world, cluster);
+  const message =
+    first === undefined
+      ? `spec.placement.nodeSelector of RemoteCluster ${cluster} selects no node. Label a node, or change the selector.`
+      : `No selected node can be a border node for cluster ${cluster}. Node ${first}: ${world.derive(candidate, first)} Repair it, or select other nodes in spec.placement.`;
+  return { reason: 'NoEligibleNode', message };
+}

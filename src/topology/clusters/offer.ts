@@ -1,0 +1,70 @@
+/** What this cluster tells another one. */
+import type { ClusterOffer, ClusterOfferNode } from '../../api/index.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { compare } from '../../model/precedence.ts';
+import { formatCidr } from '../../net/cidr.ts';
+import { isPublicKey } from '../../net/wireguard.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { configOf } from '../addressing/join-network.ts';
+import { smallestMtuIn } from '../addressing/subnets.ts';
+import { throughTunnels } from '../encryption/state.ts';
+import { remotePeeringsWith } from '../peerings/peerings.ts';
+import { borderNodes } from './border-nodes.ts';
+import { ownEncryption, remote } from './remote-clusters.ts';
+
+/** IPv6 needs this much (RFC 8200). */
+export const LEAST_MTU = 1280;
+
+/** The least that an offer may say. A node can report less. */
+const LEAST_POD_MTU = 576;
+
+/** Entries of `cidrs`. The other cluster only advises its admin by them. */
+const MOST_CIDRS = 256;
+
+/** The MTU of the network between the clusters, as far as this one knows. */
+export const networkMtu: Derivation<Inputs, number> = {
+  name: 'clusterNetworkMtu',
+  compute(world, cluster) {
+    const reported = world.derive(borderNodes, cluster).flatMap(({ mtu }) => mtu ?? []);
+    const found = reported.length === 0 ? 1500 : Math.min(...reported, 9216);
+    return Math.max(LEAST_MTU, world.derive(remote, cluster)?.spec.mtu ?? configOf(world)?.spec.mtu ?? found);
+  },
+};
+
+/** The largest packet that all pods of a Vpc can receive. */
+export function podMtu(world: World<Inputs>, vpc: string): number | undefined {
+  const mtu = world.derive(smallestMtuIn, vpc);
+  return mtu === undefined ? undefined : Math.max(LEAST_POD_MTU, throughTunnels(world, mtu));
+}
+
+/** The offer to a RemoteCluster; `undefined` unless that is accepted. */
+export const offerTo: Derivation<Inputs, ClusterOffer | undefined> = {
+  name: 'offerTo',
+  compute(world, cluster) {
+    const other = world.derive(remote, cluster);
+    if (!other) return undefined;
+    const encryption = ownEncryption(world, other);
+    return {
+      cluster: other.own,
+      nodes: offeredNodes(world, cluster, encryption !== undefined),
+      mtu: world.derive(networkMtu, cluster),
+      ...(encryption ? { encryption } : {}),
+      peerings: world.derive(remotePeeringsWith, cluster).map(({ vpc, peer, cidrs, peerCidrs }) => {
+        const mtu = podMtu(world, vpc);
+        const ranges = { cidrs: cidrs.slice(0, MOST_CIDRS).map(formatCidr), peerCidrs: peerCidrs.map(formatCidr) };
+        return { vpc, peer, ...ranges, ...(mtu === undefined ? {} : { mtu }) };
+      }),
+    };
+  },
+};
+
+/** An agent can report any key. One that is malformed would make the whole offer invalid. */
+function offeredNodes(world: World<Inputs>, cluster: string, withKeys: boolean): readonly ClusterOfferNode[] {
+  return world
+    .derive(borderNodes, cluster)
+    .map(({ name, address }) => {
+      const publicKey = world.get('NodeNetwork', name)?.border?.publicKey ?? '';
+      return withKeys && isPublicKey(publicKey) ? { address, publicKey } : { address };
+    })
+    .sort((a, b) => compare(a.address, b.address));
+}

@@ -1,0 +1,84 @@
+/** The border nodes of other clusters that get tunnels. No offer takes an address or a key that this cluster or a third one has. */
+import type { VpcPeeringTunnelRemote } from '../../api/index.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { byAge } from '../../model/precedence.ts';
+import type { Finding } from '../../model/verdict.ts';
+import { innerAddress } from '../../net/cluster-link.ts';
+import { canonicalAddress } from '../../net/loose.ts';
+import type { Derivation } from '../../store/store.ts';
+import { borderNodes } from './border-nodes.ts';
+import { agreement, remote } from './remote-clusters.ts';
+
+/** The border nodes of one cluster. */
+export interface RemoteNodes {
+  /** On an encrypted link only those that have offered a key. */
+  readonly usable: readonly VpcPeeringTunnelRemote[];
+  /** Why one is left out. */
+  readonly finding: Finding | undefined;
+}
+
+/** The nodes of this cluster by their addresses. */
+const ownAddresses: Derivation<Inputs, ReadonlyMap<string, string>> = {
+  name: 'nodesByOwnAddress',
+  compute: (world) =>
+    new Map(
+      world.all('Node').flatMap((name) => {
+        const { address, externalAddress } = world.get('NodeNetwork', name)?.spec.tunnel ?? {};
+        const all = [...world.get('Node', name)!.internalAddresses, address ?? [], externalAddress ?? []].flat();
+        return all.map((each) => [canonicalAddress(each), `node ${name} of this cluster`] as const);
+      }),
+    ),
+};
+
+const namesByAge: Derivation<Inputs, readonly string[]> = {
+  name: 'remoteClustersByAge',
+  compute: (world) =>
+    world
+      .all('RemoteCluster')
+      .map((name) => world.get('RemoteCluster', name)!)
+      .sort(byAge)
+      .map(({ meta }) => meta.name),
+};
+
+const decisions: Derivation<Inputs, ReadonlyMap<string, RemoteNodes>> = {
+  name: 'remoteNodeDecisions',
+  compute(world) {
+    const clusters = world.derive(namesByAge, '').flatMap((name) => world.derive(remote, name) ?? []);
+    const holders = new Map(world.derive(ownAddresses, ''));
+    for (const { name: cluster, own } of clusters)
+      for (const { name, address } of world.derive(borderNodes, cluster))
+        holders.set(innerAddress(own, address), `node ${name} of this cluster`);
+    const found = new Map<string, RemoteNodes>();
+    for (const other of clusters) {
+      const isEncrypted = agreement(world, other) === 'Encrypted';
+      const usable: VpcPeeringTunnelRemote[] = [];
+      let finding: Finding | undefined;
+      for (const { address, publicKey } of other.heard?.nodes ?? []) {
+        const inside = isEncrypted && publicKey ? { innerAddress: innerAddress(other.name, address), publicKey } : {};
+        const claims = [address, ...Object.values<string>(inside)];
+        const taken = claims.find((claim) => holders.has(claim));
+        if (taken !== undefined) {
+          finding ??= takenFinding(other.name, address, taken === address, holders.get(taken)!);
+          continue;
+        }
+        for (const claim of claims) holders.set(claim, `a border node of cluster ${other.name}`);
+        if (!isEncrypted || publicKey) usable.push({ address, ...inside });
+      }
+      found.set(other.name, { usable, finding });
+    }
+    return found;
+  },
+};
+
+const takenFinding = (cluster: string, address: string, isOuter: boolean, holder: string): Finding => ({
+  reason: 'TunnelAddressTaken',
+  message: isOuter
+    ? `Cluster ${cluster} offers a border node at ${address}, which is the address of ${holder}. In cluster ${cluster}, write the address at which this cluster reaches that node into spec.tunnel.externalAddress of its NodeNetwork.`
+    : `Inside WireGuard, the border node ${address} of cluster ${cluster} has the same address or key as ${holder}. In cluster ${cluster}, choose another border node with spec.placement.`,
+});
+
+/** The border nodes of a RemoteCluster. */
+export const remoteNodes: Derivation<Inputs, RemoteNodes> = {
+  name: 'remoteNodes',
+  compute: (world, cluster) => world.derive(decisions, '').get(cluster) ?? { usable: [], finding: undefined },
+};

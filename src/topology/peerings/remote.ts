@@ -1,0 +1,85 @@
+/** What VpcPeerings with other clusters need besides free ranges: a key of their own, and a place in the offer. */
+import type { Inputs, VpcPeeringFacts } from '../../model/facts.ts';
+import type { Finding } from '../../model/verdict.ts';
+import type { Family } from '../../net/address.ts';
+import { type Cidr, outermost, parseCidr } from '../../net/cidr.ts';
+import { linkKey } from '../../net/cluster-link.ts';
+import { getOrCreate } from '../../store/get-or-create.ts';
+import type { Derivation } from '../../store/store.ts';
+import { configOf } from '../addressing/join-network.ts';
+import type { Known } from './ranges.ts';
+
+/** A peering with a Vpc of another cluster that this cluster accepts. The other one may not consent. */
+export interface RemotePeering {
+  readonly name: string;
+  readonly vpc: string;
+  readonly cluster: string;
+  readonly peer: string;
+  /** The number of the link between the Vpc's router and the border router, and the addresses of its ends. */
+  readonly link: number;
+  readonly ends: Readonly<Record<'vpc' | 'border', Readonly<Record<Family, string>>>>;
+  /** What the peer may reach here: overlay Subnets only. */
+  readonly cidrs: readonly Cidr[];
+  /** What this Vpc sends to the peer, and accepts from it. */
+  readonly peerCidrs: readonly Cidr[];
+  /** Why a range that came after the peering is left out. */
+  readonly leftOut: Finding | undefined;
+}
+
+/** `spec.clusterName`. */
+export const clusterName: Derivation<Inputs, string | undefined> = {
+  name: 'clusterName',
+  compute: (world) => configOf(world)?.spec.clusterName,
+};
+
+/** The ranges of the peer. Only the spec names them, so that the other cluster never decides a route of this one. */
+export const remoteRanges = ({ peer, cluster, peerCidrs = [] }: VpcPeeringFacts['spec']): readonly Known[] =>
+  outermost(peerCidrs.flatMap((text) => parseCidr(text) ?? [])).map((range) => ({
+    range,
+    holder: `Vpc ${peer} of cluster ${cluster}`,
+    isRemote: true,
+  }));
+
+/** Entries of `peerings` in an offer. */
+const MOST_PEERINGS = 64;
+
+/** The keys that peerings have, for each other cluster. */
+export class LinkKeys {
+  readonly #own: string;
+  readonly #holders = new Map<string, Map<number, VpcPeeringFacts>>();
+
+  /** @param own the name of this cluster */
+  constructor(own: string | undefined) {
+    this.#own = own ?? '';
+  }
+
+  /** Why a peering cannot have its key. */
+  refusal(facts: VpcPeeringFacts): Finding | undefined {
+    const { vpc, peer, cluster = '' } = facts.spec;
+    const holders = this.#holders.get(cluster);
+    const other = holders?.get(this.#keyOf(facts));
+    if (other?.spec.vpc === vpc && other.spec.peer === peer)
+      return {
+        reason: 'PeeringExists',
+        message: `VpcPeering ${other.meta.name} joins Vpc ${vpc} and Vpc ${peer} of cluster ${cluster} already. Delete one of the two: kubectl get vpeer`,
+      };
+    if (other)
+      return {
+        reason: 'KeyTaken',
+        message: `VpcPeering ${other.meta.name} has the same tunnel key, which follows from the names of the Vpcs. Delete one of the two, or use a Vpc of another name.`,
+      };
+    if ((holders?.size ?? 0) < MOST_PEERINGS) return undefined;
+    return {
+      reason: 'KeyTaken',
+      message: `No tunnel key is left: a RemoteCluster can have ${MOST_PEERINGS} VpcPeerings. Delete some of those with cluster ${cluster}.`,
+    };
+  }
+
+  take(facts: VpcPeeringFacts): void {
+    getOrCreate(this.#holders, facts.spec.cluster ?? '', () => new Map()).set(this.#keyOf(facts), facts);
+  }
+
+  #keyOf({ spec: { vpc, peer, cluster = '' } }: VpcPeeringFacts): number {
+    return linkKey({ cluster: this.#own, vpc }, { cluster, vpc: peer });
+  }
+}
