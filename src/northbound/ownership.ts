@@ -1,6 +1,6 @@
 /**
  * The columns of OVN_Northbound that Subnetes owns (ovn-nb(5)). All others are never compared or written:
- * `Logical_Switch_Port.up`, `dynamic_addresses`, `Logical_Router_Port.status`, `ipv6_prefix`, `NB_Global.options`, and
+ * `Logical_Switch_Port.up` (but for its first value), `dynamic_addresses`, `Logical_Router_Port.status`, `ipv6_prefix`, `NB_Global.options`, and
  * every table without an entry.
  */
 import type { Ownership } from '../reconcile/ownership.ts';
@@ -58,11 +58,14 @@ export const northbound: Ownership = {
         'external_ids',
       ],
       optionalBooleans: ['enabled'],
+      // Otherwise ovn-northd writes it, sees its own change, and computes everything again. For a pod, `up` means that it is connected.
+      atInsertion: ({ type }) => (type === 'router' ? { up: true } : undefined),
       parent: { table: 'Logical_Switch', column: 'ports' },
     },
     ACL: {
       ours: ['direction', 'priority', 'match', 'action', 'tier', 'options', 'name', 'log', 'meter', 'external_ids'],
       references: { sample_new: 'Sample' },
+      insertedFirst: true,
       parent: { table: 'Logical_Switch', column: 'acls' },
       otherParents: [{ table: 'Port_Group', column: 'acls' }],
     },

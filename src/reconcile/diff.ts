@@ -76,6 +76,7 @@ export function diff(
   installation: string,
   withhold: (owner: Owner) => boolean,
 ): Difference {
+  const first: Change[] = [];
   const changes: Change[] = [];
   const settled: Uuid[] = [];
   const context: Context = {
@@ -90,11 +91,13 @@ export function diff(
     strong: strongReferences(ownership),
   };
   for (const touch of assembly.touched.values()) {
-    const before = changes.length;
-    changes.push(...rowChanges(context, touch));
-    if (changes.length === before && !context.pending.has(touch.uuid)) settled.push(touch.uuid);
+    const own = [...rowChanges(context, touch)];
+    const isFirst = own[0]?.kind === 'insert' && ownership.tables[touch.table]?.insertedFirst;
+    for (const change of own) (isFirst ? first : changes).push(change);
+    if (own.length === 0 && !context.pending.has(touch.uuid)) settled.push(touch.uuid);
   }
-  return { changes, foreignChildren: context.foreignChildren, orphaned: context.orphaned, settled };
+  const { foreignChildren, orphaned } = context;
+  return { changes: first.concat(changes), foreignChildren, orphaned, settled };
 }
 
 interface Context {
@@ -123,7 +126,7 @@ function* rowChanges(context: Context, touch: Touch): Generator<Change> {
     return;
   }
   if (desired && !present) {
-    const columns = writable(context, desired.row, rules);
+    const columns = Object.assign(writable(context, desired.row, rules), rules.atInsertion?.(desired.row.columns));
     yield* freeName(context, desired.row, desired.owner, rules);
     yield { kind: 'insert', owner: desired.owner, table, uuid, columns, ...namedIn(context, columns) };
     for (const column of context.assembly.contributedColumns(uuid)) {

@@ -10,6 +10,10 @@ export interface TableRules {
   readonly ours: readonly string[];
   /** Those of our columns in which `false` is not the same as no value. */
   readonly optionalBooleans?: readonly string[];
+  /** Further columns of a new row, which belong to other clients from then on. */
+  readonly atInsertion?: (columns: Readonly<Record<string, Value>>) => Readonly<Record<string, Value>> | undefined;
+  /** Owners that insert such a row go first, because it may take over from a row that another owner deletes. */
+  readonly insertedFirst?: true;
   /** Set columns of references and the table they refer to. Elements that refer to rows with our stamp are ours, also in rows of other clients. */
   readonly references?: Readonly<Record<string, string>>;
   /** Set columns of our rows that refer weakly to a table, are filled by contributions and are wholly ours: foreign elements are removed. */
