@@ -12,7 +12,8 @@ rows:
     name: service/t/web/default/TCP/ipv4
     protocol: tcp
     vips:
-      ^s_43050e02e5da523aa6529cf17857baaf:80: ^s_8311c3134a545f1dac37160eba9973db
+      ^s_5331233ccf7e593681d82a354e05abee:80: 10.1.0.20:8080
+      ^s_be8f7eaf01c25e91a8eb68672e9ed232:80: 10.1.0.21:8080
     selection_fields: []
     options:
       address-family: ipv4
@@ -23,7 +24,8 @@ rows:
     name: service/t/web/default/TCP/ipv6
     protocol: tcp
     vips:
-      ^s_f7977736b1035236bf9a0ff1d6806acc:80: ^s_d1d33f7ad7aa59a3963119b72d19dfe0
+      ^s_63e720f48d945d48b3961273c2ad0e4c:80: "[fd01::20]:8080"
+      ^s_a936a66134a6570cb28bec300a71c229:80: "[fd01::21]:8080"
     selection_fields: []
     options:
       address-family: ipv6
@@ -31,13 +33,9 @@ rows:
       reject: "true"
       template: "true"
 entries:
-  NodeNetwork/n1 Chassis_Template_Var variables s_43050e02e5da523aa6529cf17857baaf: 10.96.0.10
-  NodeNetwork/n1 Chassis_Template_Var variables s_8311c3134a545f1dac37160eba9973db: 10.1.0.20:8080
-  NodeNetwork/n2 Chassis_Template_Var variables s_43050e02e5da523aa6529cf17857baaf: 10.96.0.10
-  NodeNetwork/n2 Chassis_Template_Var variables s_8311c3134a545f1dac37160eba9973db: 10.1.0.21:8080
-  NodeNetwork/n1 Chassis_Template_Var variables s_f7977736b1035236bf9a0ff1d6806acc: fd96::10
-  NodeNetwork/n1 Chassis_Template_Var variables s_d1d33f7ad7aa59a3963119b72d19dfe0: "[fd01::20]:8080"
-  NodeNetwork/n2 Chassis_Template_Var variables s_f7977736b1035236bf9a0ff1d6806acc: fd96::10
-  NodeNetwork/n2 Chassis_Template_Var variables s_d1d33f7ad7aa59a3963119b72d19dfe0: "[fd01::21]:8080"
+  NodeNetwork/n1 Chassis_Template_Var variables s_5331233ccf7e593681d82a354e05abee: 10.96.0.10
+  NodeNetwork/n2 Chassis_Template_Var variables s_be8f7eaf01c25e91a8eb68672e9ed232: 10.96.0.10
+  NodeNetwork/n1 Chassis_Template_Var variables s_63e720f48d945d48b3961273c2ad0e4c: fd96::10
+  NodeNetwork/n2 Chassis_Template_Var variables s_a936a66134a6570cb28bec300a71c229: fd96::10
 reports:
   Service/t/web: nothing to say
