@@ -14,6 +14,7 @@ import { mirrorSession } from './mirror-session/index.ts';
 import { networkAttachment } from './network-attachment/index.ts';
 import { networkConfig } from './network-config/index.ts';
 import { networkPolicy } from './network-policy/index.ts';
+import { nodeAccess } from './node-access/index.ts';
 import { nodeFlows } from './node-flows/index.ts';
 import { nodeKey } from './node-key/index.ts';
 import { nodeNames } from './node-names/index.ts';
@@ -25,6 +26,7 @@ import { remoteCluster } from './remote-cluster/index.ts';
 import { securityGroup } from './security-group/index.ts';
 import { service } from './service/index.ts';
 import { subnet } from './subnet/index.ts';
+import { subnetLimits } from './subnet-limits/index.ts';
 import { vpc } from './vpc/index.ts';
 import { vpcPeering } from './vpc-peering/index.ts';
 
@@ -57,7 +59,14 @@ export const kinds = {
 export const allKinds: readonly Kind[] = Object.values(kinds);
 
 /** Kinds that become rows and are not ours to write. Sets of pods stand before those who name them. */
-export const kubernetesKinds: readonly ReadOnlyKind[] = [service, podSet, networkPolicy, clusterNetworkPolicy];
+export const kubernetesKinds: readonly ReadOnlyKind[] = [
+  service,
+  podSet,
+  networkPolicy,
+  clusterNetworkPolicy,
+  nodeAccess,
+  subnetLimits,
+];
 
 /** Everything that is translated. */
 export const translatedKinds: readonly (Kind | ReadOnlyKind)[] = [...allKinds, ...kubernetesKinds];

@@ -37,6 +37,8 @@ export const ipsOfSubnet = indexName('IP by Subnet');
 export const ipsOfShare = indexName<[subnet: string, namespace: string]>('IP by Subnet and namespace');
 /** The same for virtual IPs alone. */
 export const virtualIPsOfShare = indexName<[subnet: string, namespace: string]>('virtual IP by Subnet and namespace');
+/** IPs of pods by Subnet and by the node that they are bound to. */
+export const ipsOnNode = indexName<[subnet: string, node: string]>('IP by Subnet and node');
 /** IPs by Subnet and address, whether given in the spec or held in the status. */
 export const ipsByAddress = indexName<[subnet: string, address: string]>('IP by address');
 /** IPs by Subnet and MAC. */
@@ -153,6 +155,12 @@ export const indexes: readonly Index<Inputs>[] = [
     kind: 'IP',
     values: ({ spec, meta }: IPFacts) =>
       spec.virtual ? [indexValue(virtualIPsOfShare, spec.subnet, meta.namespace)] : [],
+  },
+  {
+    name: ipsOnNode,
+    kind: 'IP',
+    values: ({ spec, bound }: IPFacts) =>
+      bound && spec.target?.kind === 'Pod' && !spec.floating ? [indexValue(ipsOnNode, spec.subnet, bound.node)] : [],
   },
   {
     name: ipsByAddress,

@@ -6,6 +6,7 @@ import type { Inputs } from '../model/facts.ts';
 import { isPhysical } from '../model/physical.ts';
 import type { Uuid } from '../ovsdb/index.ts';
 import type { World } from '../store/store.ts';
+import { physicalRouterPort } from '../topology/addressing/physical-subnets.ts';
 import { type Northbound, switchOf, uuidOf } from './rows.ts';
 
 /** `Logical_Switch` of a Subnet's pods. */
@@ -19,3 +20,7 @@ export const physicalPodSwitchOf = (northbound: Northbound, subnet: string): Uui
 /** `Port_Group` of the pods in an External Subnet. */
 export const physicalPodsOf = (northbound: Northbound, subnet: string): Uuid =>
   uuidOf(northbound, 'Port_Group', `Subnet/${subnet}`, 'pods');
+
+/** Whether a Subnet's pods can have ports: on a physical network, the Vpc's router must have its addresses first. */
+export const hasPodSwitch = (world: World<Inputs>, subnet: string): boolean =>
+  !isPhysical(world.get('Subnet', subnet)) || world.derive(physicalRouterPort, subnet) !== undefined;

@@ -51,6 +51,15 @@ describe('ovn-northd', function () {
       ...policies('web'),
       ...web(['10.1.0.10']),
       ...publicWeb('a', '10.1.0.10', 'first'),
+      ...near('local', 1),
+      ...near('zonal', 1),
+      subnet('capped', 'a', ['10.3.0.0/24'], { qos: { egress: { rate: '10M' } } }),
+      object({
+        kind: 'QoSPolicy',
+        metadata: { name: 'slow', namespace: 'free' },
+        spec: { podSelector: { matchLabels: { app: 'slow' } }, ingress: { rate: '1M' } },
+      }),
+      ...onePod('slow0', 'a', 20, 'slow', 'free'),
       // Every ACL of a policy has a sample.
       object({
         kind: 'FlowExport',
@@ -80,6 +89,15 @@ describe('ovn-northd', function () {
     ['the first pod of a Subnet comes to a node', () => life.put(...onePod('q', 'b', 10, 'none', 'free'))],
     ['the label of a pod changes', () => life.put(onePod('p', 'a', 11, 'none')[0]!)],
     ['a Service gets an endpoint', () => life.put(...web(['10.1.0.10', '10.1.0.11']))],
+    [
+      'a Service with internalTrafficPolicy Local gets an endpoint on another node',
+      () => life.put(...near('local', 2)),
+    ],
+    ['it loses that endpoint', () => life.put(...near('local', 1))],
+    ['a Service with hints gets an endpoint in another zone', () => life.put(...near('zonal', 2))],
+    ['the first pod comes to a Subnet with a ceiling', () => life.put(...onePod('c', 'capped', 10, 'none', 'free'))],
+    ['more pods of a QoSPolicy come', () => life.put(...slowPods)],
+    ['they go', () => remove(...slowPods)],
     ['a Service comes', () => life.put(...web(['10.1.0.10'], 'other', '10.96.0.2'))],
     ['a Service goes', () => remove(...web(['10.1.0.10'], 'other', '10.96.0.2'))],
     [
@@ -102,7 +120,10 @@ describe('ovn-northd', function () {
       assert.ok(life.sent.length > 0, 'something was written');
       await northd.sync();
       await northd.sync();
-      assert.deepEqual(await recomputed(), before);
+      // 26.03 computes all flows for a NAT row that has the address of a load balancer.
+      const isExcused = chosenOvnVersion() === '26.03' && what.match(/behind a public Service|address and the Service/);
+      const compared = isExcused ? 1 : 2;
+      assert.deepEqual((await recomputed()).slice(0, compared), before.slice(0, compared));
     });
 
   it('updates only what changed when a policy with samples comes, from OVN 26.03 on [every OVN]', async function () {
@@ -117,6 +138,27 @@ describe('ovn-northd', function () {
     await northd.sync();
     assert.deepEqual(await recomputed(), before);
     return undefined;
+  });
+
+  it('computes everything once for a Subnet, from OVN 26.03 on [every OVN]', async function () {
+    // Earlier ones do it again when they see their own rows in the southbound database.
+    if (chosenOvnVersion() !== '26.03') return this.skip();
+    const before = await northd.recomputations('northd');
+    life.put(subnet('more', 'a', ['10.4.0.0/24']));
+    await life.settled();
+    await northd.sync();
+    await northd.sync();
+    assert.equal(await northd.recomputations('northd'), before + 1);
+    return undefined;
+  });
+
+  it('gets no changed switch for an Egress, and no further ACL for a node', async () => {
+    life.committed.length = 0;
+    life.put(egress('second'), ...attachedNode(3));
+    await life.settled();
+    const changed = new Set(life.committed.map(({ kind, table }) => `${kind} ${table}`));
+    assert.ok(changed.has('insert Port_Group') && changed.has('update ACL'), [...changed].join());
+    assert.ok(!changed.has('update Logical_Switch') && !changed.has('insert ACL'), [...changed].join());
   });
 
   /** How often it computed all switches and routers, and all flows. */
@@ -138,15 +180,16 @@ function attachedNode(index: number): readonly AnyObject[] {
   const attachment = { vpc: 'a', interface: 'ovn0', mac: `0a:00:00:00:01:0${index}`, addresses };
   const providerNetworks = [{ name: 'ext', interface: 'eth1', bridge: 'br-ext', state: 'Ready' }];
   const status = { chassis: `n${index}`, attachments: [attachment], providerNetworks };
+  const made = node(`n${index}`, `192.0.2.${index}`);
   return [
-    node(`n${index}`, `192.0.2.${index}`),
+    { ...made, metadata: { ...made.metadata, labels: { 'topology.kubernetes.io/zone': `z${index}` } } },
     object({ kind: 'NodeNetwork', metadata: { name: `n${index}` }, status }),
   ];
 }
 
 function onePod(name: string, subnetName: string, host: number, app: string, space = 't'): readonly AnyObject[] {
   const made = pod(space, name);
-  const address = `10.${subnetName === 'a' ? 1 : 2}.0.${host}`;
+  const address = `10.${['a', 'b', 'capped'].indexOf(subnetName) + 1}.0.${host}`;
   return [{ ...made, metadata: { ...made.metadata, labels: { app } } }, madeIp(space, name, subnetName, [address])];
 }
 
@@ -163,12 +206,41 @@ function edge(): readonly AnyObject[] {
     }),
     externalIp('subnetes-system', 'Gateway', 'edge', '198.51.100.2'),
     object({ kind: 'LoadBalancerIPPool', metadata: { name: 'ext' }, spec: { subnet: 'ext' } }),
-    object({
-      kind: 'Egress',
-      metadata: { name: 'pay' },
-      status: { vpc: 'a' },
-      spec: { namespaceSelector: {}, podSelector: { matchLabels: { app: 'pay' } }, gateways: ['edge'] },
+    egress('pay'),
+  ];
+}
+
+function egress(app: string): AnyObject {
+  return object({
+    kind: 'Egress',
+    metadata: { name: app },
+    status: { vpc: 'a' },
+    spec: { namespaceSelector: {}, podSelector: { matchLabels: { app } }, gateways: ['edge'] },
+  });
+}
+
+const slowPods = [1, 2, 3].flatMap((index) => onePod(`slow${index}`, 'a', 20 + index, 'slow', 'free'));
+
+/** A Service whose endpoints differ between nodes, with one endpoint on each of the first nodes. */
+function near(name: 'local' | 'zonal', nodes: number): readonly AnyObject[] {
+  const ports = [{ name: 'http', port: 80, protocol: 'TCP' }];
+  const clusterIP = name === 'local' ? '10.96.2.1' : '10.96.2.2';
+  const policy = name === 'local' ? { internalTrafficPolicy: 'Local' } : {};
+  const endpoints = [1, 2].slice(0, nodes).map((index) => ({
+    addresses: [`10.1.0.${100 + index}`],
+    nodeName: `n${index}`,
+    ...(name === 'zonal' ? { hints: { forZones: [{ name: `z${index}` }] } } : {}),
+  }));
+  return [
+    service('t', name, {
+      type: 'ClusterIP',
+      clusterIP,
+      clusterIPs: [clusterIP],
+      ipFamilies: ['IPv4'],
+      ports,
+      ...policy,
     }),
+    slice('t', `${name}-1`, name, { ports, endpoints }),
   ];
 }
 

@@ -25,9 +25,7 @@ const installation = '106b56b9-4c02-4ec9-afce-39a23c192233';
 
 /** What may change in rows of the first format, and why. */
 const changes = {
-  'ACL.external_ids': 'the ACL for probes is on the switches, and not in a group of the pods of a node',
-  'ACL.match':
-    'ClusterNetworkPolicies also apply to a pod that reaches itself by its own Service; that for probes matches on its node only',
+  'ACL.match': 'ClusterNetworkPolicies also apply to a pod that reaches itself by its own Service',
   'ACL.priority': 'they have places among the tiers',
   'ACL.tier': 'the same',
   'Address_Set.addresses': 'a private Subnet admits a pod that reaches itself by its own Service',
@@ -35,7 +33,7 @@ const changes = {
   'Logical_Router_Policy.priority': 'places for Egresses and floating addresses were added below these',
   'Logical_Router_Port.options': 'a Gateway tells senders of packets that are too large for its Vpc',
   'Logical_Switch.external_ids': 'a switch is in the group of those of its Vpc',
-  'Logical_Switch_Port.external_ids': 'a pod is in no group of its node',
+  'Logical_Switch_Port.external_ids': 'a pod is in no group of its node, and one with limits is in that of its slot',
   'Port_Group deleted': 'the groups of the pods of each node, and that of ports whose pod is gone',
 };
 

@@ -4,12 +4,14 @@
  */
 
 import type { Inputs } from '../../model/facts.ts';
+import { subnetsOfVpc } from '../../model/indexes.ts';
 import { gatewayExternalPortName } from '../../model/port-names.ts';
 import { type Family, formatAddress } from '../../net/address.ts';
 import { egressGroupOf, egressTraffic } from '../../northbound/egress-matches.ts';
-import { gatewayRouterOf, groupName, map, type Northbound, routerOf, row } from '../../northbound/rows.ts';
-import { nothing, type Row, type Translation } from '../../reconcile/output.ts';
-import type { World } from '../../store/store.ts';
+import { switchPortName } from '../../northbound/names.ts';
+import { gatewayRouterOf, groupName, map, type Northbound, routerOf, row, uuidOf } from '../../northbound/rows.ts';
+import { type Contribution, nothing, type Row, type Translation } from '../../reconcile/output.ts';
+import type { Derivation, World } from '../../store/store.ts';
 import { matchesNat, nexthopsOf, sourceAddress } from '../../topology/egress/carriers.ts';
 import { everything } from '../../topology/egress/egress.ts';
 import { type EgressWay, egressWay } from '../../topology/egress/egress-gateways.ts';
@@ -49,8 +51,32 @@ export function northbound(context: Northbound, world: World<Inputs>, name: stri
               ),
           ];
         });
-  return { resolved: true, output: { rows: [group, ...families], contributions: [] } };
+  return {
+    resolved: true,
+    output: { rows: [group, ...families], contributions: switchPorts(context, world, vpc, group) },
+  };
 }
+
+/**
+ * Each Subnet's port to the router is in the group, so that no pod is the first of its switch there (docs/decisions/incremental-northd.md). If the
+ * Subnets contributed them, a new Egress would change every switch: an owner's first row remembers its contributions.
+ */
+function switchPorts(context: Northbound, world: World<Inputs>, vpc: string, group: Row): readonly Contribution[] {
+  return world.derive(writtenSubnets, vpc).map((subnet) => ({
+    table: 'Port_Group',
+    row: group.uuid,
+    column: 'ports',
+    element: uuidOf(context, 'Logical_Switch_Port', `Subnet/${subnet}`),
+  }));
+}
+
+const writtenSubnets: Derivation<Inputs, readonly string[]> = {
+  name: 'writtenSubnets',
+  compute: (world, vpc) =>
+    world
+      .list(subnetsOfVpc, vpc)
+      .filter((name) => world.get('Subnet', name)?.spec.type !== 'External' && world.get('Port', switchPortName(name))),
+};
 
 interface Traffic {
   readonly family: Family;

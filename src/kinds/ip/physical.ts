@@ -5,11 +5,6 @@ import { physicalPodsOf } from '../../northbound/pod-switch.ts';
 import { type Northbound, uuidOf } from '../../northbound/rows.ts';
 import type { Contribution } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
-import { physicalRouterPort } from '../../topology/addressing/physical-subnets.ts';
-
-/** Whether a Subnet's pods can have ports: on a physical network, the Vpc's router must have its addresses first. */
-export const hasPodSwitch = (world: World<Inputs>, subnet: string): boolean =>
-  !isPhysical(world.get('Subnet', subnet)) || world.derive(physicalRouterPort, subnet) !== undefined;
 
 /** The contribution of one IP; none in other Subnets. */
 export function physicalPods(

@@ -4,7 +4,7 @@
  */
 import type { Verdict } from '../../api/index.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
-import { podSwitchOf } from '../../northbound/pod-switch.ts';
+import { hasPodSwitch, podSwitchOf } from '../../northbound/pod-switch.ts';
 import { aclPlaces, type Place } from '../../northbound/priorities.ts';
 import {
   afterLoadBalancing,
@@ -22,7 +22,6 @@ import { type SubnetNetwork, subnetNetwork } from '../../topology/addressing/sub
 import { candidatesOf, holdersOf, virtualPorts } from '../../topology/addressing/virtual-ips.ts';
 import { setsOfIP } from '../../topology/policies/pod-set-members.ts';
 import { egressGroups, egressNatRows } from './egress.ts';
-import { hasPodSwitch } from './physical.ts';
 
 /** The rows of one virtual IP. */
 export function virtualRows(context: Northbound, world: World<Inputs>, key: string, ip: IPFacts): Translation {

@@ -1,10 +1,9 @@
 /**
  * The port groups that a Subnet's port to its router is in. On OVN 25.03, the first port of a switch in a group makes
  * ovn-northd compute everything anew, and so does the last one that leaves. With this port in the groups of the Vpc's
- * Gateways and Egresses, a pod is neither.
+ * Gateways, a pod is neither. An Egress puts the port into its group itself.
  */
 import type { Inputs } from '../../model/facts.ts';
-import { egressGroupOf } from '../../northbound/egress-matches.ts';
 import { switchesOf } from '../../northbound/nodes.ts';
 import { answeringPodsOf, floatingPodsOf, type Northbound, uuidOf } from '../../northbound/rows.ts';
 import type { Contribution } from '../../reconcile/output.ts';
@@ -12,7 +11,6 @@ import type { Derivation, World } from '../../store/store.ts';
 import { hasNodePorts } from '../../topology/addressing/join-network.ts';
 import { gatewaysIn } from '../../topology/egress/egress.ts';
 import { gatewayEnds } from '../../topology/egress/gateways.ts';
-import { egressesOfVpc } from '../../topology/egress/selected-pods.ts';
 import { type AnswerPort, answerPorts } from '../../topology/services/gateway-endpoints.ts';
 
 /** A Gateway, and the ports from which pods answer through it. */
@@ -46,7 +44,6 @@ export function groupPlaces(
         floatingPodsOf(context, name),
         ...answers.map(({ protocol, port }) => answeringPodsOf(context, name, protocol, port)),
       ]),
-    ...world.derive(egressesOfVpc, vpc).map(({ name }) => egressGroupOf(context, name)),
   ];
   const element = uuidOf(context, 'Logical_Switch_Port', `Subnet/${subnet}`);
   return groups.map((row) => ({ table: 'Port_Group', row, column: 'ports', element }));

@@ -6,7 +6,6 @@ rows:
       vpc: a
     ports:
       - <IP/finance/pay-x Logical_Switch_Port>
-      - <Subnet/pods Logical_Switch_Port>
   Egress/bank Logical_Router_Policy 1:
     in: <Vpc/a Logical_Router>
     priority: 14502
@@ -24,8 +23,6 @@ rows:
     external_ids:
       egress: second
       vpc: a
-    ports:
-      - <Subnet/pods Logical_Switch_Port>
   Egress/second Logical_Router_Policy 1:
     in: <Vpc/a Logical_Router>
     priority: 14501

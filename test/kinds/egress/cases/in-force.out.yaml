@@ -6,8 +6,6 @@ rows:
       vpc: a
     ports:
       - <IP/finance/pay-x Logical_Switch_Port>
-      - <Subnet/pods Logical_Switch_Port>
-      - <Subnet/vault Logical_Switch_Port>
   Egress/bank Logical_Router_Policy 1:
     in: <Vpc/a Logical_Router>
     priority: 14502
@@ -53,8 +51,6 @@ rows:
       vpc: a
     ports:
       - <IP/finance/pay-x Logical_Switch_Port>
-      - <Subnet/pods Logical_Switch_Port>
-      - <Subnet/vault Logical_Switch_Port>
   Egress/finance Logical_Router_Policy 1:
     in: <Vpc/a Logical_Router>
     priority: 14202
@@ -87,8 +83,6 @@ rows:
       vpc: a
     ports:
       - <IP/shop/web-x Logical_Switch_Port>
-      - <Subnet/pods Logical_Switch_Port>
-      - <Subnet/vault Logical_Switch_Port>
   Egress/everybody Logical_Router_Policy 1:
     in: <Vpc/a Logical_Router>
     priority: 13002
@@ -132,9 +126,6 @@ rows:
     external_ids:
       egress: pods-of-another-vpc
       vpc: a
-    ports:
-      - <Subnet/pods Logical_Switch_Port>
-      - <Subnet/vault Logical_Switch_Port>
   Egress/pods-of-another-vpc Logical_Router_Policy 1:
     in: <Vpc/a Logical_Router>
     priority: 14500
@@ -159,9 +150,6 @@ rows:
     external_ids:
       egress: future
       vpc: a
-    ports:
-      - <Subnet/pods Logical_Switch_Port>
-      - <Subnet/vault Logical_Switch_Port>
   Egress/future Logical_Router_Policy 1:
     in: <Vpc/a Logical_Router>
     priority: 14501

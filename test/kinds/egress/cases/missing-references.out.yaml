@@ -6,7 +6,6 @@ rows:
       vpc: a
     ports:
       - <IP/finance/pay-x Logical_Switch_Port>
-      - <Subnet/pods Logical_Switch_Port>
   Egress/bereft Logical_Router_Policy 1:
     in: <Vpc/a Logical_Router>
     priority: 14502

@@ -6,7 +6,6 @@ rows:
       vpc: a
     ports:
       - <IP/finance/pay-x Logical_Switch_Port>
-      - <Subnet/pods Logical_Switch_Port>
   Egress/new Port_Group:
     name: <Egress/new Port_Group>
     external_ids:
@@ -14,7 +13,6 @@ rows:
       vpc: a
     ports:
       - <IP/finance/pay-x Logical_Switch_Port>
-      - <Subnet/pods Logical_Switch_Port>
   Egress/down Port_Group:
     name: <Egress/down Port_Group>
     external_ids:
@@ -22,7 +20,6 @@ rows:
       vpc: a
     ports:
       - <IP/finance/pay-x Logical_Switch_Port>
-      - <Subnet/pods Logical_Switch_Port>
   Egress/down Logical_Router_Policy:
     in: <Vpc/a Logical_Router>
     priority: 14502

@@ -11,33 +11,6 @@ rows:
       requested-chassis: n1
     external_ids:
       pod: t/p
-  IP/t/p-x QoS 1:
-    in: <Subnet/web Logical_Switch>
-    direction: to-lport
-    priority: 20000
-    match: outport == "t.p-x" && ip
-    action: {}
-    bandwidth:
-      burst: 10000
-      rate: 20000
-  IP/t/p-x QoS 2:
-    in: <Subnet/web Logical_Switch>
-    direction: from-lport
-    priority: 20000
-    match: inport == "t.p-x" && ip4.dst == {10.8.0.0/24}
-    action: {}
-    bandwidth:
-      burst: 2000
-      rate: 10000
-  IP/t/p-x QoS 3:
-    in: <Subnet/web Logical_Switch>
-    direction: from-lport
-    priority: 19999
-    match: inport == "t.p-x" && ip
-    action: {}
-    bandwidth:
-      burst: 2000
-      rate: 40000
   IP/t/q-x Logical_Switch_Port:
     in: <Subnet/web Logical_Switch>
     name: t.q-x
@@ -50,24 +23,6 @@ rows:
       requested-chassis: n1
     external_ids:
       pod: t/q
-  IP/t/q-x QoS 1:
-    in: <Subnet/web Logical_Switch>
-    direction: to-lport
-    priority: 20000
-    match: outport == "t.q-x" && ip
-    action: {}
-    bandwidth:
-      burst: 25000
-      rate: 50000
-  IP/t/q-x QoS 2:
-    in: <Subnet/web Logical_Switch>
-    direction: from-lport
-    priority: 20000
-    match: inport == "t.q-x" && ip
-    action: {}
-    bandwidth:
-      burst: 2000
-      rate: 40000
   IP/t/vm Logical_Switch_Port:
     in: <Subnet/web Logical_Switch>
     name: t.vm

@@ -11,15 +11,6 @@ rows:
       requested-chassis: n1
     external_ids:
       pod: t/p
-  IP/t/p-x QoS:
-    in: <Subnet/office Logical_Switch 2>
-    direction: from-lport
-    priority: 20000
-    match: inport == "t.p-x" && ip
-    action: {}
-    bandwidth:
-      burst: 5000
-      rate: 10000
 reports:
   IP/t/p-x:
     Accepted: True Accepted

@@ -11,15 +11,6 @@ rows:
       requested-chassis: n1
     external_ids:
       pod: t/p
-  IP/t/p-x QoS:
-    in: <Subnet/web Logical_Switch>
-    direction: to-lport
-    priority: 20000
-    match: outport == "t.p-x" && ip
-    action: {}
-    bandwidth:
-      burst: 5000
-      rate: 10000
   IP/t/p-y Logical_Switch_Port:
     in: <Subnet/storage Logical_Switch>
     name: t.p-y
@@ -33,15 +24,6 @@ rows:
     external_ids:
       interface: net1
       pod: t/p
-  IP/t/p-y QoS:
-    in: <Subnet/storage Logical_Switch>
-    direction: to-lport
-    priority: 20000
-    match: outport == "t.p-y" && ip
-    action: {}
-    bandwidth:
-      burst: 5000
-      rate: 10000
   IP/t/p-z Logical_Switch_Port:
     in: <Subnet/closed Logical_Switch>
     name: t.p-z
@@ -55,15 +37,6 @@ rows:
     external_ids:
       interface: net2
       pod: t/p
-  IP/t/p-z QoS:
-    in: <Subnet/closed Logical_Switch>
-    direction: to-lport
-    priority: 20000
-    match: outport == "t.p-z" && ip
-    action: {}
-    bandwidth:
-      burst: 5000
-      rate: 10000
 reports:
   IP/t/p-x:
     Accepted: True Accepted

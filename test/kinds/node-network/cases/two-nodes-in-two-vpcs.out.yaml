@@ -6,20 +6,6 @@ rows:
       - 0a:58:64:40:00:02 100.64.0.2 fd00:100:64::2
     options:
       requested-chassis: 5f3a-n1
-  NodeNetwork/n1 ACL 1:
-    in: <Vpc/a Port_Group>
-    tier: 0
-    priority: 30500
-    direction: to-lport
-    match: is_chassis_resident("join/a/node/n1") && ip4.src == {100.64.0.2, 192.0.2.11}
-    action: allow-related
-  NodeNetwork/n1 ACL 2:
-    in: <Vpc/a Port_Group>
-    tier: 0
-    priority: 30500
-    direction: to-lport
-    match: is_chassis_resident("join/a/node/n1") && ip6.src == {fd00:100:64::2, 2001:db8::11}
-    action: allow-related
   NodeNetwork/n1 Logical_Router_Static_Route 1:
     in: <Vpc/a Logical_Router>
     ip_prefix: 192.0.2.11/32
@@ -61,20 +47,6 @@ rows:
       - 0a:58:64:41:00:02 100.65.0.2
     options:
       requested-chassis: 5f3a-n1
-  NodeNetwork/n1 ACL 3:
-    in: <Vpc/b Port_Group>
-    tier: 0
-    priority: 30500
-    direction: to-lport
-    match: is_chassis_resident("join/b/node/n1") && ip4.src == {100.65.0.2, 192.0.2.11}
-    action: allow-related
-  NodeNetwork/n1 ACL 4:
-    in: <Vpc/b Port_Group>
-    tier: 0
-    priority: 30500
-    direction: to-lport
-    match: is_chassis_resident("join/b/node/n1") && ip6.src == {2001:db8::11}
-    action: allow-related
   NodeNetwork/n1 Logical_Router_Static_Route 3:
     in: <Vpc/b Logical_Router>
     ip_prefix: 192.0.2.11/32
@@ -122,20 +94,6 @@ rows:
       - 0a:58:64:40:00:03 100.64.0.3 fd00:100:64::3
     options:
       requested-chassis: n2
-  NodeNetwork/n2 ACL 1:
-    in: <Vpc/a Port_Group>
-    tier: 0
-    priority: 30500
-    direction: to-lport
-    match: is_chassis_resident("join/a/node/n2") && ip4.src == {100.64.0.3, 192.0.2.12}
-    action: allow-related
-  NodeNetwork/n2 ACL 2:
-    in: <Vpc/a Port_Group>
-    tier: 0
-    priority: 30500
-    direction: to-lport
-    match: is_chassis_resident("join/a/node/n2") && ip6.src == {fd00:100:64::3}
-    action: allow-related
   NodeNetwork/n2 Logical_Router_Static_Route:
     in: <Vpc/a Logical_Router>
     ip_prefix: 192.0.2.12/32

@@ -1,0 +1,55 @@
+/**
+ * A node reaches its own pods whatever policies say: kubelets probe from there (NetworkPolicySpec, "the pod's local node"). Many nodes share one ACL,
+ * because ovn-northd goes through each ACL of each switch when a load balancer changes (docs/decisions/incremental-northd.md).
+ */
+
+import type { Inputs } from '../../model/facts.ts';
+import { placeAmong } from '../../model/spread.ts';
+import { formatAddress, parseAddress } from '../../net/address.ts';
+import { onNode, switchesOf } from '../../northbound/nodes.ts';
+import { observed } from '../../northbound/observed.ts';
+import { aclPlaces } from '../../northbound/priorities.ts';
+import { aclInGroup, ipOf, type Northbound } from '../../northbound/rows.ts';
+import { nothing, type Translation } from '../../reconcile/output.ts';
+import { getOrCreate } from '../../store/get-or-create.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { configOf, hasNodePorts } from '../../topology/addressing/join-network.ts';
+
+/** So many nodes share an ACL on average, at most. All nodes read an ACL again when one of its nodes changes. */
+const NODES_OF_ACL = 128;
+
+/** The ACLs of a Vpc, by its name. */
+export function northbound(context: Northbound, world: World<Inputs>, vpc: string): Translation {
+  const nodes = world.derive(hasNodePorts, vpc) ? world.all('Node') : [];
+  const terms = nodes.flatMap((node) => {
+    const match = world.derive(fromOwnNode, node, vpc);
+    return match === undefined ? [] : [{ node, match }];
+  });
+  if (terms.length > 0 && !configOf(world)) return { resolved: false, output: nothing };
+  const count = 2 ** Math.max(0, Math.ceil(Math.log2(terms.length / NODES_OF_ACL)));
+  const parts = new Map<number, string[]>();
+  for (const { node, match } of terms) getOrCreate(parts, placeAmong(count, node), () => []).push(match);
+  const owner = `NodeAccess/${vpc}`;
+  const rows = [...parts].map(([part, matches]) => {
+    const columns = { direction: 'to-lport', match: matches.join(' || '), action: 'allow-related' };
+    return aclInGroup(context, owner, String(part), switchesOf(context, vpc), aclPlaces.own, columns);
+  });
+  return { resolved: true, output: { rows: observed(context, world, owner, vpc, rows), contributions: [] } };
+}
+
+/** Matches on one node what comes with its address in the join network, or with one that it is known by. */
+const fromOwnNode: Derivation<Inputs, string | undefined, [node: string, vpc: string]> = {
+  name: 'fromOwnNode',
+  compute(world, node, vpc) {
+    const attachment = world.get('NodeNetwork', node)?.attachments.find((each) => each.vpc === vpc);
+    if (!attachment) return undefined;
+    const addresses = [...(attachment.addresses ?? []), ...(world.get('Node', node)?.internalAddresses ?? [])].flatMap(
+      (text) => parseAddress(text) ?? [],
+    );
+    const sources = (['ipv4', 'ipv6'] as const).flatMap((family) => {
+      const own = addresses.filter((address) => address.family === family).map(formatAddress);
+      return own.length === 0 ? [] : [`${ipOf(family)}.src == {${own.join(', ')}}`];
+    });
+    return sources.length === 0 ? undefined : `(${onNode(vpc, node)} && (${sources.join(' || ')}))`;
+  },
+};

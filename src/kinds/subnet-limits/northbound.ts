@@ -1,0 +1,48 @@
+/** The slots of a Subnet in OVN_Northbound: for each a `Port_Group` that pods join, and its `QoS` rows (docs/decisions/limits.md). */
+
+import type { Inputs } from '../../model/facts.ts';
+import { limitedPortsOf, limitRows, slotGroupOf, slotKey } from '../../northbound/limit-rows.ts';
+import { limitsPortName } from '../../northbound/names.ts';
+import { hasPodSwitch, podSwitchOf } from '../../northbound/pod-switch.ts';
+import { groupName, map, type Northbound, row } from '../../northbound/rows.ts';
+import { nothing, type Row, type Translation } from '../../reconcile/output.ts';
+import type { World } from '../../store/store.ts';
+import { subnetNetwork } from '../../topology/addressing/subnets.ts';
+import { ceilingProfile, isLimiting, profileLimits } from '../../topology/qos/qos.ts';
+import { slotCounts } from '../../topology/qos/slots.ts';
+
+/** The rows, by the name of the Subnet. They are held when the ports of its pods are. */
+export function northbound(context: Northbound, world: World<Inputs>, subnet: string): Translation {
+  if (!world.derive(subnetNetwork, subnet) || !hasPodSwitch(world, subnet)) return { resolved: false, output: nothing };
+  const counts = slotCounts(world, subnet);
+  if (counts.length === 0) return { resolved: true, output: nothing };
+  const owner = `SubnetLimits/${subnet}`;
+  const parent = podSwitchOf(context, world, subnet);
+  const group = (key: string, uuid: string): Row =>
+    row(context, 'Port_Group', owner, key, { name: groupName(uuid), external_ids: map({ subnet, limits: key }) });
+  const slots = counts.flatMap(([profile, count]) =>
+    Array.from({ length: count }, (_, number): readonly Row[] => {
+      const [key, uuid] = [slotKey({ profile, number }), slotGroupOf(context, subnet, { profile, number })];
+      const place = { owner, key, ports: `@${groupName(uuid)}`, parent };
+      return [group(key, uuid), ...limitRows(context, profileLimits(world, subnet, profile), place)];
+    }).flat(),
+  );
+  // A refused IP keeps its place, also in a slot that goes. Then the ceiling still holds for it.
+  const ceiling = profileLimits(world, subnet, ceilingProfile);
+  const all = limitedPortsOf(context, subnet);
+  const last = { owner, key: 'all', ports: `@${groupName(all)}`, parent, priority: 1 };
+  const rows = [...slots, ...(isLimiting(ceiling) ? [group('all', all), ...limitRows(context, ceiling, last)] : [])];
+  // Before OVN 26.03, the first port of a switch in a group makes ovn-northd compute everything. This port is the first, and no node has it.
+  const anchor = row(
+    context,
+    'Logical_Switch_Port',
+    owner,
+    '',
+    { name: limitsPortName(subnet), enabled: false },
+    parent,
+  );
+  const contributions = rows
+    .filter(({ table }) => table === 'Port_Group')
+    .map(({ uuid }) => ({ table: 'Port_Group', row: uuid, column: 'ports', element: anchor.uuid }));
+  return { resolved: true, output: { rows: [anchor, ...rows], contributions } };
+}

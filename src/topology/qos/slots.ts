@@ -1,0 +1,106 @@
+/**
+ * Which token buckets a pod uses. OVN gives each `QoS` row one bucket on each node, and a new row makes ovn-northd compute everything. So pods with the
+ * same limits share numbered sets of rows, the slots, and no two pods of a node have the same slot (docs/decisions/limits.md).
+ */
+import type { Inputs } from '../../model/facts.ts';
+import { ipsOnNode } from '../../model/indexes.ts';
+import { byAge } from '../../model/precedence.ts';
+import { placeAmong } from '../../model/spread.ts';
+import { getOrCreate } from '../../store/get-or-create.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { ipPhase } from '../addressing/ip.ts';
+import { ceilingProfile, isLimiting, profileLimits, profileOf } from './qos.ts';
+
+/** A set of rows in the switch of a Subnet. */
+export interface Slot {
+  readonly profile: string;
+  readonly number: number;
+}
+
+const FEWEST_SLOTS = 4;
+
+/** Whether an IP's port uses a slot for its limits. A virtual machine has rows of its own, because it is on two nodes while it moves. */
+export function usesSlots(world: World<Inputs>, { spec, bound }: Inputs['IP']): boolean {
+  return spec.target?.kind === 'Pod' && bound !== undefined && world.derive(isNode, bound.node);
+}
+
+/** The slot of an IP's port, by the IP's key; `undefined` without limits, without a pod, or with rows of its own. */
+export function slotOf(world: World<Inputs>, key: string): Slot | undefined {
+  const ip = world.get('IP', key);
+  if (!ip?.bound || !isLimiting(profileLimits(world, ip.spec.subnet, profileOf(world, key)))) return undefined;
+  return usesSlots(world, ip) ? world.derive(slotOfIP, key, ip.spec.subnet, ip.bound.node) : undefined;
+}
+
+/** How many slots a Subnet has for each profile: as many as its fullest node needs. Sorted by profile. */
+export function slotCounts(
+  world: World<Inputs>,
+  subnet: string,
+): readonly (readonly [profile: string, count: number])[] {
+  const hasCeiling = isLimiting(profileLimits(world, subnet, ceilingProfile));
+  const counts = new Map<string, number>(hasCeiling ? [[ceilingProfile, FEWEST_SLOTS]] : []);
+  const mayLimit =
+    hasCeiling || world.derive(namespacesWithPolicies, '').some((each) => world.get('Share', `${subnet} ${each}`));
+  for (const node of mayLimit ? world.all('Node') : [])
+    for (const [profile, count] of world.derive(countsOnNode, subnet, node))
+      counts.set(profile, Math.max(count, counts.get(profile) ?? 0));
+  return [...counts].sort(([a], [b]) => (a < b ? -1 : 1));
+}
+
+/** Few numbers, so that a Subnet's rows seldom change. With free slots, a pod that goes seldom moves another. */
+const slotsFor = (pods: number): number =>
+  pods <= FEWEST_SLOTS ? FEWEST_SLOTS : 2 ** Math.ceil(Math.log2(pods * 1.5));
+
+const isNode: Derivation<Inputs, boolean> = {
+  name: 'isNode',
+  compute: (world, node) => world.get('Node', node) !== undefined,
+};
+
+const namespacesWithPolicies: Derivation<Inputs, readonly string[]> = {
+  name: 'namespacesWithPolicies',
+  compute: (world) => [...new Set(world.all('QoSPolicy').map((key) => key.slice(0, key.indexOf('/'))))],
+};
+
+/** The keys of the limited IPs of a Subnet on a node, by profile. The oldest is first. */
+const limitedOnNode: Derivation<Inputs, ReadonlyMap<string, readonly string[]>, [subnet: string, node: string]> = {
+  name: 'limitedOnNode',
+  compute(world, subnet, node) {
+    const byProfile = new Map<string, string[]>();
+    const keys = world.list(ipsOnNode, subnet, node).filter((key) => world.derive(ipPhase, key) === 'inUse');
+    for (const key of keys.sort((a, b) => byAge(world.get('IP', a)!, world.get('IP', b)!))) {
+      const profile = profileOf(world, key);
+      if (isLimiting(profileLimits(world, subnet, profile))) getOrCreate(byProfile, profile, () => []).push(key);
+    }
+    return byProfile;
+  },
+};
+
+const countsOnNode: Derivation<Inputs, ReadonlyMap<string, number>, [subnet: string, node: string]> = {
+  name: 'countsOnNode',
+  compute: (world, subnet, node) =>
+    new Map([...world.derive(limitedOnNode, subnet, node)].map(([profile, keys]) => [profile, slotsFor(keys.length)])),
+};
+
+/** Each IP takes the first free slot from the place of its name on. */
+const slotsOnNode: Derivation<Inputs, ReadonlyMap<string, Slot>, [subnet: string, node: string]> = {
+  name: 'slotsOnNode',
+  compute(world, subnet, node) {
+    const slots = new Map<string, Slot>();
+    for (const [profile, keys] of world.derive(limitedOnNode, subnet, node)) {
+      const count = slotsFor(keys.length);
+      const taken = new Set<number>();
+      for (const key of keys) {
+        let number = placeAmong(count, key);
+        while (taken.has(number)) number = (number + 1) % count;
+        taken.add(number);
+        slots.set(key, { profile, number });
+      }
+    }
+    return slots;
+  },
+};
+
+/** A derivation of its own, so that a new pod translates none of its neighbours again. */
+const slotOfIP: Derivation<Inputs, Slot | undefined, [key: string, subnet: string, node: string]> = {
+  name: 'slotOfIP',
+  compute: (world, key, subnet, node) => world.derive(slotsOnNode, subnet, node).get(key),
+};

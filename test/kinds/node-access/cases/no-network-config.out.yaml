@@ -1,0 +1,4 @@
+rows: {}
+reports:
+  NodeAccess/a: unresolved
+  NodeAccess/b: unresolved

@@ -1,0 +1,3 @@
+rows: {}
+reports:
+  NodeAccess/a: nothing to say
