@@ -5,10 +5,29 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { defaultOvnImage } from '../operator/install/ovn.ts';
-import { type Architecture, DebianPrograms, type ImageSuite, ownArchitecture } from './debian-programs.ts';
+import { allocator } from '../operator/ovn/databases/northd.ts';
+import {
+  type Architecture,
+  controlFolder,
+  DebianPrograms,
+  type ImageSuite,
+  ownArchitecture,
+} from './debian-programs.ts';
 import { type BuiltImage, cachedImage } from './image-cache.ts';
 import { makeRoot } from './image-root.ts';
 import { imageNodeVersion, nodeBinary } from './node-binary.ts';
+import { OvnUnavailableError } from './ovn-root.ts';
+
+/**
+ * The versions of OVN that the image can have, with their Debian releases. Only a stable release keeps its packages, so the image with 26.03 can be built
+ * only while Debian unstable has that version (docs/decisions/bundled-ovn.md).
+ */
+const suites = { '25.03': 'trixie', '26.03': 'sid' } as const satisfies Readonly<Record<string, ImageSuite>>;
+
+export type ImageOvn = keyof typeof suites;
+
+/** The version of the image that an installation gets by default. */
+export const bundledOvn: ImageOvn = '25.03';
 
 /** What of the packages is in the image. */
 const programs: Readonly<Record<string, readonly string[]>> = {
@@ -90,21 +109,35 @@ async function bundle() {
   return outputFiles;
 }
 
-/** Finds or makes the image. @param suite another Debian release than the product's, for tests of upgrades; it becomes part of the tag */
+/** Finds or makes the image. @param version any other than the default becomes part of the tag */
 export async function ovnImage(
   log: (line: string) => void = () => {},
   architecture: Architecture = ownArchitecture,
-  suite?: ImageSuite,
+  version: ImageOvn = bundledOvn,
 ): Promise<BuiltImage> {
   const files = (await readdir(scripts)).sort().map((name) => new URL(name, scripts));
   return cachedImage({
-    name: suite === undefined ? defaultOvnImage : `${defaultOvnImage}-${suite}`,
+    name: version === bundledOvn ? defaultOvnImage : `${defaultOvnImage}-${version}`,
     architecture,
     log,
     versions: [imageNodeVersion, ...(await bundle()).map(({ text }) => text)],
     sources: [...files, new URL(import.meta.url)],
-    fill: (root) => fillOvnRoot(root, architecture, log, suite),
+    fill: (root) => fillOvnRoot(root, architecture, log, version),
   });
+}
+
+/** Finds or unpacks the packages of the image. @throws OvnUnavailableError when Debian has another version by now */
+export async function ovnPackages(
+  version: ImageOvn,
+  architecture: Architecture = ownArchitecture,
+  log: (line: string) => void = () => {},
+): Promise<DebianPrograms> {
+  const packages = [...Object.keys(programs), 'libstdc++6', 'libjemalloc2'];
+  const debian = await DebianPrograms.unpack(packages, architecture, log, suites[version]);
+  const found = (await readdir(join(debian.tree, controlFolder))).find((name) => name.startsWith('ovn-central_'));
+  if (!found?.startsWith(`ovn-central_${version}.`))
+    throw new OvnUnavailableError(version, `Debian ${suites[version]} now carries ${found}`);
+  return debian;
 }
 
 /** Fills an empty folder with what is in the image. */
@@ -112,11 +145,12 @@ export async function fillOvnRoot(
   root: string,
   architecture: Architecture = ownArchitecture,
   log: (line: string) => void = () => {},
-  suite?: ImageSuite,
+  version: ImageOvn = bundledOvn,
 ): Promise<void> {
-  const debian = await DebianPrograms.unpack([...Object.keys(programs), 'libstdc++6'], architecture, log, suite);
+  const debian = await ovnPackages(version, architecture, log);
   await makeRoot(root);
   await debian.copyPrograms(root, Object.values(programs).flat());
+  await debian.copyPlugins(root, '', [allocator]);
   for (const folder of ['usr/share/ovn', 'usr/share/openvswitch']) await debian.copySchemas(root, folder);
   await symlink('../lib/openvswitch-switch/ovs-vswitchd', join(root, 'usr/sbin/ovs-vswitchd'));
   await symlink('../bin/kmod', join(root, 'usr/sbin/modprobe'));

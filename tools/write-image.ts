@@ -1,12 +1,13 @@
 // "make image": writes the container images to dist/, an archive per image, as `ctr images import` and `docker load` take them.
 // ARCH=arm64 or ARCH=amd64 chooses the architecture; without it the images are for this machine. ARCH=all writes OCI archives for both.
+// OVN=26.03 also writes the image of the bundled OVN with that version.
 import { copyFile, stat } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { bgpImage } from './bgp-image.ts';
 import { type Architecture, ownArchitecture } from './debian-programs.ts';
 import type { BuiltImage } from './image-cache.ts';
 import { writeImageIndex } from './image-index.ts';
-import { ovnImage } from './ovn-image.ts';
+import { bundledOvn, ovnImage } from './ovn-image.ts';
 import { productImage } from './product-image.ts';
 
 const wanted = process.env.ARCH || ownArchitecture;
@@ -14,6 +15,12 @@ if (wanted !== 'amd64' && wanted !== 'arm64' && wanted !== 'all') {
   console.error(`ARCH=${wanted}: write amd64, arm64 or all`);
   process.exit(2);
 }
+const ovn = process.env.OVN || bundledOvn;
+if (ovn !== '25.03' && ovn !== '26.03') {
+  console.error(`OVN=${ovn}: write 25.03 or 26.03`);
+  process.exit(2);
+}
+const otherOvn: typeof ovnImage = (log, architecture) => ovnImage(log, architecture, ovn);
 const architectures: readonly Architecture[] = wanted === 'all' ? ['amd64', 'arm64'] : [wanted];
 const suffix = wanted === ownArchitecture ? '' : `-${wanted}`;
 
@@ -21,6 +28,7 @@ for (const [stem, build] of Object.entries({
   'subnetes-image': productImage,
   'subnetes-ovn-image': ovnImage,
   'subnetes-bgp-image': bgpImage,
+  ...(ovn === bundledOvn ? {} : { [`subnetes-ovn-${ovn}-image`]: otherOvn }),
 })) {
   const images: BuiltImage[] = [];
   for (const architecture of architectures) images.push(await build(console.log, architecture));

@@ -49,7 +49,7 @@ describe('upgrading the bundled OVN with Helm', function () {
   }
 
   before(async () => {
-    const next = await ovnImage(console.log, undefined, 'sid');
+    const next = await ovnImage(console.log, undefined, '26.03');
     newest = next.name;
     bed = new DatabaseBed(await nodesForUpgrade(3, next));
     // The bed makes them for programs that run beside the cluster, and Helm refuses objects that are not its own.

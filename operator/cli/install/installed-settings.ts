@@ -7,7 +7,7 @@ import { nodePaths } from '../../install/programs.ts';
 import type { BundledOvnSettings, InstallSettings } from '../../install/settings.ts';
 import type { Api } from '../cluster/api.ts';
 import { configMaps } from '../cluster/cluster-facts.ts';
-import { present } from './values.ts';
+import { ovnVersionIn, present } from './values.ts';
 
 const name = 'install-settings';
 
@@ -15,8 +15,11 @@ const name = 'install-settings';
 export async function lastSettings(api: Pick<Api, 'find'>): Promise<InstallSettings> {
   const { settings, version } = await read(api);
   const { image, ovn, bgp } = settings;
-  const upgraded = (name: string): string =>
-    version !== '' && name.endsWith(`:${version}`) ? `${name.slice(0, -version.length)}${packageFile.version}` : name;
+  const upgraded = (name: string): string => {
+    const end = `${version}${ovnVersionIn(name)}`;
+    if (version === '' || !name.endsWith(`:${end}`)) return name;
+    return `${name.slice(0, -end.length)}${packageFile.version}${ovnVersionIn(name)}`;
+  };
   return {
     ...settings,
     ...(image === undefined ? {} : { image: upgraded(image) }),

@@ -5,7 +5,7 @@ import { type InstallSettings, isBundled } from '../../install/settings.ts';
 import type { NodeObject } from '../cluster/cluster-facts.ts';
 import { isLinux, isOwn, mayHoldDatabases } from '../cluster/node-states.ts';
 import { UsageError } from '../errors.ts';
-import { imageIn, refuseWrongSelector } from './values.ts';
+import { imageIn, ovnVersionIn, refuseWrongSelector } from './values.ts';
 
 /** The flags that choose. */
 export interface OvnFlags {
@@ -62,7 +62,9 @@ export function chooseOvn(
     ...rest,
     ...(databaseNodes === undefined ? {} : { databaseNodes }),
     databaseSelector,
-    ...(flags.registry === undefined ? {} : { image: imageIn(flags.registry, 'subnetes-ovn') }),
+    ...(flags.registry === undefined
+      ? {}
+      : { image: imageIn(flags.registry, 'subnetes-ovn') + ovnVersionIn(rest.image) }),
     ...(flags.datapath === undefined ? {} : { datapath: flags.datapath === 'kernel' ? 'Kernel' : 'Userspace' }),
   };
   if (nodes)

@@ -16,9 +16,9 @@ export class Daemon {
   #isRunning = true;
 
   /** Starts it; it logs where this process does. */
-  constructor(program: string, control: string, args: readonly string[]) {
+  constructor(program: string, control: string, args: readonly string[], env = process.env) {
     this.#control = control;
-    this.#child = spawn(program, [`--unixctl=${control}`, ...args], { stdio: ['ignore', 'inherit', 'inherit'] });
+    this.#child = spawn(program, [`--unixctl=${control}`, ...args], { env, stdio: ['ignore', 'inherit', 'inherit'] });
     this.exited = new Promise<string>((resolve) => {
       this.#child.once('error', (error) => resolve(error.message));
       this.#child.once('exit', (code, signal) => resolve(String(code ?? signal)));

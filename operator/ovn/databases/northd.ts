@@ -1,4 +1,6 @@
 /** Runs ovn-northd against the present members. One of all works, the others stand by. */
+import { execFile } from 'node:child_process';
+import { promisify } from 'node:util';
 import type { Log } from '../../../src/log.ts';
 import { equal } from '../../../src/store/equal.ts';
 import { ask, Daemon, raftStateOf } from './daemon.ts';
@@ -8,6 +10,9 @@ import { daemonFlags, endpoint, listeners, socketOf } from './listeners.ts';
 import { type Database, databases } from './plan.ts';
 
 const control = '/run/ovn/ovn-northd.ctl';
+
+/** The allocator of ovn-northd in the image. It spends much of its time in `malloc` and `free`. */
+export const allocator = 'libjemalloc.so.2';
 
 export class Northd {
   readonly #log: Log;
@@ -27,7 +32,10 @@ export class Northd {
     if (!equal(args, this.#running?.args)) {
       await this.stop();
       this.#log.info(args ? 'starting ovn-northd' : 'ovn-northd waits for the databases', { args });
-      if (args) this.#running = { daemon: new Daemon('ovn-northd', control, [...daemonFlags, ...args]), args };
+      if (args) {
+        const daemon = new Daemon('ovn-northd', control, [...daemonFlags, ...args], await this.#environment());
+        this.#running = { daemon, args };
+      }
     }
     // It answers nothing while it computes, so it is asked only until it has connected.
     this.#hasConnected ||= this.#running !== undefined && (await isConnected());
@@ -38,6 +46,18 @@ export class Northd {
     await this.#running?.daemon.stop();
     this.#running = undefined;
     this.#hasConnected = false;
+  }
+
+  /** jemalloc refuses to work on a kernel with larger pages than it was built for. */
+  async #environment(): Promise<NodeJS.ProcessEnv> {
+    const env = { ...process.env, LD_PRELOAD: allocator };
+    try {
+      await promisify(execFile)('ovn-northd', ['--version'], { env });
+      return env;
+    } catch (error) {
+      this.#log.warn('ovn-northd runs without jemalloc', { error });
+      return process.env;
+    }
   }
 
   /** `undefined` while it must not run: from a northbound database that is not filled it would delete the flows of running pods. */

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { lastSettings, settingsInForce, settingsObject } from '../../../operator/cli/install/installed-settings.ts';
+import { chooseOvn } from '../../../operator/cli/install/ovn-choice.ts';
 import { kindSchemas } from '../../../operator/cli/kind-schemas.ts';
 import { installation } from '../../../operator/install/objects.ts';
 import packageFile from '../../../package.json' with { type: 'json' };
@@ -19,6 +20,18 @@ describe('the settings that an installation leaves behind', () => {
       ...settings,
       image: `registry.example/subnetes:${packageFile.version}`,
     });
+  });
+
+  it('keep the version of OVN that was chosen, also with another registry', async () => {
+    const { data, ...object } = settingsObject({ ovn: { databaseSelector: 'a=b', image: 'subnetes-ovn:0.0.1-26.03' } });
+    const old = server({ 'install-settings': { ...object, data: { ...(data as object), version: '0.0.1' } } });
+    const settings = await lastSettings(old);
+    const image = `subnetes-ovn:${packageFile.version}-26.03`;
+    assert.equal(settings.ovn?.image, image);
+    assert.equal(
+      chooseOvn({ registry: 'registry.example' }, settings, undefined, undefined)?.image,
+      `registry.example/${image}`,
+    );
   });
 
   it('name what an uninstallation must remove when Helm installed it', async () => {

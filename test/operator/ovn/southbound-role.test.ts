@@ -74,6 +74,17 @@ describe("a node's certificate at the bundled databases", function () {
   });
   after(() => node?.manifest.remove());
 
+  it('has an ovn-northd that runs with jemalloc', async () => {
+    const { stdout } = await run('ip', ['netns', 'pids', node.netns]);
+    const read = (pid: string) => readFile(`/proc/${pid}/maps`, 'utf8').catch(() => '');
+    const maps = await Promise.all(stdout.trim().split('\n').map(read));
+    const users = maps.filter((text) => text.includes('/libjemalloc.so.2'));
+    assert.deepEqual(
+      users.map((text) => text.includes('/usr/bin/ovn-northd')),
+      [true],
+    );
+  });
+
   it('registers and changes its own chassis, whatever the length of its name', async () => {
     assert.equal(await write('n1', ...registration('n1', '10.0.0.1')), 'ok');
     assert.equal(await write('n1', update('Encap', { chassis_name: 'n1' }, { ip: '10.0.0.11' })), 'ok');
