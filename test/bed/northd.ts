@@ -34,7 +34,7 @@ export class Northd {
   }
 
   /** Starts it, and a southbound database. `nb` is the endpoint of the northbound one. */
-  static async start(bed: OvsdbBed, nb: string): Promise<Northd> {
+  static async start(bed: OvsdbBed, nb: string, program: readonly string[] = ['ovn-northd']): Promise<Northd> {
     const server = await bed.standalone({ file: bed.root.schema('ovn-sb') });
     const directory = bed.manifest.directory;
     const southbound = new OvsdbClient({
@@ -50,7 +50,7 @@ export class Northd {
     const daemon = await Daemon.start({
       name: control.slice(control.lastIndexOf('/') + 1),
       manifest: bed.manifest,
-      command: ['ovn-northd', `--ovnnb-db=${nb}`, `--ovnsb-db=${server.endpoint}`, `--unixctl=${control}`],
+      command: [...program, `--ovnnb-db=${nb}`, `--ovnsb-db=${server.endpoint}`, `--unixctl=${control}`],
       env: { ...bed.root.env, OVN_RUNDIR: directory, OVS_RUNDIR: directory, OVN_LOGDIR: directory },
       ready: { kind: 'socket', path: control },
     });

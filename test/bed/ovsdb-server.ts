@@ -23,8 +23,8 @@ export class OvsdbBed {
     this.root = root;
   }
 
-  static async create(): Promise<OvsdbBed> {
-    const root = await ovnRoot(chosenOvnVersion());
+  static async create(version = chosenOvnVersion()): Promise<OvsdbBed> {
+    const root = await ovnRoot(version);
     return new OvsdbBed(BedLedger.create(), root);
   }
 

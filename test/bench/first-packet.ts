@@ -1,19 +1,23 @@
 // What a user feels: from a pod that is bound to a node to the first answer to its packets, with everything real but kubelet and container.
 // Ceiling, in turns: a bare logical port in the same switch, made by one transaction and wired by a shell script.
+// Then among many Subnets, while Services, endpoints and policies change, beside the same cluster when it is quiet.
 import { apiVersion, kinds } from '../../src/api/index.ts';
 import { resourcePath } from '../../src/kube/index.ts';
 import { silentLog } from '../../src/log.ts';
 import { OvsdbClient } from '../../src/ovsdb/index.ts';
 import { run } from '../../tools/command.ts';
+import { serviceCidrs } from '../bed/api-server.ts';
 import { Bed } from '../bed/bed.ts';
 import type { Program } from '../bed/program.ts';
 import { processorSeconds } from '../expect/cpu-time.ts';
 import { Attacher, barePort, wireBarePort } from './attacher.ts';
+import { Churn } from './churn.ts';
 import { eachOf, statusesWritten } from './cluster.ts';
 import { copyPods } from './copies.ts';
-import { type Finding, median, quantile } from './measurement.ts';
+import { type Finding, median, paired, quantile } from './measurement.ts';
+import { largeClusterOvn } from './northd-meter.ts';
 import { size, sizeList, step } from './runner.ts';
-import { benchEtcd, kubernetesVersions, ovsdbVersions } from './versions.ts';
+import { benchEtcd, kubernetesVersions, nodeVersion } from './versions.ts';
 
 /** Nodes that are objects only, on which the pods in place are. */
 const otherNodes = 100;
@@ -33,9 +37,11 @@ interface Side {
 
 /** This item. */
 export async function firstPacket(): Promise<readonly Finding[]> {
-  const places = sizeList('IN_PLACE', [100, 1000, 10_000]);
-  const count = size('FIRST_PACKETS', 50);
-  const bed = await Bed.up({ nodes: 2, kubernetes: true, etcd: await benchEtcd() });
+  const places = sizeList('IN_PLACE', [100, 10_000]);
+  const count = size('FIRST_PACKETS', 30);
+  const [subnets, rounds] = [size('SUBNETS', 300), size('CHURN_ROUNDS', 3)];
+  const ovn = await largeClusterOvn();
+  const bed = await Bed.up({ nodes: 2, ovn, kubernetes: true, etcd: await benchEtcd() });
   const hand = new OvsdbClient({
     database: 'OVN_Northbound',
     endpoints: [bed.northbound.unix],
@@ -43,8 +49,8 @@ export async function firstPacket(): Promise<readonly Finding[]> {
     tables: { Logical_Switch_Port: ['name'] },
   });
   try {
-    const cluster = await Cluster.start(bed, hand);
-    const versions = { ...(await kubernetesVersions()), ...(await ovsdbVersions()) };
+    const cluster = await Cluster.start(bed, hand, subnets);
+    const versions = { ...(await kubernetesVersions()), ...nodeVersion, OVN: ovn };
     const findings: Finding[] = [];
     for (const inPlace of places) {
       step(`${inPlace.toLocaleString('en')} pods`);
@@ -64,10 +70,7 @@ export async function firstPacket(): Promise<readonly Finding[]> {
           ceiling: { what: ceiling, value: quantile(bare.ways.map(whole), q) },
           ...(q === 0.5
             ? { note: `Medians: ${told(pod.ways)}. The bare port: ${told(bare.ways)}.` }
-            : {
-                goal: { of: 'ratio', atMost: 1.5 },
-                note: `The slowest: ${slowest(pod.ways)}. The bare port: ${slowest(bare.ways)}.`,
-              }),
+            : { note: `The slowest: ${slowest(pod.ways)}. The bare port: ${slowest(bare.ways)}.` }),
         });
       findings.push({
         ...common,
@@ -77,7 +80,35 @@ export async function firstPacket(): Promise<readonly Finding[]> {
         ceiling: { what: ceiling, value: (bare.northd * 1000) / count },
       });
     }
-    return findings;
+    step(`${count} pods in a quiet cluster and ${count} under churn, ${rounds} times`);
+    const sizes = { IN_PLACE: places.at(-1)!, SUBNETS: subnets, FIRST_PACKETS: count, CHURN_ROUNDS: rounds };
+    const churn = await Churn.prepare(bed);
+    const sides: (readonly [busy: readonly Parts[], quiet: readonly Parts[]])[] = [];
+    for (let round = 0; round < rounds; round++) {
+      await bed.nbctl('--timeout=300', '--wait=hv', 'sync');
+      const quiet = await cluster.pods(count);
+      sides.push([await churn.during(() => cluster.pods(count)), quiet]);
+    }
+    const at = (q: number) =>
+      paired(
+        'the quiet cluster',
+        sides.map(([busy, quiet]) => [quantile(busy.map(whole), q), quantile(quiet.map(whole), q)]),
+      );
+    const [busy, quiet] = [sides.flatMap(([each]) => each), sides.flatMap(([, each]) => each)];
+    const common = { item: 'first-packet', versions, sizes, unit: 'ms' } as const;
+    const what = 'pod bound → first packet answered, while a Service, an endpoint and a policy change every second';
+    return [
+      ...findings,
+      { ...common, ...at(0.5), what: `${what}, p50`, note: `Medians: ${told(busy)}. Quiet: ${told(quiet)}.` },
+      {
+        ...common,
+        ...at(0.99),
+        what: `${what}, p99`,
+        headline: `A new pod's first packet under churn, p99, OVN ${ovn}`,
+        goal: { of: 'ratio', atMost: 2 },
+        note: `Of fewer than 100 pods, p99 is the slowest. Of all rounds: ${slowest(busy)}. Quiet: ${slowest(quiet)}.`,
+      },
+    ];
   } finally {
     await hand.stop();
     await bed.down();
@@ -93,6 +124,7 @@ class Cluster {
   #controller: Program;
   #pods = 0;
   #bare = 0;
+  #subnets = 0;
 
   private constructor(bed: Bed, hand: OvsdbClient, controller: Program, attacher: Attacher, peer: string) {
     this.#controller = controller;
@@ -102,13 +134,13 @@ class Cluster {
     this.#peer = peer;
   }
 
-  static async start(bed: Bed, hand: OvsdbClient): Promise<Cluster> {
+  static async start(bed: Bed, hand: OvsdbClient, subnets: number): Promise<Cluster> {
     hand.start();
     await hand.synced(AbortSignal.timeout(20_000));
     await bed.kube.install();
     const create = async (type: Parameters<typeof resourcePath>[0], object: object) =>
       void (await bed.kube.api.call('POST', resourcePath(type), object));
-    const spec = { podCidrs: ['10.244.0.0/16'] };
+    const spec = { podCidrs: ['10.244.0.0/16'], serviceCidrs: [serviceCidrs[0]] };
     await create(kinds.NetworkConfig, { apiVersion, kind: 'NetworkConfig', metadata: { name: 'default' }, spec });
     await eachOf(
       Array.from({ length: otherNodes }, (_, index) => `other${index}`),
@@ -126,7 +158,9 @@ class Cluster {
     const peer = await (await Attacher.start(bed, 'n2', second!)).attach();
     // Its node can get the flows for a new port a moment after the port's own node. Linux would then ask for the MAC address again only after a second.
     await run('sysctl', ['-qw', 'net.ipv4.neigh.eth0.retrans_time_ms=10'], { netns: peer.netns });
-    return new Cluster(bed, hand, controller, await Attacher.start(bed, 'n1', first!), peer.address);
+    const cluster = new Cluster(bed, hand, controller, await Attacher.start(bed, 'n1', first!), peer.address);
+    cluster.#subnets = subnets;
+    return cluster;
   }
 
   /** Adds pods on other nodes until there are so many, and waits until OVN has them. */
@@ -153,18 +187,27 @@ class Cluster {
     await statusesWritten(this.#bed.kube.server);
   }
 
-  /** Their addresses lie between those that the controller has given and those of the bare ports. */
+  /** The copies are spread over further Subnets, each with a namespace of its name. */
   async #copy(count: number): Promise<void> {
     const copies = Array.from({ length: count - this.#pods }, (_, offset) => {
       const index = this.#pods + offset;
-      const address = `10.244.${16 + Math.floor(index / 250)}.${(index % 250) + 2}`;
-      return { namespace: 'default', name: `p${index}`, node: `other${index % otherNodes}`, address };
+      const [subnet, host] = [index % this.#subnets, Math.floor(index / this.#subnets) + 10];
+      const address = `${networkOf(subnet)}.${host}`;
+      return { namespace: `s${subnet}`, name: `p${index}`, node: `other${(index + host) % otherNodes}`, address };
     });
     this.#pods = count;
     await this.#controller.stop();
+    await eachOf([...new Set(copies.map(({ namespace }) => namespace))], 16, async (name) => {
+      const { api } = this.#bed.kube;
+      const namespaceSelector = { matchLabels: { 'kubernetes.io/metadata.name': name } };
+      const spec = { vpc: 'default', cidrs: [`${networkOf(Number(name.slice(1)))}.0/24`], namespaceSelector };
+      await api.ensure('/api/v1/namespaces', { apiVersion: 'v1', kind: 'Namespace', metadata: { name } });
+      await api.ensure(resourcePath(kinds.Subnet), { apiVersion, kind: 'Subnet', metadata: { name }, spec });
+    });
     await copyPods(this.#bed.kube.server, 'other0', copies);
     this.#controller = await this.#bed.startController();
     await this.#atLeast(count);
+    await statusesWritten(this.#bed.kube.server);
   }
 
   /** Both sides in turns. */
@@ -183,6 +226,13 @@ class Cluster {
       }
     }
     return sides;
+  }
+
+  /** Pods that come and go, one after the other. */
+  async pods(count: number): Promise<readonly Parts[]> {
+    const ways: Parts[] = [];
+    while (ways.length < count) ways.push(await this.#pod());
+    return ways;
   }
 
   async #pod(): Promise<Parts> {
@@ -249,6 +299,9 @@ class Cluster {
     });
   }
 }
+
+/** The first three bytes of a further Subnet's addresses. */
+const networkOf = (subnet: number): string => `10.${100 + (subnet >> 8)}.${subnet & 255}`;
 
 const whole = (parts: Parts): number => Object.values(parts).reduce((sum, each) => sum + each, 0);
 

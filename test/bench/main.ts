@@ -17,11 +17,11 @@
 //   memory        the pods of restart;  GROWTH=3200 pods in a new cluster;  CYCLES=100000 pods that come and go
 //   event-loop    the pods of item pods
 //   agents        AGENTS=200,2000 that watch;  AGENT_CHANGES=50 of each sort
-//   economy       NODES=10 SUBNETS=300 ECONOMY_PORTS=10000 POLICIES=1000
+//   economy       NODES=100 SUBNETS=300 ECONOMY_PORTS=10000 POLICIES=1000;  one change of each sort in ECONOMY_ROUNDS=5
 //   ways          PORTS_BESIDE=5000 FLOATING=1000;  WAYS=10 of each sort
 //   cni           ADDS=40 of each sort, in ROUNDS=4 parts
 //   agent-cost    VPCS=5 private Vpcs with two pods each;  IDLE_SECONDS=60
-//   first-packet  IN_PLACE=100,1000,10000 pods, beyond 1,000 copies;  FIRST_PACKETS=50 of each sort
+//   first-packet  IN_PLACE=100,10000 pods, beyond 1,000 copies in SUBNETS=300;  FIRST_PACKETS=30 of each sort;  CHURN_ROUNDS=3
 //   pod-start     LONE_PODS=4 one by one, and BURST=50 at once, in START_ROUNDS=3
 //   data-path     DATA_POLICIES=100;  DATA_SECONDS=1 of TCP for each path, in DATA_ROUNDS=3
 //   kernel-path   the same, in a guest

@@ -1,7 +1,6 @@
 // Item `ways`: what one more floating address, public Service and Egress costs ovn-northd beside many ports and floating addresses. Ceiling:
 // the same rows of the product's own translation in a topology that has nothing else.
-import { labels } from '../../src/api/index.ts';
-import { gatewayExternalPortName } from '../../src/model/port-names.ts';
+import { chosenOvnVersion } from '../../tools/ovn-root.ts';
 import { Northd } from '../bed/northd.ts';
 import { OvsdbBed } from '../bed/ovsdb-server.ts';
 import { ControllerLine } from '../laws/controller-line.ts';
@@ -20,8 +19,9 @@ import {
   vpc,
 } from '../laws/objects.ts';
 import { NorthboundBed } from '../laws/server.ts';
+import { activateGateway, externalIp, gatewayObjects } from './gateway-objects.ts';
 import { type Finding, median } from './measurement.ts';
-import { NorthdMeter } from './northd-meter.ts';
+import { bundledNorthd, NorthdMeter } from './northd-meter.ts';
 import { hex } from './ports.ts';
 import { size } from './runner.ts';
 import { ovsdbVersions } from './versions.ts';
@@ -79,11 +79,9 @@ async function measure(
     life.put(...Array.from({ length: ports }, (_, index) => podNumber(index)).flat());
     // Those at the end are for what is measured.
     life.put(...Array.from({ length: beside.floating }, (_, index) => floating(index)).flat());
-    // As the southbound database says it: the Gateway works.
-    life.line.put('GatewayPort', gatewayExternalPortName('edge'), { chassis: 'n1' });
-    life.line.put('Database', 'southbound', { connected: true, schema: '20.41.0' });
+    activateGateway(life);
     await life.start();
-    const northd = await Northd.start(central, bed.endpoint);
+    const northd = await Northd.start(central, bed.endpoint, await bundledNorthd(chosenOvnVersion()));
     const meter = new NorthdMeter(northd);
     await meter.synced();
     const costs = new Map<Sort, Costs>();
@@ -110,20 +108,11 @@ async function measure(
 
 /** A Vpc whose pods leave through their nodes, and a Gateway with addresses for all. */
 function surroundings(subnets: number): readonly AnyObject[] {
-  const physical = { providerNetwork: 'ext' };
-  const external = { type: 'External', physical, gateways: ['172.16.0.1'], allowedNamespaces: { from: 'All' } };
   return [
     config(),
     vpc('a', { nodeAttachment: {} }),
     ...[1, 2].flatMap(nodeNumber),
-    object({ kind: 'ProviderNetwork', metadata: { name: 'ext' }, spec: { uplinks: [{ interface: 'eth1' }] } }),
-    subnet('ext', 'a', ['172.16.0.0/16'], { ...external, vpc: undefined }),
-    object({
-      kind: 'Gateway',
-      metadata: { name: 'edge' },
-      spec: { vpc: 'a', external: { subnet: 'ext', addresses: ['172.16.0.2'] } },
-    }),
-    ip('subnetes-system', 'edge', 'Gateway', '172.16.0.2'),
+    ...gatewayObjects(),
     object({ kind: 'LoadBalancerIPPool', metadata: { name: 'ext' }, spec: { subnet: 'ext' } }),
     namespace('t'),
     ...Array.from({ length: subnets }, (_, index) =>
@@ -161,21 +150,6 @@ function podNumber(index: number): readonly AnyObject[] {
   ];
 }
 
-const made = { [labels.managedBy]: 'controller' };
-
-/** An address of the External Subnet for something with a name. */
-const ip = (inNamespace: string, name: string, kind: string, address: string): AnyObject =>
-  object({
-    kind: 'IP',
-    metadata: { name: `${name}-${kind.toLowerCase()}`, namespace: inNamespace, labels: made },
-    spec: {
-      subnet: 'ext',
-      addresses: [address],
-      reclaimPolicy: 'Delete',
-      target: { kind, name, uid: `uid-of-${inNamespace === 'subnetes-system' ? '' : `${inNamespace}-`}${name}` },
-    },
-  });
-
 const externalAddress = (block: number, index: number): string => `172.16.${block + (index >> 8)}.${index & 255}`;
 
 function floating(index: number): readonly AnyObject[] {
@@ -190,7 +164,7 @@ function publicService(index: number): readonly AnyObject[] {
   const ports = [{ name: 'http', port: 80, protocol: 'TCP', targetPort: 8080 }];
   return [
     service('t', name, { type: 'LoadBalancer', clusterIP, clusterIPs: [clusterIP], ipFamilies: ['IPv4'], ports }),
-    ip('t', name, 'Service', externalAddress(128, index)),
+    externalIp('t', name, 'Service', externalAddress(128, index)),
     slice('t', `${name}-1`, name, {
       ports: [{ name: 'http', port: 8080, protocol: 'TCP' }],
       endpoints: [podEndpoint('t', `p${index}`, addressOf(index))],

@@ -3,6 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { silentLog } from '../../src/log.ts';
 import { northbound } from '../../src/northbound/ownership.ts';
 import { type Operation, OvsdbClient, type Row } from '../../src/ovsdb/index.ts';
+import type { OvnVersion } from '../../tools/ovn-root.ts';
 import { patient } from '../../tools/patience.ts';
 import { OvsdbBed, type OvsdbServer } from '../bed/ovsdb-server.ts';
 
@@ -37,8 +38,8 @@ export class NorthboundBed {
     this.hand.start();
   }
 
-  static async create(): Promise<NorthboundBed> {
-    const bed = await OvsdbBed.create();
+  static async create(version?: OvnVersion): Promise<NorthboundBed> {
+    const bed = await OvsdbBed.create(version);
     const server = await bed.standalone({ file: bed.root.schema('ovn-nb') });
     const made = new NorthboundBed(bed, server);
     await made.hand.synced(AbortSignal.timeout(patient(15_000)));
