@@ -24,6 +24,12 @@ const examples: Readonly<Record<string, readonly string[]>> = {
   check: ['check connectivity --outside example.com:443'],
   capture: ['capture shop/web-0 port 5432 -w db.pcap'],
   bundle: ['bundle -w report.tar.gz'],
+  connect: [
+    'connect --context east --peer-context west',
+    'connect --name east --peer-name west --invite east.json',
+    'connect --accept east.json --invite west.json',
+  ],
+  disconnect: ['disconnect west --context east --peer-context west'],
   version: ['version -o json'],
   completion: ['completion bash > /etc/bash_completion.d/subnetes'],
 };

@@ -12,6 +12,7 @@ import type { DecisionsFlags } from './commands/decisions.ts';
 import type { IpamFlags } from './commands/ipam.ts';
 import type { StatusFlags } from './commands/status.ts';
 import type { WhyFlags } from './commands/why.ts';
+import { addConnectCommands } from './connect/commands.ts';
 import { addExamples } from './examples.ts';
 import type { InstallFlags } from './install/install.ts';
 import type { UninstallFlags } from './install/uninstall.ts';
@@ -285,7 +286,9 @@ command('topology', 'show a map of the network in your browser, with egress path
     )(flags),
   );
 
-addClusterCommands({ command, run, runTidily, timeout, seconds, port });
+const tools = { command, run, runTidily, timeout, seconds, port };
+addClusterCommands(tools);
+addConnectCommands(tools);
 
 command('version', 'print the versions of this command and of the installation').action(
   run<ClusterFlags & { readonly output: Format }>(async (flags) =>

@@ -63,6 +63,8 @@ const shortNames: Readonly<Record<string, string>> = {
   ns: 'namespaces',
   netpol: 'networkpolicies',
   cnp: 'clusternetworkpolicies',
+  svcex: 'serviceexports',
+  svcim: 'serviceimports',
 };
 
 /** The kind of `svc`, `Service`, `services`, `deployment.apps` or `subnets.v1alpha1.subnetes.io`. */

@@ -1,9 +1,11 @@
 /**
- * What the API server refuses although RBAC permits it: fields that only the controller writes, and an agent's writes beyond its own node.
+ * What the API server refuses although RBAC permits it: fields that only the controller writes, an agent's writes beyond its own node, and the
+ * controller's writes of Services that are not its own.
  * ValidatingAdmissionPolicies live in the API server; a webhook would be an outage risk for a network.
  */
 import { kinds } from '../../src/api/generated/kinds.ts';
 import { group, serviceAccounts, systemNamespace, version } from '../../src/api/group.ts';
+import { derivedPrefix, importLabel } from '../../src/model/service-exports.ts';
 import { installationLabels, type Manifest } from './manifest.ts';
 
 /** A check of a policy (admissionregistration.k8s.io/v1 `Validation`). */
@@ -101,12 +103,35 @@ export function admissionPolicies(): readonly Manifest[] {
         },
       ],
     }),
+    ...policy('subnetes-derived-services', {
+      api: { apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE', 'UPDATE', 'DELETE'] },
+      resources: ['services'],
+      matchConditions: [
+        { name: 'is-controller', expression: `request.userInfo.username == '${userName(serviceAccounts.controller)}'` },
+      ],
+      variables: { present: 'oldObject == null ? object : oldObject' },
+      validations: [
+        {
+          expression: `variables.present.metadata.name.startsWith('${derivedPrefix}') && has(variables.present.metadata.labels) && '${importLabel}' in variables.present.metadata.labels`,
+          message: 'the Subnetes controller writes only the Services that it derives from ServiceImports',
+          reason: 'Forbidden',
+        },
+        {
+          expression:
+            "object == null || (object.spec.type == 'ClusterIP' && !has(object.spec.selector) && !has(object.spec.externalIPs))",
+          message: 'a derived Service has type ClusterIP, no selector and no externalIPs',
+          reason: 'Forbidden',
+        },
+      ],
+    }),
   ];
 }
 
 function policy(
   name: string,
   content: {
+    /** Absent: creating and updating our own kinds. */
+    readonly api?: Readonly<Record<'apiGroups' | 'apiVersions' | 'operations', readonly string[]>>;
     readonly resources: readonly string[];
     readonly matchConditions?: readonly { readonly name: string; readonly expression: string }[];
     readonly variables: Readonly<Record<string, string>>;
@@ -123,9 +148,7 @@ function policy(
         matchConstraints: {
           resourceRules: [
             {
-              apiGroups: [group],
-              apiVersions: [version],
-              operations: ['CREATE', 'UPDATE'],
+              ...(content.api ?? { apiGroups: [group], apiVersions: [version], operations: ['CREATE', 'UPDATE'] }),
               resources: content.resources,
             },
           ],

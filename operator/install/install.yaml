@@ -1158,6 +1158,153 @@ spec:
                       enum:
                         - Required
                         - Preferred
+                    services:
+                      type: array
+                      description: The Services that it exports to the other cluster.
+                      maxItems: 256
+                      items:
+                        type: object
+                        description: One exported Service.
+                        properties:
+                          namespace:
+                            type: string
+                            description: Its namespace.
+                            maxLength: 63
+                          name:
+                            type: string
+                            description: Its name.
+                            maxLength: 63
+                          created:
+                            type: string
+                            description: When its ServiceExport was created; in a conflict the oldest wins.
+                            maxLength: 20
+                          headless:
+                            type: boolean
+                            description: True if it has no ClusterIP.
+                          affinitySeconds:
+                            type: integer
+                            description: The timeout of its session affinity; absent means none.
+                            minimum: 1
+                            maximum: 86400
+                          families:
+                            type: array
+                            description: Its address families.
+                            maxItems: 2
+                            items:
+                              type: string
+                              description: A family.
+                              enum:
+                                - IPv4
+                                - IPv6
+                            x-kubernetes-list-type: atomic
+                          ports:
+                            type: array
+                            description: Its ports.
+                            maxItems: 2000
+                            items:
+                              type: object
+                              description: One port.
+                              properties:
+                                name:
+                                  type: string
+                                  description: Its name, which joins a port of the Service with one of the endpoints.
+                                  maxLength: 63
+                                protocol:
+                                  type: string
+                                  description: Its transport protocol.
+                                  enum:
+                                    - TCP
+                                    - UDP
+                                    - SCTP
+                                port:
+                                  type: integer
+                                  description: Its number.
+                                  minimum: 1
+                                  maximum: 65535
+                                appProtocol:
+                                  type: string
+                                  description: Its application protocol.
+                                  maxLength: 63
+                              required:
+                                - protocol
+                                - port
+                            x-kubernetes-list-type: atomic
+                          slices:
+                            type: array
+                            description: Its ready endpoints that the other cluster reaches.
+                            maxItems: 2000
+                            items:
+                              type: object
+                              description: Endpoints in one Vpc with the same ports.
+                              properties:
+                                vpc:
+                                  type: string
+                                  description: The Vpc in the cluster that makes the offer.
+                                  maxLength: 63
+                                ports:
+                                  type: array
+                                  description: The ports of these endpoints.
+                                  maxItems: 2000
+                                  items:
+                                    type: object
+                                    description: One port.
+                                    properties:
+                                      name:
+                                        type: string
+                                        description: Its name, which joins a port of the Service with one of the endpoints.
+                                        maxLength: 63
+                                      protocol:
+                                        type: string
+                                        description: Its transport protocol.
+                                        enum:
+                                          - TCP
+                                          - UDP
+                                          - SCTP
+                                      port:
+                                        type: integer
+                                        description: Its number.
+                                        minimum: 1
+                                        maximum: 65535
+                                      appProtocol:
+                                        type: string
+                                        description: Its application protocol.
+                                        maxLength: 63
+                                    required:
+                                      - protocol
+                                      - port
+                                  x-kubernetes-list-type: atomic
+                                endpoints:
+                                  type: array
+                                  description: The endpoints.
+                                  maxItems: 2000
+                                  items:
+                                    type: object
+                                    description: One address of a pod.
+                                    properties:
+                                      address:
+                                        type: string
+                                        description: The address.
+                                        maxLength: 39
+                                      hostname:
+                                        type: string
+                                        description: The name of the pod below a headless Service.
+                                        maxLength: 63
+                                    required:
+                                      - address
+                                  x-kubernetes-list-type: atomic
+                              required:
+                                - vpc
+                                - ports
+                                - endpoints
+                            x-kubernetes-list-type: atomic
+                        required:
+                          - namespace
+                          - name
+                          - created
+                          - families
+                          - ports
+                          - slices
+                      x-kubernetes-list-type: atomic
                     peerings:
                       type: array
                       description: Its VpcPeerings with the other cluster.
@@ -1245,6 +1392,153 @@ spec:
                       enum:
                         - Required
                         - Preferred
+                    services:
+                      type: array
+                      description: The Services that it exports to the other cluster.
+                      maxItems: 256
+                      items:
+                        type: object
+                        description: One exported Service.
+                        properties:
+                          namespace:
+                            type: string
+                            description: Its namespace.
+                            maxLength: 63
+                          name:
+                            type: string
+                            description: Its name.
+                            maxLength: 63
+                          created:
+                            type: string
+                            description: When its ServiceExport was created; in a conflict the oldest wins.
+                            maxLength: 20
+                          headless:
+                            type: boolean
+                            description: True if it has no ClusterIP.
+                          affinitySeconds:
+                            type: integer
+                            description: The timeout of its session affinity; absent means none.
+                            minimum: 1
+                            maximum: 86400
+                          families:
+                            type: array
+                            description: Its address families.
+                            maxItems: 2
+                            items:
+                              type: string
+                              description: A family.
+                              enum:
+                                - IPv4
+                                - IPv6
+                            x-kubernetes-list-type: atomic
+                          ports:
+                            type: array
+                            description: Its ports.
+                            maxItems: 2000
+                            items:
+                              type: object
+                              description: One port.
+                              properties:
+                                name:
+                                  type: string
+                                  description: Its name, which joins a port of the Service with one of the endpoints.
+                                  maxLength: 63
+                                protocol:
+                                  type: string
+                                  description: Its transport protocol.
+                                  enum:
+                                    - TCP
+                                    - UDP
+                                    - SCTP
+                                port:
+                                  type: integer
+                                  description: Its number.
+                                  minimum: 1
+                                  maximum: 65535
+                                appProtocol:
+                                  type: string
+                                  description: Its application protocol.
+                                  maxLength: 63
+                              required:
+                                - protocol
+                                - port
+                            x-kubernetes-list-type: atomic
+                          slices:
+                            type: array
+                            description: Its ready endpoints that the other cluster reaches.
+                            maxItems: 2000
+                            items:
+                              type: object
+                              description: Endpoints in one Vpc with the same ports.
+                              properties:
+                                vpc:
+                                  type: string
+                                  description: The Vpc in the cluster that makes the offer.
+                                  maxLength: 63
+                                ports:
+                                  type: array
+                                  description: The ports of these endpoints.
+                                  maxItems: 2000
+                                  items:
+                                    type: object
+                                    description: One port.
+                                    properties:
+                                      name:
+                                        type: string
+                                        description: Its name, which joins a port of the Service with one of the endpoints.
+                                        maxLength: 63
+                                      protocol:
+                                        type: string
+                                        description: Its transport protocol.
+                                        enum:
+                                          - TCP
+                                          - UDP
+                                          - SCTP
+                                      port:
+                                        type: integer
+                                        description: Its number.
+                                        minimum: 1
+                                        maximum: 65535
+                                      appProtocol:
+                                        type: string
+                                        description: Its application protocol.
+                                        maxLength: 63
+                                    required:
+                                      - protocol
+                                      - port
+                                  x-kubernetes-list-type: atomic
+                                endpoints:
+                                  type: array
+                                  description: The endpoints.
+                                  maxItems: 2000
+                                  items:
+                                    type: object
+                                    description: One address of a pod.
+                                    properties:
+                                      address:
+                                        type: string
+                                        description: The address.
+                                        maxLength: 39
+                                      hostname:
+                                        type: string
+                                        description: The name of the pod below a headless Service.
+                                        maxLength: 63
+                                    required:
+                                      - address
+                                  x-kubernetes-list-type: atomic
+                              required:
+                                - vpc
+                                - ports
+                                - endpoints
+                            x-kubernetes-list-type: atomic
+                        required:
+                          - namespace
+                          - name
+                          - created
+                          - families
+                          - ports
+                          - slices
+                      x-kubernetes-list-type: atomic
                     peerings:
                       type: array
                       description: Its VpcPeerings with the other cluster.
@@ -9784,6 +10078,40 @@ rules:
     verbs:
       - patch
   - apiGroups:
+      - ""
+    resources:
+      - services
+    verbs:
+      - create
+      - delete
+      - patch
+  - apiGroups:
+      - multicluster.x-k8s.io
+    resources:
+      - serviceexports
+    verbs:
+      - get
+      - list
+      - watch
+  - apiGroups:
+      - multicluster.x-k8s.io
+    resources:
+      - serviceimports
+    verbs:
+      - get
+      - list
+      - watch
+      - create
+      - delete
+      - patch
+  - apiGroups:
+      - multicluster.x-k8s.io
+    resources:
+      - serviceexports/status
+      - serviceimports/status
+    verbs:
+      - patch
+  - apiGroups:
       - discovery.k8s.io
     resources:
       - endpointslices
@@ -10260,6 +10588,51 @@ metadata:
     app.kubernetes.io/part-of: subnetes
 spec:
   policyName: subnetes-agent-own-node
+  validationActions:
+    - Deny
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: subnetes-derived-services
+  labels:
+    app.kubernetes.io/part-of: subnetes
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - apiGroups:
+          - ""
+        apiVersions:
+          - v1
+        operations:
+          - CREATE
+          - UPDATE
+          - DELETE
+        resources:
+          - services
+  matchConditions:
+    - name: is-controller
+      expression: request.userInfo.username == 'system:serviceaccount:subnetes-system:controller'
+  variables:
+    - name: present
+      expression: "oldObject == null ? object : oldObject"
+  validations:
+    - expression: variables.present.metadata.name.startsWith('derived-') && has(variables.present.metadata.labels) && 'multicluster.kubernetes.io/service-name' in variables.present.metadata.labels
+      message: the Subnetes controller writes only the Services that it derives from ServiceImports
+      reason: Forbidden
+    - expression: object == null || (object.spec.type == 'ClusterIP' && !has(object.spec.selector) && !has(object.spec.externalIPs))
+      message: a derived Service has type ClusterIP, no selector and no externalIPs
+      reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: subnetes-derived-services
+  labels:
+    app.kubernetes.io/part-of: subnetes
+spec:
+  policyName: subnetes-derived-services
   validationActions:
     - Deny
 ---

@@ -4,6 +4,7 @@
 import { kinds } from '../../src/api/generated/kinds.ts';
 import { group, serviceAccounts, systemNamespace } from '../../src/api/group.ts';
 import type { KindDescriptor } from '../../src/api/resource.ts';
+import { serviceExports, serviceImports } from '../../src/model/service-exports.ts';
 import { passwordsSecret } from '../../src/node/bgp/sessions.ts';
 import type { IdentityName } from '../ovn/identities.ts';
 import { installationLabels, type Manifest } from './manifest.ts';
@@ -63,7 +64,20 @@ export const controllerRules: readonly PolicyRule[] = [
   core(['nodes/status'], ['patch']),
   // The addresses that LoadBalancerIPPools give.
   core(['services/status'], ['patch']),
-  // It writes those of Services that lead to additional interfaces.
+  // Those that give ServiceImports their addresses; the admission policy `derived-services` refuses all others.
+  core(['services'], ['create', 'delete', 'patch']),
+  { apiGroups: [serviceExports.group], resources: [serviceExports.plural], verbs: read },
+  {
+    apiGroups: [serviceImports.group],
+    resources: [serviceImports.plural],
+    verbs: [...read, 'create', 'delete', 'patch'],
+  },
+  {
+    apiGroups: [serviceExports.group],
+    resources: [`${serviceExports.plural}/status`, `${serviceImports.plural}/status`],
+    verbs: ['patch'],
+  },
+  // It writes those of imports, and of Services that lead to additional interfaces.
   { ...discovery, verbs: [...read, 'create', 'delete', 'patch'] },
   // Which members they have, for whom addresses are kept.
   { apiGroups: ['apps'], resources: ['statefulsets'], verbs: read },

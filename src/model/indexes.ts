@@ -55,6 +55,10 @@ export const floatingByVpc = indexName('floating IP by Vpc');
 export const nodesByJoinAddress = indexName<[vpc: string, address: string]>('NodeNetwork by join address');
 /** EndpointSlices by the Service that they belong to, `namespace/name`. */
 export const slicesOfService = indexName('EndpointSlice by Service');
+/** The same for those that no proxy reads, such as the slices of a headless Service. */
+export const unproxiedSlices = indexName('EndpointSlice by Service without proxy');
+/** EndpointSlices by the ServiceImport for which the controller wrote them. */
+export const slicesOfImport = indexName('EndpointSlice by ServiceImport');
 /**
  * PodSets by a label that all their pods have, see `requiredLabel`; key and value are empty when there is none. The namespace is empty for sets
  * that select namespaces.
@@ -274,6 +278,16 @@ export const indexes: readonly Index<Inputs>[] = [
     name: slicesOfService,
     kind: 'EndpointSlice',
     values: ({ service }: Inputs['EndpointSlice']) => (service === '' ? [] : [service]),
+  },
+  {
+    name: unproxiedSlices,
+    kind: 'EndpointSlice',
+    values: ({ unproxied }: Inputs['EndpointSlice']) => (unproxied ? [unproxied] : []),
+  },
+  {
+    name: slicesOfImport,
+    kind: 'EndpointSlice',
+    values: ({ importOf }: Inputs['EndpointSlice']) => (importOf ? [importOf] : []),
   },
   {
     name: servicesByOuterAddress,

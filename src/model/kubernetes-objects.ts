@@ -93,6 +93,7 @@ export interface ServiceObject {
       readonly protocol?: Protocol;
       readonly port: number;
       readonly nodePort?: number;
+      readonly appProtocol?: string;
       readonly targetPort?: number | string;
     }[];
     readonly selector?: Readonly<Record<string, string>> | null;
@@ -132,6 +133,7 @@ export interface EndpointSliceObject {
           readonly terminating?: boolean | null;
         };
         readonly nodeName?: string;
+        readonly hostname?: string;
         readonly hints?: {
           readonly forNodes?: readonly { readonly name: string }[] | null;
           readonly forZones?: readonly { readonly name: string }[] | null;

@@ -18,6 +18,7 @@ import { mirrorPlan } from '../topology/mirrors/mirrors.ts';
 import { peersOf } from '../topology/peerings/peerings.ts';
 import { isolatedBy, setsOfPod } from '../topology/policies/pod-set-members.ts';
 import { governingPolicies } from '../topology/qos/qos.ts';
+import { agreedPeeringsOf } from '../topology/services/remote-peerings.ts';
 import { withoutNames } from './name-resolution.ts';
 
 /** The network of one pod. */
@@ -155,6 +156,9 @@ function reachable(world: World<Inputs>, vpc: string, from: string): readonly st
     // Pods on a physical network have no way across a peering.
     ...(isPhysical(world.get('Subnet', from)) ? [] : world.derive(peersOf, vpc)).flatMap(({ reached }) =>
       reached.map(formatCidr),
+    ),
+    ...(isPhysical(world.get('Subnet', from)) ? [] : agreedPeeringsOf(world, vpc)).flatMap(({ peerCidrs }) =>
+      peerCidrs.map(formatCidr),
     ),
   ].sort();
 }

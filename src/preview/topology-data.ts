@@ -3,6 +3,7 @@
 import type { Gateway, Subnet } from '../api/index.ts';
 import type { EgressPath } from '../topology/egress/egress-paths.ts';
 import type { PeerEntry } from './bgp.ts';
+import type { ClusterEntry } from './clusters.ts';
 import type { TrafficMap } from './traffic/map-data.ts';
 
 /** The first condition of an object that is not as it should be. */
@@ -91,6 +92,10 @@ export interface WorkloadEntry {
 export interface PeeringEntry extends Entry {
   readonly vpc: string;
   readonly peer: string;
+  /** The cluster that has `peer`; absent: this one. */
+  readonly cluster?: string;
+  /** The state of that cluster, if it has a RemoteCluster. */
+  readonly remote?: ClusterEntry;
   /** What the peer reaches in `vpc` now. */
   readonly cidrs: readonly string[];
   /** What `vpc` reaches in the peer now. */

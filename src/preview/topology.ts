@@ -28,8 +28,10 @@ import { type EgressPath, egressOfInterface, egressOfSubnet } from '../topology/
 import { floatingWay } from '../topology/egress/floating-addresses.ts';
 import { providerNodes } from '../topology/egress/provider-networks.ts';
 import { peering, peersOf } from '../topology/peerings/peerings.ts';
+import { agreedPeering } from '../topology/services/remote-peerings.ts';
 import { addressReport } from './address-report.ts';
 import { peerEntry, prefixSentences } from './bgp.ts';
+import { clusterBehind } from './clusters.ts';
 import type { StoredObject } from './complete.ts';
 import { mayBeElsewhere } from './lint.ts';
 import type { Plan, PodChange } from './plan.ts';
@@ -106,7 +108,7 @@ export function topology(cluster: Cluster, name: string, at: Date): Topology {
     }),
     subnets: all('Subnet').map((object) => ({ ...subnetEntry(cluster.world, object, used), ...problemOf(object) })),
     workloads: workloads(cluster),
-    peerings: all('VpcPeering').map((object) => ({ ...peeringEntry(cluster.world, object), ...problemOf(object) })),
+    peerings: all('VpcPeering').map((object) => ({ ...peeringEntry(cluster, object), ...problemOf(object) })),
     egresses: all('Egress').map((object) => ({ ...egressEntry(cluster.world, object), ...problemOf(object) })),
     floatingAddresses: all('IP')
       .filter(({ spec }) => spec?.floating === true)
@@ -161,8 +163,15 @@ function subnetEntry(
   };
 }
 
-function peeringEntry(world: Cluster['world'], object: StoredObject): PeeringEntry {
+function peeringEntry({ world, objects }: Cluster, object: StoredObject): PeeringEntry {
   const { metadata, spec } = object as unknown as VpcPeering;
+  if (spec.cluster !== undefined) {
+    const { cidrs = [], peerCidrs = [] } = world.derive(agreedPeering, metadata.name) ?? {};
+    const remote = clusterBehind(objects, `VpcPeering/${metadata.name}`);
+    const { vpc, peer, cluster } = spec;
+    const ranges = { cidrs: cidrs.map(formatCidr), peerCidrs: peerCidrs.map(formatCidr) };
+    return { name: metadata.name, vpc, peer, cluster, ...ranges, ...(remote ? { remote } : {}) };
+  }
   const [cidrs = [], peerCidrs = []] = (world.derive(peering, metadata.name)?.sides ?? []).map(({ reached }) =>
     reached.map(formatCidr),
   );

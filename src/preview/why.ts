@@ -2,10 +2,13 @@
 
 import { type Condition, findCondition, kinds, reasonEntries, withoutConditions } from '../api/index.ts';
 import { ipsByTarget, podsOfNamespace, targetKey } from '../model/indexes.ts';
+import { importOfService } from '../model/service-exports.ts';
 import { candidates, notServed } from '../topology/addressing/subnet-selection.ts';
 import { additionalIpsOfPod } from '../topology/attachments/attachments.ts';
-import { serviceRoutes } from '../topology/services/services.ts';
+import { remoteEndpoints } from '../topology/services/remote-endpoints.ts';
+import { endpointsOfService, routesTo } from '../topology/services/services.ts';
 import { announcersOf, type PeerEntry } from './bgp.ts';
+import { type ClusterEntry, clusterBehind } from './clusters.ts';
 import { idOf, type StoredObject } from './complete.ts';
 import { type PodNetwork, podNetwork } from './pod-network.ts';
 import { serviceMistake } from './service-mistakes.ts';
@@ -27,6 +30,10 @@ export interface Explanation {
   readonly network?: PodNetwork;
   /** The BGPPeers that announce its addresses; absent: none. */
   readonly bgp?: readonly PeerEntry[];
+  /** The other cluster of a RemoteCluster or VpcPeering. */
+  readonly cluster?: ClusterEntry;
+  /** What the condition of an object that is Ready says. */
+  readonly note?: string;
 }
 
 type Cluster = Pick<Simulation, 'world' | 'objects'> & {
@@ -58,7 +65,13 @@ export function why(
   follow(id);
   const network = id.startsWith('Pod/') ? podNetwork(cluster.world, id.slice('Pod/'.length)) : undefined;
   const bgp = announcersOf(world, id);
-  return { causes, ...(network ? { network } : {}), ...(bgp.length > 0 ? { bgp } : {}) };
+  const other = clusterBehind(objects, id);
+  return {
+    causes,
+    ...(network ? { network } : {}),
+    ...(bgp.length > 0 ? { bgp } : {}),
+    ...(other ? { cluster: other } : {}),
+  };
 }
 
 function causeAt(cluster: Cluster, id: string): Cause | undefined {
@@ -123,12 +136,17 @@ function serviceCause({ world, objects }: Cluster, id: string): Cause | undefine
     const mistake = service.hasSelector && !service.publishesAll ? mistakeOf([]) : undefined;
     return mistake === undefined ? undefined : cause(mistake);
   }
-  const silent = world.derive(serviceRoutes, key).filter(({ cluster }) => cluster.length === 0);
+  const remote = remoteEndpoints(world, service).map(({ endpoint }) => endpoint);
+  const silent = routesTo(service, [...world.derive(endpointsOfService, key), ...remote]).filter(
+    ({ cluster }) => cluster.length === 0,
+  );
   const ports = service.ports.filter((each) =>
     silent.some(({ protocol, port }) => protocol === each.protocol && port === each.port),
   );
   if (ports.length === 0) return undefined;
+  const imported = importOfService(service)?.split('/')[1];
   const cure =
+    (imported && `It stands for an import: subnetes why serviceimport ${imported} -n ${namespace}`) ??
     mistakeOf(ports) ??
     `See its endpoints: kubectl -n ${namespace} get endpointslices -l kubernetes.io/service-name=${name}`;
   return cause(
@@ -208,7 +226,8 @@ function dependencies({ world }: Cluster, id: string): readonly string[] {
     }
     case 'VpcPeering': {
       const spec = world.get('VpcPeering', key)?.spec;
-      return some('Vpc', [spec?.vpc, spec?.peer]);
+      if (spec?.cluster === undefined) return some('Vpc', [spec?.vpc, spec?.peer]);
+      return [`Vpc/${spec.vpc}`, `RemoteCluster/${spec.cluster}`];
     }
     case 'BGPPeer': {
       const entries = world.get('BGPPeer', key)?.spec.announce ?? [];

@@ -4,6 +4,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { agentRules, controllerRules, ownNamespaceRules, type PolicyRule } from '../../operator/install/rbac.ts';
 import { type KindName, kindNames, kinds } from '../../src/api/generated/kinds.ts';
 import type { ApiServer, ApiUser } from '../bed/api-server.ts';
+import { eventually } from '../packets/traffic.ts';
 import { apiServer, create, patch, pathOf, remove, testNamespace } from './server.ts';
 
 const web = { vpc: 'team-a', cidrs: ['10.1.0.0/24'] };
@@ -346,6 +347,29 @@ describe('access', function () {
     assert.equal((await create('IP', 'x', { subnet: 'web' }, { user: networkAdmin, dryRun: true })).status, 403);
     assert.equal((await create('QoSPolicy', 'x', limit, { user: networkAdmin, dryRun: true })).status, 403);
     assert.equal((await create('MirrorSession', 'x', look, { user: networkAdmin, dryRun: true })).status, 403);
+  });
+
+  it('of the controller to Services ends at those that it derives from imports', async () => {
+    const path = `/api/v1/namespaces/${testNamespace}/services`;
+    const labels = { 'multicluster.kubernetes.io/service-name': 'db' };
+    const service = (metadata: object, spec: object = {}) => ({ metadata, spec: { ports: [{ port: 80 }], ...spec } });
+    const post = (body: object, query = '?dryRun=All') => api.request('POST', path + query, { body, user: controller });
+    const change = (name: string, body: object) =>
+      api.request('PATCH', `${path}/${name}`, { body, type: 'application/merge-patch+json', user: controller });
+    await eventually('the policy is in force', 30, async () => (await post(service({ name: 'db' }))).status !== 201);
+    const words = 'writes only the Services that it derives';
+    refused(await post(service({ name: 'db', labels })), words);
+    refused(await post(service({ name: 'derived-a' })), words);
+    for (const spec of [{ externalIPs: ['192.0.2.1'] }, { selector: { app: 'db' } }, { type: 'NodePort' }])
+      refused(await post(service({ name: 'derived-a', labels }, spec)), 'a derived Service has type ClusterIP');
+    granted(await post(service({ name: 'derived-a', labels }), ''));
+    granted(await change('derived-a', { spec: { ports: [{ port: 81 }] } }));
+    granted(await api.request('DELETE', `${path}/derived-a`, { user: controller }));
+    granted(await api.request('POST', path, { body: service({ name: 'derived-b' }) }));
+    refused(await change('derived-b', { metadata: { labels } }), words);
+    refused(await api.request('DELETE', `${path}/derived-b`, { user: controller }), words);
+    granted(await change('derived-b/status', { status: { conditions: [] } }));
+    granted(await api.request('DELETE', `${path}/derived-b`));
   });
 
   it('of the programs is least: no wildcard, and a spec of others is never updated whole', () => {

@@ -2,6 +2,8 @@
 import assert from 'node:assert/strict';
 import type { TopologySource } from '../../operator/cli/topology/server.ts';
 import type { ManifestObject } from '../../src/preview/documents.ts';
+import { simulate } from '../../src/preview/simulation.ts';
+import { east } from '../topology/exporting.ts';
 import { campus, History } from '../topology/history.ts';
 import type { Page } from './browser.ts';
 import { servedPages } from './served-pages.ts';
@@ -233,6 +235,19 @@ describe('the topology page in a browser', function () {
     await page.click('.map [data-open]');
     await page.click('[data-k="other/IP/t/public-5"]');
     assert.match(await page.text('.side'), /192.0.2.65.*Pod db-5.*edge/);
+    await isSound(page);
+  });
+
+  it('draws a peering with another cluster in its own Vpc only', async () => {
+    const objects = [...east, own('Vpc', 'green', {})] as readonly ManifestObject[];
+    const { page } = await show([...simulate(objects).objects.values()], { stored: true });
+    const rows = `[...document.querySelectorAll('[data-peering="other/VpcPeering//red-green"]')].map((row) => row.textContent).join('|')`;
+    assert.match(String(await page.evaluate(rows)), /^cluster\s*west[^|]*red-green[^|]*10.2.0.0\/24$/);
+    await select(page, 'other/VpcPeering//red-green');
+    assert.match(
+      await page.text('.side'),
+      /green of cluster west.*10.2.0.0\/24.*west.example.*Clear.*n1.*198.51.100.11/,
+    );
     await isSound(page);
   });
 

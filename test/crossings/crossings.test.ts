@@ -3,6 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { borderPortName, gatewayExternalPortName, nodePortName } from '../../src/model/port-names.ts';
+import { derivedName, importLabel } from '../../src/model/service-exports.ts';
 import { parseAddress } from '../../src/net/address.ts';
 import { contains, parseCidr } from '../../src/net/cidr.ts';
 import { borderAddress } from '../../src/net/cluster-link.ts';
@@ -39,6 +40,7 @@ const around = {
   join: ['100.64.0.2', 'fd00:100:64::2'],
   metadata: ['169.254.169.254', 'fd00:ec2::254'],
   stranger: ['10.77.0.9', 'fd01:77::9'],
+  imported: ['10.96.4.9', 'fd00:10:96::4009'],
   peerService: ['10.96.4.1', 'fd00:10:96::4001'],
   router: physicalNetworks.campus.prefixes.map((prefix) => `${prefix}1`),
 } as const;
@@ -74,7 +76,8 @@ function clusterWith(settings: string): History {
       .filter((line) => line.startsWith('NodeNetwork'))
       .map((line) => line.replace('[{', `[{name: routed, interface: ${routedLinks('routed').port}, state: Ready}, {`))
       .map((line) => line.replace('chassis: n1', `chassis: n1, ${border()}`)),
-    west(`peerings: [${mirror('green', 'default')}]`),
+    west(`peerings: [${mirror('green', 'default')}], services: [{namespace: peer, name: far, created: "", families: [IPv4, IPv6], ports: [{name: tcp, protocol: TCP, port: 80}],
+      slices: [{vpc: green, ports: [{name: tcp, protocol: TCP, port: 8080}], endpoints: ${JSON.stringify(around.stranger.map((address) => ({ address })))}}]}]`),
     'VpcPeering across {vpc: default, cluster: west, peer: green, peerCidrs: [10.77.0.0/24, "fd01:77::/64"]}',
     clusterPolicies[0]!,
   ).apply(
@@ -92,6 +95,7 @@ function clusterWith(settings: string): History {
   );
   return history.apply(
     ...history.now.world.all('Service').flatMap((key) => slices(history, ...(key.split('/') as [string, string]))),
+    `Service peer/${derivedName('far')} {clusterIPs: ${JSON.stringify(around.imported)}, ports: [{name: tcp, port: 80}]} with {labels: {subnetes.io/managed-by: controller, ${importLabel}: far}}`,
   );
 }
 
@@ -137,6 +141,7 @@ class Paths {
       'to a pod of another node': () => to(this.#address('IP/peer/p')),
       'to a pod of a peered Vpc': () => to(this.#address('IP/friend/p')),
       'to a pod of another cluster': () => to(at('stranger')),
+      'to an imported Service': () => to(at('imported')),
       'from a pod of another cluster': () => ask(tunnels, at('stranger'), pod),
       'from another cluster with a foreign source': () => ask(tunnels, this.#address('IP/peer/p'), pod),
       'to a ClusterIP': () => to(at('peerService')),

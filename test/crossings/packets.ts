@@ -112,6 +112,7 @@ class Asking {
       'query of multicast': undefined,
       // test/e2e/clusters.test.ts has two clusters.
       'to a pod of another cluster': undefined,
+      'to an imported Service': undefined,
       'from a pod of another cluster': undefined,
       'from another cluster with a foreign source': undefined,
       'answer to a probe': undefined,

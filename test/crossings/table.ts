@@ -43,6 +43,7 @@ const plain = {
   'to a pod of its node': 'neighbour as pod',
   'to a pod of a peered Vpc': 'friend as pod',
   'to a pod of another cluster': 'stranger as pod',
+  'to an imported Service': 'stranger as pod',
   'to a ClusterIP': 'peer as pod',
   'to its own ClusterIP': 'pod',
   'to a NodePort of another node': 'peer as other join',
@@ -164,6 +165,7 @@ const separate: Outcomes = {
   'to a pod of a peered Vpc': 'friend as pod',
   'from a pod of a peered Vpc': 'pod as friend',
   'to a pod of another cluster': 'stranger as pod',
+  'to an imported Service': 'stranger as pod',
   'from a pod of another cluster': 'pod as stranger',
   'from a probe': 'pod',
 };
@@ -195,6 +197,7 @@ export const features: Readonly<Record<string, Feature>> = {
       'to another node': 'other node as node',
       // docs/clusters.md: pods on physical networks take no part.
       'to a pod of another cluster': 'office as pod',
+      'to an imported Service': 'dropped',
       'from a pod of another cluster': 'dropped',
       'from a multicast sender': 'dropped',
       'from a host of its physical network': 'pod as office',

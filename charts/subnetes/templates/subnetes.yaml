@@ -154,6 +154,40 @@ rules:
     verbs:
       - patch
   - apiGroups:
+      - ""
+    resources:
+      - services
+    verbs:
+      - create
+      - delete
+      - patch
+  - apiGroups:
+      - multicluster.x-k8s.io
+    resources:
+      - serviceexports
+    verbs:
+      - get
+      - list
+      - watch
+  - apiGroups:
+      - multicluster.x-k8s.io
+    resources:
+      - serviceimports
+    verbs:
+      - get
+      - list
+      - watch
+      - create
+      - delete
+      - patch
+  - apiGroups:
+      - multicluster.x-k8s.io
+    resources:
+      - serviceexports/status
+      - serviceimports/status
+    verbs:
+      - patch
+  - apiGroups:
       - discovery.k8s.io
     resources:
       - endpointslices
@@ -634,6 +668,51 @@ metadata:
     app.kubernetes.io/part-of: subnetes
 spec:
   policyName: subnetes-agent-own-node
+  validationActions:
+    - Deny
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: subnetes-derived-services
+  labels:
+    app.kubernetes.io/part-of: subnetes
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - apiGroups:
+          - ""
+        apiVersions:
+          - v1
+        operations:
+          - CREATE
+          - UPDATE
+          - DELETE
+        resources:
+          - services
+  matchConditions:
+    - name: is-controller
+      expression: request.userInfo.username == 'system:serviceaccount:subnetes-system:controller'
+  variables:
+    - name: present
+      expression: "oldObject == null ? object : oldObject"
+  validations:
+    - expression: variables.present.metadata.name.startsWith('derived-') && has(variables.present.metadata.labels) && 'multicluster.kubernetes.io/service-name' in variables.present.metadata.labels
+      message: the Subnetes controller writes only the Services that it derives from ServiceImports
+      reason: Forbidden
+    - expression: object == null || (object.spec.type == 'ClusterIP' && !has(object.spec.selector) && !has(object.spec.externalIPs))
+      message: a derived Service has type ClusterIP, no selector and no externalIPs
+      reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: subnetes-derived-services
+  labels:
+    app.kubernetes.io/part-of: subnetes
+spec:
+  policyName: subnetes-derived-services
   validationActions:
     - Deny
 ---

@@ -5,7 +5,7 @@ import { gzip } from 'node:zlib';
 import packageFile from '../../../package.json' with { type: 'json' };
 import { systemNamespace } from '../../../src/api/index.ts';
 import type { KubeObject, ResourceType } from '../../../src/kube/index.ts';
-import { sources } from '../../../src/model/sources.ts';
+import { type SourceKind, sources } from '../../../src/model/sources.ts';
 import { Api } from '../cluster/api.ts';
 import { daemonSets } from '../cluster/cluster-facts.ts';
 import { clusterObjects } from '../cluster/cluster-objects.ts';
@@ -90,7 +90,7 @@ async function stateFiles(api: Api): Promise<readonly ArchivedFile[]> {
 }
 
 async function objectFiles(api: Api): Promise<readonly ArchivedFile[]> {
-  const all = await clusterObjects(api);
+  const all = await clusterObjects(api, Object.keys(sources) as SourceKind[]);
   const system = await Promise.all(
     systemKinds.map(async (kind) => ({
       kind: kind.kind,

@@ -1,6 +1,6 @@
 /** Reads from a cluster everything that its network follows from, as far as the caller may read it. */
 import { KubeError, type ResourceType } from '../../../src/kube/index.ts';
-import { type SourceKind, sources } from '../../../src/model/sources.ts';
+import { previewedKinds, type SourceKind, sources } from '../../../src/model/sources.ts';
 import type { ManifestObject } from '../../../src/preview/documents.ts';
 import { progress } from '../report.ts';
 import type { Api } from './api.ts';
@@ -20,8 +20,11 @@ export async function mayList(api: Api, type: ResourceType): Promise<boolean> {
 }
 
 /** Reads the objects; says on standard error which kinds the caller may not read. */
-export async function clusterObjects(api: Api): Promise<readonly ManifestObject[]> {
-  const kinds = Object.entries(sources) as [SourceKind, { readonly type: ResourceType }][];
+export async function clusterObjects(
+  api: Api,
+  wanted: readonly SourceKind[] = previewedKinds,
+): Promise<readonly ManifestObject[]> {
+  const kinds = wanted.map((kind): [SourceKind, { readonly type: ResourceType }] => [kind, sources[kind]]);
   const lists = await readKinds(kinds, async ([kind, { type }]) => {
     try {
       const items = await api.listAll<ManifestObject>(type);

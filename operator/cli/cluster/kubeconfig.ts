@@ -83,6 +83,10 @@ export function namespaceOf(
   return textField(contexts.get(flags.context ?? currentContext)?.fields.namespace) || 'default';
 }
 
+/** The name of the context that the command line and the environment choose. */
+export const contextOf = (flags: ClusterFlags): string | undefined =>
+  flags.context ?? readAll(flags.kubeconfig, process.env).currentContext;
+
 function readAll(named: string | undefined, environment: Readonly<Record<string, string | undefined>>): Merged {
   const listed = (environment.KUBECONFIG ?? '').split(delimiter).filter((path) => path !== '');
   const candidates =

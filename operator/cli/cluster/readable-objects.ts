@@ -1,6 +1,6 @@
 /** Reads what the caller may read of a cluster, in one namespace where no more is allowed. */
 import type { ResourceType } from '../../../src/kube/index.ts';
-import { type SourceKind, sources } from '../../../src/model/sources.ts';
+import { previewedKinds, type SourceKind, sources } from '../../../src/model/sources.ts';
 import type { ManifestObject } from '../../../src/preview/documents.ts';
 import { progress } from '../report.ts';
 import { type Api, unlessForbidden } from './api.ts';
@@ -28,7 +28,7 @@ export function tell(hidden: ReadonlySet<string>): void {
 export async function readableObjects(
   api: Api,
   namespace?: string,
-  wanted: readonly SourceKind[] = Object.keys(sources) as SourceKind[],
+  wanted: readonly SourceKind[] = previewedKinds,
 ): Promise<Readable> {
   const kinds = wanted.map((kind): [SourceKind, { readonly type: ResourceType }] => [kind, sources[kind]]);
   const hidden = new Set<string>();

@@ -9,10 +9,13 @@ import {
   hasEndedAsPlanned,
   kinds,
   type NetworkConfig,
+  type RemoteCluster,
   systemNamespace,
+  type VpcPeering,
   withoutConditions,
 } from '../../../src/api/index.ts';
 import { type KubeList, type KubeObject, type Lease, leases, type ResourceType } from '../../../src/kube/index.ts';
+import { type ClusterEntry, clusterEntry } from '../../../src/preview/clusters.ts';
 import type { DatabaseLag } from '../../controller/database-lag.ts';
 import { removalName } from '../../install/removal.ts';
 import { type InstallSettings, isBundled } from '../../install/settings.ts';
@@ -28,6 +31,7 @@ import { isIdleSpeaker, type Rollout, rolloutOf } from '../install/apply.ts';
 import { settingsInForce } from '../install/installed-settings.ts';
 import { doing, type Format, type Level, marked, result } from '../report.ts';
 import { type BGPStatus, bgpLines, bgpOf } from './bgp-status.ts';
+import { remoteClusterLines } from './cluster-status.ts';
 import { type EncryptionStatus, encryptionLines, encryptionOf } from './encryption-status.ts';
 import { processesOf } from './processes.ts';
 
@@ -69,6 +73,8 @@ export interface Status {
   readonly encryption?: EncryptionStatus;
   /** Absent without a BGPPeer. */
   readonly bgp?: readonly BGPStatus[];
+  /** Absent without a RemoteCluster. */
+  readonly remoteClusters?: readonly ClusterEntry[];
   readonly nodesNotReady: readonly { readonly name: string; readonly message: string }[];
   readonly objects: { readonly total: number; readonly notReady: number; readonly expired: number };
   /** The first objects that are not Ready. */
@@ -132,7 +138,7 @@ export async function readStatus(api: Api): Promise<Status> {
     workloads.length > 0 ? workloads : await processesOf(api, lease as Lease | undefined, nodeList.length);
   if (programs.length === 0)
     throw new UsageError(`Subnetes is not installed in this cluster (${api.server}): run "subnetes install"`);
-  const { total, notReady, expired, problems, peers } = await readObjects(api);
+  const { total, notReady, expired, problems, peers, remoteClusters } = await readObjects(api);
   const clusters = record?.summaries;
   const database = {
     ...databaseOf(config as Observed | undefined),
@@ -161,6 +167,7 @@ export async function readStatus(api: Api): Promise<Status> {
     database,
     ...(encryption ? { encryption } : {}),
     ...(peers.length > 0 ? { bgp: bgpOf(peers) } : {}),
+    ...(remoteClusters.length > 0 ? { remoteClusters } : {}),
     nodesNotReady,
     objects: { total, notReady, expired },
     problems,
@@ -204,6 +211,8 @@ function lagOf(lease: Observed | undefined): DatabaseLag {
 async function readObjects(api: Api) {
   const problems: Problem[] = [];
   const peers: BGPPeer[] = [];
+  const remotes: RemoteCluster[] = [];
+  const peerings: VpcPeering[] = [];
   let [total, notReady, expired] = [0, 0, 0];
   for (const type of Object.values(kinds)) {
     if (type.kind === 'NetworkConfig' || withoutConditions.includes(type.kind)) continue;
@@ -216,6 +225,8 @@ async function readObjects(api: Api) {
       next = page.next;
       total += page.items.length;
       if (type.kind === 'BGPPeer') peers.push(...(page.items as unknown as readonly BGPPeer[]));
+      if (type.kind === 'RemoteCluster') remotes.push(...(page.items as unknown as readonly RemoteCluster[]));
+      if (type.kind === 'VpcPeering') peerings.push(...(page.items as unknown as readonly VpcPeering[]));
       for (const object of page.items) {
         const ready = readyOf(object);
         if (hasEndedAsPlanned(ready)) expired += 1;
@@ -233,7 +244,8 @@ async function readObjects(api: Api) {
       }
     }
   }
-  return { total, notReady, expired, problems, peers };
+  const remoteClusters = remotes.map((each) => clusterEntry(each, peerings));
+  return { total, notReady, expired, problems, peers, remoteClusters };
 }
 
 /** The state as one screen of text. */
@@ -253,6 +265,7 @@ export function screen(status: Status): string {
     ...[...activitiesOf(database.clusters), ...stuck(database.lag)].map((text) => line(false, text, 'warning')),
     ...(status.encryption ? encryptionLines(status.encryption) : []),
     ...bgpLines(status.bgp ?? []),
+    ...remoteClusterLines(status.remoteClusters ?? []),
     ...nodesNotReady.map(({ name, message }) => line(false, `node ${name} is not Ready: ${message}`)),
     line(
       objects.notReady === 0,

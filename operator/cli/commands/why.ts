@@ -10,6 +10,7 @@ import { UsageError } from '../errors.ts';
 import { idOf, objectsBehind } from '../object-names.ts';
 import { type Format, marked, result } from '../report.ts';
 import { announcerLines } from './bgp-status.ts';
+import { explainByConditions, isOfClusterSet, remoteClusterFacts } from './cluster-status.ts';
 
 /** Flags of the command. */
 export interface WhyFlags extends ClusterFlags {
@@ -22,8 +23,14 @@ export async function explainObject(words: readonly string[], flags: WhyFlags): 
   const named = idOf(words, namespaceOf(flags), 'why');
   const api = new Api(await connectionOf(flags));
   try {
+    if (isOfClusterSet(named)) {
+      const found = await explainByConditions(api, named);
+      if (!found) throw missing(named);
+      result(flags.output, { object: named, ...found }, whyText(named, found));
+      return found.causes.length > 0 ? 1 : 0;
+    }
     const ids = await objectsBehind(api, named);
-    const [kind = '', ...path] = named.split('/');
+    const [, ...path] = named.split('/');
     const { objects, hidden } = await readableObjects(api, path.length === 2 ? path[0] : undefined);
     const cluster = observe(objects);
     const answers = ids.flatMap((id) => {
@@ -33,7 +40,7 @@ export async function explainObject(words: readonly string[], flags: WhyFlags): 
     const broken = answers.filter(({ found }) => found.causes.length > 0);
     const answer = broken[0] ?? answers[0];
     if (!answer || broken.length > 0) tell(hidden);
-    if (!answer) throw new UsageError(`there is no ${titleOf(named)}: kubectl get ${kind.toLowerCase()} -A`);
+    if (!answer) throw missing(named);
     const { id, found } = answer;
     const count = `${titleOf(named)}: ${answers.length - broken.length} of ${answers.length} pods are Ready`;
     result(flags.output, { object: id, ...found }, [...(id === named ? [] : [count]), whyText(id, found)].join('\n'));
@@ -45,9 +52,17 @@ export async function explainObject(words: readonly string[], flags: WhyFlags): 
 
 const titleOf = (id: string): string => id.replace('/', ' ');
 
+const missing = (id: string): UsageError =>
+  new UsageError(`there is no ${titleOf(id)}: kubectl get ${id.slice(0, id.indexOf('/')).toLowerCase()} -A`);
+
 /** The answer for people. */
-export function whyText(id: string, { causes, network, bgp = [] }: Explanation): string {
-  const facts = [...networkLines(network), ...announcerLines(id, bgp)];
+export function whyText(id: string, { causes, network, bgp = [], cluster, note }: Explanation): string {
+  const facts = [
+    ...networkLines(network),
+    ...announcerLines(id, bgp),
+    ...remoteClusterFacts(cluster),
+    ...(note ? [`  ${note}`] : []),
+  ];
   const name = titleOf(id);
   if (causes.length === 0) return [marked('ok', `${name} is Ready`), ...facts].join('\n');
   const cause = causes.at(-1)!;

@@ -2,7 +2,7 @@
 import { setMaxListeners } from 'node:events';
 import { Reflector } from '../../../src/kube/index.ts';
 import type { KubeObject, ResourceType } from '../../../src/kube/resource.ts';
-import { isOptional, type SourceKind, sources } from '../../../src/model/sources.ts';
+import { isOptional, previewedKinds, type SourceKind, sources } from '../../../src/model/sources.ts';
 import type { ManifestObject } from '../../../src/preview/documents.ts';
 import { type Api, unlessForbidden, unlessMissing } from '../cluster/api.ts';
 import { mayList } from '../cluster/cluster-objects.ts';
@@ -64,7 +64,7 @@ export function planSources(
  */
 export async function clusterSource(api: Api, signal: AbortSignal, namespace?: string): Promise<ObjectSource> {
   let changes = 0;
-  const kinds = Object.entries(sources) as [SourceKind, { readonly type: ResourceType }][];
+  const kinds = previewedKinds.map((kind): [SourceKind, { readonly type: ResourceType }] => [kind, sources[kind]]);
   const permitted = await readKinds(kinds, async ([kind, { type }]) => {
     if (await mayList(api, type)) return [{ kind, type, scope: {} }];
     if (namespace === undefined || (kind !== 'NetworkPolicy' && kind !== 'SecurityGroup')) return [];

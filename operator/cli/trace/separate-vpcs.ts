@@ -18,7 +18,9 @@ export async function separateVpcs(
     const [from, to] = await Promise.all([one, other].map((pod) => vpcOf(api, pod)));
     if (from === undefined || to === undefined || from === to) return undefined;
     const peerings = await api.listAll<VpcPeering>(kinds.VpcPeering);
-    const joined = peerings.some(({ spec }) => [from, to].every((vpc) => vpc === spec.vpc || vpc === spec.peer));
+    const joined = peerings.some(
+      ({ spec }) => spec.cluster === undefined && [from, to].every((vpc) => vpc === spec.vpc || vpc === spec.peer),
+    );
     return joined ? undefined : [from, to];
   } catch (error) {
     if (error instanceof KubeError && error.status === 403) return undefined;

@@ -13,6 +13,7 @@ import { type Api, unlessForbidden } from '../cluster/api.ts';
 import { isWorkload, podsOfWorkload } from '../cluster/workloads.ts';
 import { UsageError } from '../errors.ts';
 import { type HostInCluster, hostInCluster, typeOf } from '../object-names.ts';
+import { findImported } from './imported-ends.ts';
 
 /** A port that an end offers. */
 export interface OfferedPort {
@@ -91,6 +92,8 @@ async function find(api: Api, text: string, namespace: string, { beside, isHost 
   const address = canonicalAddress(text.trim().replace(/^\[|\]$/g, ''));
   const family = familyOf(address);
   if (family) return { title: address, addresses: [address], ports: [], ...(await floatingAt(api, family, address)) };
+  const imported = await findImported(api, text);
+  if (imported) return imported;
   const parts = text.split('/');
   const word = parts.length > 1 ? typeOf(parts[0]!)?.kind : undefined;
   const kind = word !== undefined && (['Pod', 'Service', 'Node'].includes(word) || isWorkload(word)) ? word : undefined;

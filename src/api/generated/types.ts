@@ -464,6 +464,10 @@ export interface ClusterOffer {
    */
   readonly encryption?: 'Required' | 'Preferred';
   /**
+   * The Services that it exports to the other cluster.
+   */
+  readonly services?: readonly ClusterOfferService[];
+  /**
    * Its VpcPeerings with the other cluster.
    */
   readonly peerings: readonly ClusterOfferPeering[];
@@ -481,6 +485,98 @@ export interface ClusterOfferNode {
    * Its public key of WireGuard for links between clusters, in Base64.
    */
   readonly publicKey?: string;
+}
+
+/**
+ * One exported Service.
+ */
+export interface ClusterOfferService {
+  /**
+   * Its namespace.
+   */
+  readonly namespace: string;
+  /**
+   * Its name.
+   */
+  readonly name: string;
+  /**
+   * When its ServiceExport was created; in a conflict the oldest wins.
+   */
+  readonly created: string;
+  /**
+   * True if it has no ClusterIP.
+   */
+  readonly headless?: boolean;
+  /**
+   * The timeout of its session affinity; absent means none.
+   */
+  readonly affinitySeconds?: number;
+  /**
+   * Its address families.
+   */
+  readonly families: readonly ('IPv4' | 'IPv6')[];
+  /**
+   * Its ports.
+   */
+  readonly ports: readonly ClusterOfferPort[];
+  /**
+   * Its ready endpoints that the other cluster reaches.
+   */
+  readonly slices: readonly ClusterOfferSlice[];
+}
+
+/**
+ * One port.
+ */
+export interface ClusterOfferPort {
+  /**
+   * Its name, which joins a port of the Service with one of the endpoints.
+   */
+  readonly name?: string;
+  /**
+   * Its transport protocol.
+   */
+  readonly protocol: 'TCP' | 'UDP' | 'SCTP';
+  /**
+   * Its number.
+   */
+  readonly port: number;
+  /**
+   * Its application protocol.
+   */
+  readonly appProtocol?: string;
+}
+
+/**
+ * Endpoints in one Vpc with the same ports.
+ */
+export interface ClusterOfferSlice {
+  /**
+   * The Vpc in the cluster that makes the offer.
+   */
+  readonly vpc: string;
+  /**
+   * The ports of these endpoints.
+   */
+  readonly ports: readonly ClusterOfferPort[];
+  /**
+   * The endpoints.
+   */
+  readonly endpoints: readonly ClusterOfferEndpoint[];
+}
+
+/**
+ * One address of a pod.
+ */
+export interface ClusterOfferEndpoint {
+  /**
+   * The address.
+   */
+  readonly address: string;
+  /**
+   * The name of the pod below a headless Service.
+   */
+  readonly hostname?: string;
 }
 
 /**

@@ -7,6 +7,7 @@ import { borderFinding, borderNodes } from '../../topology/clusters/border-nodes
 import { offerTo } from '../../topology/clusters/offer.ts';
 import { agreement, type Remote, remote, remoteFinding } from '../../topology/clusters/remote-clusters.ts';
 import { remoteNodes } from '../../topology/clusters/remote-nodes.ts';
+import { servicesOfferedTo } from '../../topology/clusterset/offered-exports.ts';
 import type { Report } from '../kind.ts';
 
 /** The status of one RemoteCluster. */
@@ -39,7 +40,7 @@ export function report(world: World<Inputs>, name: string): Report | undefined {
     status: {
       nodes: world.derive(borderNodes, name).map((node) => node.name),
       link: typeof agreed === 'string' ? agreed : undefined,
-      offer: world.derive(offerTo, name),
+      offer: { ...world.derive(offerTo, name), services: servicesOfferedTo(world, name) },
       heard: hearing && !hearing.failure ? hearing.offer : facts.heard,
     },
   };

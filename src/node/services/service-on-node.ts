@@ -5,6 +5,7 @@ import type { Inputs } from '../../model/facts.ts';
 import type { ServiceFacts } from '../../model/kubernetes.ts';
 import { keyOf } from '../../model/meta.ts';
 import { compare } from '../../model/precedence.ts';
+import { importOfService } from '../../model/service-exports.ts';
 import { parseAddress } from '../../net/address.ts';
 import { contains, formatCidr, isInRanges, outermost, parseCidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
@@ -112,7 +113,8 @@ function forwardsOf(
   const affine = service.affinitySeconds !== undefined;
   // Where agents read DNS answers, OVN has no load balancer for the DNS server.
   const isDns = keyOf(service.meta) === dnsService(world);
-  const byOvn = !isDns && isChosenByOvn(world, node, clusterIP, cluster);
+  // For an import OVN could choose a pod of another cluster, which does not answer nodes.
+  const byOvn = !isDns && importOfService(service) === undefined && isChosenByOvn(world, node, clusterIP, cluster);
   const anywhere = hidden(targets(within), affine);
   // Behind the node's address OVN sees one client, so with affinity all would get the same endpoint.
   const inside = byOvn && !affine && !service.internalLocal ? hidden([{ address: clusterIP, port }], false) : anywhere;

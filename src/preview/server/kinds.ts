@@ -2,7 +2,7 @@
 import { kindNames } from '../../api/index.ts';
 import type { Shape } from '../../generate/shape.ts';
 import type { ResourceType } from '../../kube/resource.ts';
-import { type SourceKind, sources } from '../../model/sources.ts';
+import { previewedKinds, sources } from '../../model/sources.ts';
 import { clusterPolicySpec } from './cluster-policy.ts';
 import { kubernetesShapes } from './generated/kubernetes.ts';
 import { specShapes } from './generated/subnetes.ts';
@@ -58,7 +58,7 @@ const types: readonly ResourceType[] = [
   ...Object.entries(workloadGroups).map(([kind, group]) => {
     return { group, version: 'v1', kind, plural: `${kind.toLowerCase()}s`, namespaced: true };
   }),
-  ...(Object.keys(sources) as SourceKind[]).map((kind) => sources[kind].type),
+  ...previewedKinds.map((kind) => sources[kind].type),
 ];
 
 /** By the name of the kind. */

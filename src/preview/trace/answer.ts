@@ -3,6 +3,7 @@ import type { InspectionHop, InspectionStatus } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import type { World } from '../../store/store.ts';
 import { portOf } from '../../topology/addressing/ip.ts';
+import { type AgreedPeering, agreedPeering, isLinkUp } from '../../topology/services/remote-peerings.ts';
 import { attachedVpcOf } from '../../topology/services/services.ts';
 import { dropReason } from './drops.ts';
 import { Names } from './names.ts';
@@ -47,6 +48,8 @@ function endingOf(story: Story): Ending {
       text: `Dropped: the port of ${names.end(unplugged)} is down in Open vSwitch of its node.`,
       by: [],
     };
+  const across = peeringAtEnd(story);
+  if (across) return leftCluster(story, across);
   if (trace.ending.kind !== 'output')
     return asksOutside(story) ? left(story, wayOutside(story, 'localnet')) : dropReason(story);
   const { port, type } = trace.ending;
@@ -79,6 +82,30 @@ function left(story: Story, way: string): Ending {
   const { packet, names } = story;
   const by = deciding(story, 'allow');
   const text = `${names.end(packet.from)} leaves through ${way} to ${names.end(packet.to)} ${onPort(packet)}${thanksTo(by, names)}.`;
+  return { verdict: 'Left', text, by };
+}
+
+/** The peering with another cluster on whose link the packet ends: in its tunnels, or while OVN asks there for the other router. */
+function peeringAtEnd({ world, trace, rows }: Story): AgreedPeering | undefined {
+  const datapaths = trace.steps.map(({ pipeline }) => rows.datapath(pipeline.datapath) ?? '');
+  const [, name] = /^peering\/([^/]+)\/link$/.exec(datapaths.at(-1) ?? '') ?? [];
+  // A packet from the other cluster begins there.
+  const hasCrossed = datapaths.some((each) => each.startsWith('vpc/'));
+  return name !== undefined && hasCrossed ? world.derive(agreedPeering, name) : undefined;
+}
+
+function leftCluster(story: Story, { name, cluster }: AgreedPeering): Ending {
+  const { world, packet, names } = story;
+  const peering = names.of('VpcPeering', name);
+  const where = names.knows('RemoteCluster', cluster) ? `cluster ${cluster}` : 'another cluster';
+  if (!world.derive(isLinkUp, name))
+    return {
+      verdict: 'Dropped',
+      text: `Dropped by ${peering}: its link to ${where} is down.`,
+      by: [['VpcPeering', name]],
+    };
+  const by = deciding(story, 'allow');
+  const text = `${names.end(packet.from)} leaves for ${where} through ${peering}, to ${names.end(packet.to)} ${onPort(packet)}${thanksTo(by, names)}. The policies over there decide the rest.`;
   return { verdict: 'Left', text, by };
 }
 
@@ -138,6 +165,8 @@ function placeOf({ rows, names }: Story, step: Step | undefined): Omit<Inspectio
   if (type === 'services') return place('Vpc', key, (vpc) => `link of the nodes into ${vpc}`);
   if (type === 'vpc') return place('Vpc', key, (vpc) => `router of ${vpc}`);
   if (type === 'join') return place('Vpc', key, (vpc) => `nodes' network of ${vpc}`);
+  if (type === 'peering')
+    return place('VpcPeering', rest[0] ?? '', (name) => `${rest.length > 1 ? 'link' : 'router'} of ${name}`);
   return type === 'gateway' ? place('Gateway', key) : { at: 'OVN' };
 }
 

@@ -1,8 +1,10 @@
 /** Why a packet goes no further: the object that drops it, and which part of it. */
 
+import { isInRanges } from '../../net/cidr.ts';
 import { aclPlaces } from '../../northbound/priorities.ts';
 import { ipPhase } from '../../topology/addressing/ip.ts';
 import { policyRouteAt, routerPriority } from '../../topology/egress/priorities.ts';
+import { remotePeeringsOf } from '../../topology/peerings/peerings.ts';
 import { isolatedBy } from '../../topology/policies/pod-set-members.ts';
 import { addressesOfService, serviceRoutes } from '../../topology/services/services.ts';
 import type { Step } from './ovn-trace.ts';
@@ -98,8 +100,12 @@ function unserved(story: Story): Ending {
   return plain(`Refused by ${name}: it has no ready endpoint${where}.`, by);
 }
 
-function byRouter({ names, packet, rows }: Story, { stage, priority, pipeline }: Step): Ending {
+function byRouter({ world, names, packet, rows }: Story, { stage, priority, pipeline }: Step): Ending {
   const [kind, name = ''] = (rows.datapath(pipeline.datapath) ?? '').split('/');
+  if (kind === 'peering') {
+    const text = `Dropped by ${names.of('VpcPeering', name)}: it lets packets pass only between its cidrs and its peerCidrs, and this one goes from ${packet.from.address} to ${packet.to.address}.`;
+    return plain(text, [['VpcPeering', name]]);
+  }
   const owner: Decider = kind === 'gateway' ? ['Gateway', name] : ['Vpc', name];
   const router = names.of(...owner);
   const receiver = names.end(packet.to);
@@ -114,6 +120,14 @@ function byRouter({ names, packet, rows }: Story, { stage, priority, pipeline }:
       [owner],
     );
   }
+  const unlinked = stage.startsWith('lr_in_ip_routing')
+    ? world.derive(remotePeeringsOf, name).find(({ peerCidrs }) => isInRanges(peerCidrs, packet.to.address))
+    : undefined;
+  if (unlinked)
+    return plain(
+      `Dropped by ${names.of('VpcPeering', unlinked.name)}: the other cluster has not agreed to it. Its condition Ready says what is missing.`,
+      [['VpcPeering', unlinked.name]],
+    );
   if (stage.startsWith('lr_in_ip_routing'))
     return plain(`Dropped by ${router}: it has no route to ${receiver}.`, [owner]);
   return plain(`Dropped by ${router} in ${stage}.`, [owner]);

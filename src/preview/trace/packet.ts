@@ -7,10 +7,11 @@ import { type InspectionPacket, systemNamespace } from '../../api/index.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { ipsByTarget, targetKey } from '../../model/indexes.ts';
 import { isPhysical } from '../../model/physical.ts';
-import { nodePortName, physicalPodsPortName, serviceLinkPortName } from '../../model/port-names.ts';
+import { borderName, nodePortName, physicalPodsPortName, serviceLinkPortName } from '../../model/port-names.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { formatAddress, parseAddress } from '../../net/address.ts';
 import { contains, parseCidr } from '../../net/cidr.ts';
+import { borderAddress } from '../../net/cluster-link.ts';
 import { macOf } from '../../net/mac.ts';
 import { isIPv6Text } from '../../net/text.ts';
 import type { World } from '../../store/store.ts';
@@ -20,7 +21,9 @@ import { physicalRouterPort } from '../../topology/addressing/physical-subnets.t
 import { serviceLinkPorts, serviceLinkRouter } from '../../topology/addressing/service-links.ts';
 import { type SubnetNetwork, subnetNetwork } from '../../topology/addressing/subnets.ts';
 import { nodesThroughVpc, rangesIntoVpc } from '../../topology/egress/ranges-into-vpc.ts';
+import { clusterName } from '../../topology/peerings/remote.ts';
 import { offeredServices } from '../../topology/services/offered-services.ts';
+import { type AgreedPeering, peeringTowards } from '../../topology/services/remote-peerings.ts';
 import { type End, endAt, joinAddresses, nodeAt, podAt, sameFamily } from './ends.ts';
 import { floatingEntry } from './floating.ts';
 
@@ -206,9 +209,23 @@ function fromWire(world: World<Inputs>, { address }: End, receiver: IPFacts): En
   };
 }
 
+/** From a pod of another cluster, out of the tunnels of a peering. */
+function fromCluster(world: World<Inputs>, { name, cluster }: AgreedPeering, { address }: End): Entry {
+  const own = world.derive(clusterName, '') ?? '';
+  const macAt = (one: string, other: string): string => macOf(parseAddress(borderAddress(one, other, 'ipv4'))!);
+  return {
+    inport: `${borderName(name)}/link/tunnels`,
+    source: address,
+    sourceMac: macAt(cluster, own),
+    destinationMac: macAt(own, cluster),
+  };
+}
+
 /** From a node, or from outside through the node of the pod that receives. */
 function throughNode(world: World<Inputs>, vpc: string, from: End, to: End): Entry | Finding {
   const receiver = world.get('IP', to.ip ?? '');
+  const across = from.kind === 'Outside' ? peeringTowards(world, vpc, from.address) : undefined;
+  if (across && sameFamily([from.address], to.address)) return fromCluster(world, across, from);
   if (from.kind === 'Outside' && receiver && isPhysical(world.get('Subnet', receiver.spec.subnet)))
     return fromWire(world, from, receiver);
   const node = from.kind === 'Node' ? from.key : world.get('IP', to.ip ?? '')?.bound?.node;

@@ -13,6 +13,7 @@ import { additionalIpsOfPod } from '../../topology/attachments/attachments.ts';
 import { egressOfInterface } from '../../topology/egress/egress-paths.ts';
 import { reachesPeer } from '../../topology/peerings/peerings.ts';
 import { clusterServices } from '../../topology/services/cluster-services.ts';
+import { peeringTowards } from '../../topology/services/remote-peerings.ts';
 import { type Backend, serviceRoutes } from '../../topology/services/services.ts';
 import { ownerOf } from '../topology.ts';
 import { isItself, isOwnNode } from './observation.ts';
@@ -136,6 +137,7 @@ export class Obstacles {
     if (!from) return [];
     if (!to) {
       const isOutside = flow.to.kind === 'Address' && !receiver.pod && !receiver.isHidden;
+      if (peeringTowards(world, from.vpc, flow.to.address ?? '')) return [];
       const isShut =
         isOutside && world.derive(egressOfInterface, from.ip).every(({ through }) => through === 'nothing');
       return isShut ? [{ at: 'route', cause: `nothing leaves Subnet ${from.subnet} for the outside` }] : [];

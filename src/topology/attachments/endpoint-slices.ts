@@ -4,11 +4,12 @@
  */
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { attachmentsOfService, claimedAddresses } from '../../model/indexes.ts';
-import { ownSliceLabels, type PodFacts, type ServiceFacts } from '../../model/kubernetes.ts';
+import { endpointSliceFacts, ownSliceLabels, type PodFacts, type ServiceFacts } from '../../model/kubernetes.ts';
 import type { EndpointSliceObject } from '../../model/kubernetes-objects.ts';
 import { nameHash } from '../../model/name-hash.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { familyOf } from '../../net/address.ts';
+import { equal } from '../../store/equal.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { presentPodKey } from '../addressing/ip.ts';
@@ -18,11 +19,19 @@ import { podsOfAttachment } from './attachments.ts';
 const mostEndpoints = 1000;
 
 type SlicePorts = NonNullable<EndpointSliceObject['ports']>;
-type SliceEndpoint = NonNullable<EndpointSliceObject['endpoints']>[number] & { readonly hostname?: string };
+type SliceEndpoint = NonNullable<EndpointSliceObject['endpoints']>[number];
 
 /** A slice before the API server has completed its metadata. */
 export interface OwnSlice extends Omit<EndpointSliceObject, 'metadata'> {
   readonly metadata: Pick<EndpointSliceObject['metadata'], 'name' | 'namespace' | 'labels' | 'ownerReferences'>;
+}
+
+/** Whether the cluster has a slice as it is wanted. */
+export function isWritten(world: World<Inputs>, slice: OwnSlice): boolean {
+  const present = world.get('EndpointSlice', `${slice.metadata.namespace}/${slice.metadata.name}`);
+  if (!present) return false;
+  const metadata = { ...slice.metadata, uid: '', resourceVersion: '', generation: 0, creationTimestamp: '' };
+  return equal(present, { ...endpointSliceFacts({ ...slice, metadata }), meta: present.meta });
 }
 
 /** Why a Service can't lead to an additional interface. */

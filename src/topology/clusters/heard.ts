@@ -4,6 +4,7 @@ import type { HearingFacts } from '../../model/remote-clusters.ts';
 import { formatAddress, parseAddress } from '../../net/address.ts';
 import { isInRanges, parseCidr } from '../../net/cidr.ts';
 import { isPublicKey } from '../../net/wireguard.ts';
+import { readServices } from './heard-services.ts';
 import { integer, label, list, Malformed, oneOf, optional, record, text } from './shapes.ts';
 
 /** Unspecified, loopback, link-local, multicast and broadcast addresses. */
@@ -28,6 +29,7 @@ const readOffer = record<ClusterOffer>({
   ),
   mtu: optional(integer(1280, 65_535)),
   encryption: optional(oneOf('Required', 'Preferred')),
+  services: optional(readServices),
   peerings: list(
     64,
     record<ClusterOfferPeering>({

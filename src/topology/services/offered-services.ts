@@ -2,6 +2,7 @@
 
 import type { Inputs } from '../../model/facts.ts';
 import type { NodeReach } from '../../model/kubernetes.ts';
+import { importOfService } from '../../model/service-exports.ts';
 import type { Finding } from '../../model/verdict.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { hasNodePorts } from '../addressing/join-network.ts';
@@ -32,6 +33,11 @@ const obstacleOf: Derivation<Inputs, Finding | undefined, [vpc: string, service:
       return {
         reason: 'ServiceOutOfReach',
         message: `Service ${key} (servicesForNodes) has no ClusterIP at which nodes could use it. List a Service with a ClusterIP.`,
+      };
+    if (importOfService(service) !== undefined)
+      return {
+        reason: 'ServiceOutOfReach',
+        message: `Service ${key} (servicesForNodes) belongs to a ServiceImport, and nodes do not reach other clusters. List the exported Service itself.`,
       };
     const others = world.derive(placesOfService, key).filter((each) => each !== vpc);
     // Without endpoints it is in the Vpcs that serve its namespace.
@@ -72,7 +78,8 @@ export function nodeReachOf(world: World<Inputs>, key: string): NodeReach | unde
   if (places.length === 0 && !world.get('Service', key)?.nodeReach) return undefined;
   if (world.derive(offeredServices, vpc).includes(key))
     return { reason: 'Offered', message: `Vpc ${vpc} offers this Service to the nodes, at its ClusterIP.` };
-  const [namespace, name] = key.split('/');
+  const service = world.get('Service', key);
+  const [namespace, name] = ((service && importOfService(service)) ?? key).split('/');
   const cure = `ask the network admin to add {namespace: ${namespace}, name: ${name}} to spec.servicesForNodes of`;
   const isPhysical = world.derive(endpointsOfService, key).some((endpoint) => isOnPhysicalNetwork(world, endpoint));
   const unless = isPhysical ? ' without their own route to its physical network' : '';

@@ -60,8 +60,12 @@ export function peeringRow(view: View, peering: Peering, vpc: string, isFirst: b
   const [other, ranges] = peering.vpc === vpc ? [peering.peer, peering.peerCidrs] : [peering.vpc, peering.cidrs];
   const isOn = view.lit.has(key);
   const wire = `cell wire${view.model.severityOf(key) === 'broken' ? ' cut' : isOn ? ' on' : ''}`;
+  const outside =
+    peering.cluster === undefined
+      ? `${soft('Vpc')}${button(view, `vpc/${other}`, other, { isName: false, isLit: isOn })}`
+      : `${soft('cluster')}${button(view, key, peering.cluster, { isName: false, isLit: isOn })}`;
   const cells = [
-    `<span class="${wire}">${soft('Vpc')}${button(view, `vpc/${other}`, other, { isName: false, isLit: isOn })}</span>`,
+    `<span class="${wire}">${outside}</span>`,
     `<span class="${wire}">${button(view, key, name, { label: `VpcPeering ${name}` })}${soft('peering')}</span>`,
     `<span class="cell">${button(view, `vpc/${vpc}`, vpc, { isName: isFirst, isLit: isOn })}</span>`,
     empty,

@@ -175,10 +175,23 @@ function vpcSections(model: Model, { name, peers, attachedNodes }: Vpc): string 
   return `<h3>Egress paths</h3>${terms(lanes)}<h3>Joined with</h3><p>${links(model, 'vpc', peers) || 'no other Vpc'}</p><h3>Nodes</h3><p>${nodes}</p>`;
 }
 
-function peeringSections(model: Model, { vpc, peer, cidrs, peerCidrs }: Peering): string {
+function peeringSections(model: Model, { vpc, peer, cidrs, peerCidrs, cluster, remote }: Peering): string {
   const side = (from: string, to: string, ranges: readonly string[]): string =>
-    `<h3>What ${model.link(`vpc/${from}`)} reaches in ${model.link(`vpc/${to}`)}</h3><p>${ranges.length > 0 ? lines(ranges) : 'nothing'}</p>`;
-  return side(vpc, peer, peerCidrs) + side(peer, vpc, cidrs);
+    `<h3>What ${from} reaches in ${to}</h3><p>${ranges.length > 0 ? lines(ranges) : 'nothing'}</p>`;
+  const own = model.link(`vpc/${vpc}`);
+  const other = cluster === undefined ? model.link(`vpc/${peer}`) : esc(`${peer} of cluster ${cluster}`);
+  const sides = side(own, other, peerCidrs) + side(other, own, cidrs);
+  if (!remote) return sides;
+  const active = remote.peerings[0]?.activeNode;
+  return `${sides}<h3>Cluster ${esc(remote.name)}</h3>${terms([
+    ['state', esc(remote.ready ? 'Ready' : remote.reason)],
+    ['API server', esc(remote.server)],
+    ['link', esc(remote.link ?? 'none')],
+    ['border nodes', links(model, 'node', remote.nodes) || 'none'],
+    ['active', active === undefined ? 'none' : model.link(`node/${active}`)],
+    ['over there', lines(remote.remoteAddresses) || 'none'],
+    ['Services', `${remote.exported} exported, ${remote.imported} imported`],
+  ])}`;
 }
 
 function passageSections(model: Model, passage: Egress | Floating): string {
@@ -197,7 +210,8 @@ function passageSections(model: Model, passage: Egress | Floating): string {
 function peersSection(model: Model, { vpc }: Subnet): string {
   const peers = model.peeringsOf(vpc).map((each) => {
     const [other, ranges] = each.vpc === vpc ? [each.peer, each.peerCidrs] : [each.vpc, each.cidrs];
-    return [model.link(each.key, other), ranges.length > 0 ? lines(ranges) : 'nothing'] as const;
+    const where = each.cluster === undefined ? '' : ` of cluster ${each.cluster}`;
+    return [model.link(each.key, `${other}${where}`), ranges.length > 0 ? lines(ranges) : 'nothing'] as const;
   });
   return peers.length === 0 ? '' : `<h3>What its Vpc reaches in peers</h3>${terms(peers)}`;
 }

@@ -190,7 +190,7 @@ export class Model {
   }
 
   peeringsOf(vpc: string | undefined): readonly Peering[] {
-    return this.peerings.filter((each) => each.vpc === vpc || each.peer === vpc);
+    return this.peerings.filter((each) => each.vpc === vpc || (each.peer === vpc && each.cluster === undefined));
   }
 
   isTouched(key: string): boolean {
@@ -245,7 +245,7 @@ export class Model {
     const sorted = new Set<Vpc>();
     for (const vpc of vpcs) {
       sorted.add(vpc);
-      for (const { vpc: one, peer } of this.peeringsOf(vpc.name))
+      for (const { vpc: one, peer } of this.peeringsOf(vpc.name).filter(({ cluster }) => cluster === undefined))
         for (const each of [one, peer].flatMap((name) => this.named('vpc', name) ?? [])) sorted.add(each);
     }
     return [...sorted];

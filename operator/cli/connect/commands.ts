@@ -1,0 +1,35 @@
+/** The commands that connect two clusters and part them again. */
+import { type Command, Option } from 'commander';
+import type { CommandTools } from '../cluster-commands.ts';
+import type { ConnectFlags } from './connect.ts';
+import type { DisconnectFlags } from './disconnect.ts';
+
+const withPeer = (command: Command): Command =>
+  command
+    .option('--peer-context <name>', 'context of the other cluster')
+    .option('--peer-kubeconfig <file>', 'kubeconfig of the other cluster (default: the same one)');
+
+const alone = (flag: string, description: string): Option =>
+  new Option(flag, description).conflicts(['peerContext', 'peerKubeconfig']);
+
+/** Adds them to the program. */
+export function addConnectCommands({ command, run, timeout }: CommandTools): void {
+  withPeer(command('connect', 'connect this cluster with another one, so that their Vpcs can be peered'))
+    .option('--name <name>', 'name for this cluster, if it has none yet (default: that of the context)')
+    .option('--peer-name <name>', 'the same for the other cluster')
+    .option('--server <url>', "this API server's address for the other cluster (default: that of the kubeconfig)")
+    .option('--peer-server <url>', "the other API server's address for this cluster")
+    .addOption(alone('--invite <file>', 'write an invitation for the admin of the other cluster'))
+    .addOption(alone('--accept <file>', "accept that admin's invitation"))
+    .option('--new-token', 'revoke the tokens and issue new ones')
+    .option('--dry-run', 'print the objects as YAML and change nothing')
+    .addOption(timeout('2m'))
+    .action(run<ConnectFlags>(async (flags, signal) => (await import('./connect.ts')).connect(flags, signal)));
+
+  withPeer(command('disconnect', 'remove what connect created for another cluster, and revoke its token'))
+    .argument('<cluster>', 'name of the other cluster')
+    .option('--force', 'disconnect although VpcPeerings name the cluster; their traffic ends')
+    .action(async (cluster: string, flags: DisconnectFlags) =>
+      run<DisconnectFlags>(async (all) => (await import('./disconnect.ts')).disconnect(cluster, all))(flags),
+    );
+}

@@ -1,0 +1,202 @@
+/** `subnetes connect`: lets two clusters read each other's offers. One admin does it with two kubeconfigs, or two admins exchange invitations. */
+import { apiVersion, defaultName, kinds } from '../../../src/api/index.ts';
+import { type Manifest, toYaml } from '../../install/manifest.ts';
+import { UsageError } from '../errors.ts';
+import { type Format, progress, result } from '../report.ts';
+import { type Invitation, isClusterName, isServer, readInvitation, writeInvitation } from './invitation.ts';
+import { accessObjects, readerObjects, tokenSecret } from './objects.ts';
+import { type PeerFlags, peerFlagsOf, Side } from './side.ts';
+
+/** The flags of `subnetes connect`. */
+export interface ConnectFlags extends PeerFlags {
+  readonly name?: string;
+  readonly peerName?: string;
+  readonly server?: string;
+  readonly peerServer?: string;
+  readonly invite?: string;
+  readonly accept?: string;
+  readonly newToken?: boolean;
+  readonly dryRun?: boolean;
+  readonly timeout: number;
+  readonly output: Format;
+}
+
+/** What happens in one cluster. */
+interface Part {
+  readonly side: Side;
+  readonly name: string;
+  readonly peer: string;
+  /** Its address for the peer; absent if it does not invite. */
+  readonly server: string | undefined;
+  /** The peer's address; absent if it does not accept. */
+  readonly peerServer: string | undefined;
+}
+
+/** Runs the command. It changes nothing until both clusters and all names are checked. @throws UsageError, KubeError */
+export async function connect(flags: ConnectFlags, signal: AbortSignal): Promise<void> {
+  const peerFlags = peerFlagsOf(flags);
+  if (!peerFlags && flags.invite === undefined && flags.accept === undefined)
+    throw new UsageError(
+      'name the other cluster with --peer-context or --peer-kubeconfig. Without its kubeconfig, exchange invitations: --invite and --accept',
+    );
+  if (flags.newToken && !peerFlags && flags.invite === undefined)
+    throw new UsageError('--new-token needs --invite, because the other admin has to accept the new token');
+  const received = flags.accept === undefined ? undefined : await readInvitation(flags.accept);
+  const own = await Side.open(flags);
+  let other: Side | undefined;
+  try {
+    other = peerFlags && (await Side.open(peerFlags));
+    const parts = other ? await bothParts(flags, own, other) : [await ownPart(flags, own, received)];
+    if (flags.dryRun) show(flags.output, parts);
+    else await carryOut(flags, parts, received, signal);
+  } finally {
+    own.api.close();
+    other?.api.close();
+  }
+}
+
+async function bothParts(flags: ConnectFlags, own: Side, other: Side): Promise<readonly Part[]> {
+  if (own.config.metadata.uid === other.config.metadata.uid)
+    throw new UsageError(`both contexts lead to the same cluster (${own.api.server}): name another one`);
+  const name = nameOf(own, flags.name, '--name');
+  const peer = differing(name, nameOf(other, flags.peerName, '--peer-name'));
+  // An address that was given once, or corrected by hand, stays.
+  const [known, peerKnown] = await Promise.all([other.remoteCluster(name), own.remoteCluster(peer)]);
+  const server = serverOf(own, flags.server ?? known?.spec.server, '--server');
+  const peerServer = serverOf(other, flags.peerServer ?? peerKnown?.spec.server, '--peer-server');
+  return [
+    { side: own, name, peer, server, peerServer },
+    { side: other, name: peer, peer: name, server: peerServer, peerServer: server },
+  ];
+}
+
+async function ownPart(flags: ConnectFlags, side: Side, received: Invitation | undefined): Promise<Part> {
+  const present = side.config.spec.clusterName ?? flags.name;
+  if (received && present !== undefined && present !== received.to)
+    throw new UsageError(
+      `the invitation is for cluster ${received.to}, and this one is ${present}: choose another --context, or ask for an invitation with --peer-name ${present}`,
+    );
+  if (received && flags.peerName !== undefined && flags.peerName !== received.from)
+    throw new UsageError(
+      `the invitation is from cluster ${received.from}, not ${flags.peerName}: leave --peer-name out`,
+    );
+  const name = nameOf(side, flags.name ?? received?.to, '--name');
+  const peer = flags.peerName ?? received?.from;
+  if (peer === undefined) throw new UsageError('say whom the invitation is for: --peer-name NAME');
+  checkName(peer, '--peer-name');
+  const known = received && (await side.remoteCluster(peer))?.spec.server;
+  if (received && known !== undefined && known !== received.server && flags.peerServer === undefined)
+    progress('warning', `${peer} stays at ${known}. The invitation says otherwise: --peer-server ${received.server}`);
+  return {
+    side,
+    name,
+    peer: differing(name, peer),
+    server: flags.invite === undefined ? undefined : serverOf(side, flags.server, '--server'),
+    peerServer: received && checkServer(flags.peerServer ?? known ?? received.server, '--peer-server'),
+  };
+}
+
+/** The name that a cluster has, else the one of the flag, else that of its context. */
+function nameOf({ config, context, api }: Side, given: string | undefined, flag: string): string {
+  const { clusterName } = config.spec;
+  if (clusterName !== undefined && given !== undefined && given !== clusterName)
+    throw new UsageError(
+      `the cluster at ${api.server} is called ${clusterName}, and that can't change: leave ${flag} out`,
+    );
+  if (clusterName !== undefined) return clusterName;
+  if (given !== undefined) return checkName(given, flag);
+  // Many tools call their context so, and the name can never change.
+  if (context !== undefined && isClusterName(context) && !['default', 'admin'].includes(context)) return context;
+  throw new UsageError(`the cluster at ${api.server} has no name yet: give it one for good with ${flag} NAME`);
+}
+
+function checkName(name: string, flag: string): string {
+  if (isClusterName(name)) return name;
+  throw new UsageError(`${flag} ${name}: write at most 63 lower-case letters, digits and dashes, such as east-1`);
+}
+
+function differing(name: string, peer: string): string {
+  if (name !== peer) return peer;
+  throw new UsageError(`both clusters would be called ${name}: give them two names with --name and --peer-name`);
+}
+
+/** The address at which the other cluster's controller reaches a cluster's API server. */
+function serverOf({ api }: Side, given: string | undefined, flag: string): string {
+  const server = checkServer(given ?? api.server, flag);
+  if (given === undefined && /^(localhost|127\..*|\[::1\]|0\.0\.0\.0)$/.test(new URL(server).hostname))
+    throw new UsageError(
+      `the kubeconfig has ${server}, which another cluster can't reach: give the API server's address with ${flag} https://HOST:PORT`,
+    );
+  return server;
+}
+
+function checkServer(server: string, flag: string): string {
+  if (isServer(server)) return server.replace(/\/+$/, '');
+  throw new UsageError(`the API server's address must have the form https://HOST:PORT: give it with ${flag}`);
+}
+
+async function carryOut(
+  flags: ConnectFlags,
+  parts: readonly Part[],
+  received: Invitation | undefined,
+  signal: AbortSignal,
+): Promise<void> {
+  const patience = { seconds: flags.timeout, signal };
+  const invitations = received ? [received] : [];
+  for (const { side, name, peer, server, peerServer } of parts) {
+    await side.takeName(name);
+    if (server === undefined) continue;
+    const isReply = peerServer !== undefined || (await side.remoteCluster(peer)) !== undefined;
+    const access = await side.invite(peer, flags.newToken === true, patience);
+    const invitation = { from: name, to: peer, server, ...access, isReply };
+    invitations.push(invitation);
+    progress('ok', `${name}: cluster ${peer} may read RemoteCluster ${peer}, and nothing else`);
+    if (flags.invite !== undefined) await writeInvitation(flags.invite, invitation);
+  }
+  const accepting = parts.flatMap((part) => {
+    const invitation = invitations.find(({ from }) => from === part.peer);
+    return invitation && part.peerServer ? [{ part, invitation: { ...invitation, server: part.peerServer } }] : [];
+  });
+  for (const { part, invitation } of accepting) {
+    await part.side.accept(invitation);
+    progress('ok', `${part.name}: RemoteCluster ${part.peer} leads to ${invitation.server}`);
+  }
+  // The other admin may need days to accept, so only a reply is waited for.
+  const connected = accepting.some(({ invitation }) => invitation.isReply);
+  if (connected) for (const { part } of accepting) await part.side.heard(part.name, part.peer, patience);
+  const { name, peer, side } = parts[0]!;
+  const lines = connected
+    ? [`Clusters ${name} and ${peer} are connected. Packets pass once each has a VpcPeering with spec.cluster.`]
+    : [];
+  if (flags.invite !== undefined) {
+    const reply = invitations.at(-1)?.isReply ? '' : ' --invite REPLY';
+    const cure = `That admin runs: subnetes connect --accept FILE${reply}`;
+    lines.push(`Send ${flags.invite} to the admin of ${peer}, privately: it holds a token. ${cure}`);
+  }
+  if (received && !connected)
+    lines.push(
+      (await side.tokensOf(peer)).length > 0
+        ? `Once that cluster has accepted your invitation, check the connection: subnetes why vclus ${peer}`
+        : `Now invite that cluster too: subnetes connect --peer-name ${peer} --invite FILE`,
+    );
+  result(flags.output, { name, peer, connected }, lines.join('\n'));
+}
+
+/** Prints the objects of each cluster. No token is read or made. */
+function show(format: Format, parts: readonly Part[]): void {
+  const clusters = [];
+  for (const { side, name, peer, server, peerServer } of parts) {
+    const pair = side.pair(peer);
+    const config = { apiVersion, kind: kinds.NetworkConfig.kind, metadata: { name: defaultName } };
+    const withoutData = (each: Manifest): Manifest =>
+      each.data ? { ...each, data: { token: `(from cluster ${peer})`, 'ca.crt': `(from cluster ${peer})` } } : each;
+    const objects: readonly Manifest[] = [
+      ...(side.config.spec.clusterName === undefined ? [{ ...config, spec: { clusterName: name } }] : []),
+      ...(server === undefined ? [] : [...readerObjects(pair), tokenSecret(pair, 'token')]),
+      ...(peerServer === undefined ? [] : accessObjects(pair, { server: peerServer, ca: '', token: '' })),
+    ];
+    clusters.push({ name, server: side.api.server, objects: objects.map(withoutData) });
+  }
+  const texts = clusters.map(({ name, server, objects }) => `# In cluster ${name} (${server})\n${toYaml(objects)}`);
+  result(format, { clusters }, texts.join('---\n').trimEnd());
+}

@@ -1,0 +1,80 @@
+/** An invitation: what one cluster needs to read another. Two admins exchange it as a file. */
+import { X509Certificate } from 'node:crypto';
+import { open, readFile } from 'node:fs/promises';
+import { UsageError } from '../errors.ts';
+
+/** An invitation. As a file it is a storage format: the other admin may have another release. */
+export interface Invitation {
+  /** The cluster that may be read, and the one that may read it. */
+  readonly from: string;
+  readonly to: string;
+  readonly server: string;
+  /** PEM. */
+  readonly ca: string;
+  readonly token: string;
+  /** Whether `from` has accepted an invitation of `to` already. Accepting this one then completes the connection. */
+  readonly isReply: boolean;
+}
+
+/** Whether a text can be the name of a cluster. */
+export const isClusterName = (text: string): boolean => /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/.test(text);
+
+/** Whether a text can be `RemoteCluster.spec.server`. */
+export const isServer = (text: string): boolean =>
+  text.startsWith('https://') && URL.canParse(text) && new URL(text).username === '' && !/[\s?#]/.test(text);
+
+/** Writes the file, which only its owner can read. @throws UsageError */
+export async function writeInvitation(path: string, invitation: Invitation): Promise<void> {
+  try {
+    const file = await open(path, 'w', 0o600);
+    try {
+      // It may have existed with other permissions.
+      if ((await file.stat()).isFile()) await file.chmod(0o600);
+      await file.writeFile(`${JSON.stringify(invitation, undefined, 2)}\n`);
+    } finally {
+      await file.close();
+    }
+  } catch (error) {
+    throw new UsageError(`can't write the invitation: ${(error as Error).message}`);
+  }
+}
+
+/** Reads the file. @throws UsageError, which never quotes the file: it holds a token */
+export async function readInvitation(path: string): Promise<Invitation> {
+  const text = await readFile(path, 'utf8').catch((error: Error) => {
+    throw new UsageError(`can't read the invitation: ${error.message}`);
+  });
+  const refuse = (why: string): never => {
+    throw new UsageError(`${path} is no invitation: ${why}. Ask for the file that "subnetes connect --invite" writes`);
+  };
+  const content = parsed(text) ?? refuse('it is not a JSON object');
+  const field = (name: Exclude<keyof Invitation, 'isReply'>, isRight: (value: string) => boolean): string => {
+    const value = content[name];
+    return typeof value === 'string' && isRight(value) ? value : refuse(`its field "${name}" is missing or wrong`);
+  };
+  return {
+    from: field('from', isClusterName),
+    to: field('to', isClusterName),
+    server: field('server', isServer),
+    ca: field('ca', isCertificate),
+    token: field('token', (token) => /^[\w.~+/=-]+$/.test(token)),
+    isReply: content.isReply === true,
+  };
+}
+
+function parsed(text: string): Readonly<Record<string, unknown>> | undefined {
+  try {
+    const content: unknown = JSON.parse(text);
+    return typeof content === 'object' && content !== null ? (content as Record<string, unknown>) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function isCertificate(text: string): boolean {
+  try {
+    return new X509Certificate(text).raw.length > 0;
+  } catch {
+    return false;
+  }
+}

@@ -1,0 +1,153 @@
+/** One of the two clusters of `subnetes connect` and `subnetes disconnect`, and the steps that they take there. */
+import { randomBytes } from 'node:crypto';
+import {
+  defaultName,
+  findCondition,
+  kinds,
+  type NetworkConfig,
+  type RemoteCluster,
+  systemNamespace,
+} from '../../../src/api/index.ts';
+import type { KubeConnection, ResourceType } from '../../../src/kube/index.ts';
+import type { Manifest } from '../../install/manifest.ts';
+import { Api, resourceOf, unlessMissing } from '../cluster/api.ts';
+import { type ClusterFlags, connectionOf, contextOf } from '../cluster/kubeconfig.ts';
+import { type Patience, waitUntil } from '../cluster/waiting.ts';
+import { UsageError } from '../errors.ts';
+import { progress } from '../report.ts';
+import type { Invitation } from './invitation.ts';
+import { accessObjects, type Pair, peerLabel, readerObjects, tokenSecret, tokenType } from './objects.ts';
+
+const secrets: ResourceType = { group: '', version: 'v1', plural: 'secrets', kind: 'Secret', namespaced: true };
+
+/** The flags that choose the other cluster. */
+export interface PeerFlags extends ClusterFlags {
+  readonly peerContext?: string;
+  readonly peerKubeconfig?: string;
+}
+
+/** Where the other cluster is; `undefined` if the command line does not say. */
+export const peerFlagsOf = ({ kubeconfig, peerContext, peerKubeconfig }: PeerFlags): ClusterFlags | undefined =>
+  peerContext === undefined && peerKubeconfig === undefined
+    ? undefined
+    : { kubeconfig: peerKubeconfig ?? kubeconfig, context: peerContext };
+
+/** A cluster with Subnetes. */
+export class Side {
+  readonly api: Api;
+  readonly connection: KubeConnection;
+  readonly config: NetworkConfig;
+  /** The name of its context in the kubeconfig. */
+  readonly context: string | undefined;
+
+  private constructor(api: Api, connection: KubeConnection, config: NetworkConfig, context: string | undefined) {
+    this.api = api;
+    this.connection = connection;
+    this.config = config;
+    this.context = context;
+  }
+
+  /** Opens it. The caller closes `api`. @throws UsageError if Subnetes is missing there, or too old */
+  static async open(flags: ClusterFlags): Promise<Side> {
+    const connection = await connectionOf(flags);
+    const api = new Api(connection);
+    try {
+      const config = await api.find(kinds.NetworkConfig, defaultName);
+      if (!config)
+        throw new UsageError(`Subnetes is not installed in the cluster at ${api.server}: run "subnetes install"`);
+      if (!(await unlessMissing(api.client.list(kinds.RemoteCluster, { limit: 1 }))))
+        throw new UsageError(`Subnetes at ${api.server} is too old for that: upgrade it with "subnetes install"`);
+      return new Side(api, connection, config as unknown as NetworkConfig, contextOf(flags));
+    } catch (error) {
+      api.close();
+      throw error;
+    }
+  }
+
+  pair(peer: string): Pair {
+    return { peer, config: this.config.metadata.uid };
+  }
+
+  async remoteCluster(name: string): Promise<RemoteCluster | undefined> {
+    return (await this.api.find(kinds.RemoteCluster, name)) as unknown as RemoteCluster | undefined;
+  }
+
+  /** Gives the cluster its name, unless it has one. A patch, so that no later apply of an installer removes the field. */
+  async takeName(clusterName: string): Promise<void> {
+    if (this.config.spec.clusterName !== undefined) return;
+    await this.api.client.patch(kinds.NetworkConfig, { name: defaultName }, { spec: { clusterName } } as never);
+    progress('ok', `the cluster at ${this.api.server} is now called ${clusterName}`);
+  }
+
+  /** The Secrets with tokens of a peer's reader, the newest first. */
+  async tokensOf(peer: string): Promise<readonly TokenSecret[]> {
+    const selection = {
+      namespace: systemNamespace,
+      labelSelector: `${peerLabel}=${peer}`,
+      fieldSelector: `type=${tokenType}`,
+    };
+    const all = await this.api.listAll<TokenSecret>(secrets, selection);
+    return all.toSorted((a, b) => b.metadata.creationTimestamp.localeCompare(a.metadata.creationTimestamp));
+  }
+
+  /** Creates the reader for a peer, and returns its token with the authorities that may have signed this server's certificate. */
+  async invite(peer: string, isNew: boolean, patience: Patience): Promise<Pick<Invitation, 'ca' | 'token'>> {
+    await this.#apply(readerObjects(this.pair(peer)));
+    const earlier = await this.tokensOf(peer);
+    if (isNew) for (const each of earlier) await this.#delete(secrets, each.metadata);
+    const kept = isNew ? undefined : earlier[0];
+    const secret = tokenSecret(this.pair(peer), randomBytes(4).toString('hex'));
+    if (!kept) await this.api.apply(secret);
+    const { name } = (kept ?? secret).metadata;
+    const data = await waitUntil(`Secret ${systemNamespace}/${name} at ${this.api.server}`, patience, async () => {
+      const present = (await this.api.find(secrets, name, systemNamespace)) as unknown as TokenSecret | undefined;
+      if (present?.data?.token) return { result: present.data };
+      const message =
+        'kube-controller-manager writes no token: see whether it runs its serviceaccount-token controller';
+      return { state: `waiting for the token of ${peer}`, trouble: { message, gravity: 'usual' } };
+    });
+    const text = (base64 = ''): string => Buffer.from(base64, 'base64').toString().trim();
+    const authorities = new Set([this.connection.ca?.trim() ?? '', text(data['ca.crt'])].filter((each) => each !== ''));
+    return { token: text(data.token), ca: `${[...authorities].join('\n')}\n` };
+  }
+
+  /** Lets this cluster's controller read the cluster that invites it. */
+  async accept(invitation: Invitation): Promise<void> {
+    await this.#apply(accessObjects(this.pair(invitation.from), invitation));
+  }
+
+  /** Waits until this cluster's RemoteCluster for a peer is Ready. */
+  heard(own: string, peer: string, patience: Patience): Promise<true> {
+    return waitUntil(`RemoteCluster ${peer} of cluster ${own}`, patience, async () => {
+      const remote = await this.remoteCluster(peer);
+      const ready = findCondition(remote?.status?.conditions, 'Ready');
+      const state = `waiting until ${own} has read ${peer}`;
+      if (!ready || ready.observedGeneration !== remote?.metadata.generation) return { state };
+      if (ready.status === 'True') return { result: true };
+      return { state, trouble: { message: `${ready.reason}: ${ready.message}`, gravity: 'usual' } };
+    });
+  }
+
+  /** Deletes all that is there for a peer, the RemoteCluster first. Returns whether there was anything. */
+  async forget(peer: string): Promise<boolean> {
+    const pair = this.pair(peer);
+    const made = [...readerObjects(pair), ...accessObjects(pair, { server: '', ca: '', token: '' })].reverse();
+    const found: boolean[] = [];
+    for (const each of made) found.push(await this.#delete(resourceOf(each), each.metadata));
+    for (const each of await this.tokensOf(peer)) found.push(await this.#delete(secrets, each.metadata));
+    return found.includes(true);
+  }
+
+  async #apply(manifests: readonly Manifest[]): Promise<void> {
+    for (const manifest of manifests) await this.api.apply(manifest);
+  }
+
+  async #delete(type: ResourceType, { name, namespace }: Manifest['metadata']): Promise<boolean> {
+    return (await unlessMissing(this.api.client.delete(type, { name, namespace }).then(() => true))) ?? false;
+  }
+}
+
+interface TokenSecret {
+  readonly metadata: Manifest['metadata'] & { readonly creationTimestamp: string };
+  readonly data?: Readonly<Record<string, string>>;
+}

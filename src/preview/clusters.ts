@@ -1,0 +1,72 @@
+/** What the command line and the page say about other clusters. All of it is read from the status of objects. */
+import { findCondition, type RemoteCluster, type VpcPeering } from '../api/index.ts';
+
+/** One peering with another cluster. */
+export interface ClusterPeeringEntry {
+  readonly name: string;
+  readonly vpc: string;
+  readonly peer: string;
+  readonly peerCidrs: readonly string[];
+  readonly ready: boolean;
+  readonly reason: string;
+  readonly activeNode?: string | undefined;
+}
+
+/** Another cluster. It has nothing of its Secret. */
+export interface ClusterEntry {
+  readonly name: string;
+  readonly server: string;
+  readonly ready: boolean;
+  readonly reason: string;
+  /** `Clear` or `Encrypted`; absent while the two have not agreed. */
+  readonly link?: string | undefined;
+  /** The border nodes here, and the addresses of those over there. */
+  readonly nodes: readonly string[];
+  readonly remoteAddresses: readonly string[];
+  readonly peerings: readonly ClusterPeeringEntry[];
+  /** How many Services this cluster offers to it, and it to this one. */
+  readonly exported: number;
+  readonly imported: number;
+}
+
+function readiness({ status }: RemoteCluster | VpcPeering): { readonly ready: boolean; readonly reason: string } {
+  const ready = findCondition(status?.conditions, 'Ready');
+  return { ready: ready?.status === 'True', reason: ready?.reason ?? 'Pending' };
+}
+
+/** The entry of a RemoteCluster, with those of some peerings that name it. */
+export function clusterEntry(cluster: RemoteCluster, peerings: readonly VpcPeering[]): ClusterEntry {
+  const { metadata, spec, status } = cluster;
+  return {
+    name: metadata.name,
+    server: spec.server,
+    ...readiness(cluster),
+    link: status?.link,
+    nodes: status?.nodes ?? [],
+    remoteAddresses: (status?.heard?.nodes ?? []).map(({ address }) => address),
+    peerings: peerings
+      .filter((each) => each.spec.cluster === metadata.name)
+      .map((each) => ({
+        name: each.metadata.name,
+        vpc: each.spec.vpc,
+        peer: each.spec.peer,
+        peerCidrs: each.spec.peerCidrs ?? [],
+        ...readiness(each),
+        activeNode: each.status?.activeNode,
+      })),
+    exported: status?.offer?.services?.length ?? 0,
+    imported: status?.heard?.services?.length ?? 0,
+  };
+}
+
+/** The cluster that a RemoteCluster or a VpcPeering (`Kind/name`) is about; `undefined` for every other object. */
+export function clusterBehind(
+  objects: ReadonlyMap<string, { readonly kind: string }>,
+  id: string,
+): ClusterEntry | undefined {
+  const peering = id.startsWith('VpcPeering/') ? (objects.get(id) as VpcPeering | undefined) : undefined;
+  const cluster = objects.get(peering ? `RemoteCluster/${peering.spec.cluster ?? ''}` : id);
+  if (cluster?.kind !== 'RemoteCluster') return undefined;
+  const all = peering ? [peering] : ([...objects.values()].filter(({ kind }) => kind === 'VpcPeering') as VpcPeering[]);
+  return clusterEntry(cluster as RemoteCluster, all);
+}

@@ -1,0 +1,111 @@
+/** The conditions of a ServiceExport. Their types and reasons are the standard's. */
+import type { Inputs } from '../../model/facts.ts';
+import type { StandardCondition } from '../../model/service-exports.ts';
+import type { World } from '../../store/store.ts';
+import { mostEntries, mostServices } from '../clusters/heard-services.ts';
+import { clusterName } from '../peerings/remote.ts';
+import { type Export, type Import, importOf, isSamePort, ownExport } from '../services/imports.ts';
+import { exportedPods, type Standing, standingsWith } from './offered-exports.ts';
+
+type Verdict = Omit<StandardCondition, 'type' | 'observedGeneration'>;
+
+const yes = (reason: string, message: string): Verdict => ({ status: 'True', reason, message });
+const no = (reason: string, message: string): Verdict => ({ status: 'False', reason, message });
+
+const noConflicts = no('NoConflicts', 'No other cluster exports this Service differently.');
+
+/** The conditions; `undefined` while the cluster has no name. */
+export function exportConditions(world: World<Inputs>, key: string): readonly StandardCondition[] | undefined {
+  const meta = world.get('ServiceExport', key)?.meta;
+  if (!meta || meta.deleting || world.derive(clusterName, '') === undefined) return undefined;
+  const isValid = world.derive(ownExport, key) !== undefined;
+  const valid = isValid
+    ? yes('Valid', `Service ${meta.name} can be exported.`)
+    : world.get('Service', key)
+      ? no('InvalidServiceType', `Service ${meta.name} has type ExternalName. Change its type, or delete this export.`)
+      : no('NoService', `Service ${meta.name} not found. Create it, or give this export the name of a Service.`);
+  const verdicts = {
+    Valid: valid,
+    Ready: isValid ? readiness(world, key) : no('Failed', valid.message),
+    Conflict: isValid ? conflicts(world.derive(importOf, key)!) : noConflicts,
+  };
+  return Object.entries(verdicts).map(([type, verdict]) => ({ type, ...verdict, observedGeneration: meta.generation }));
+}
+
+function readiness(world: World<Inputs>, key: string): Verdict {
+  const those = (wanted: Standing): string =>
+    world
+      .all('RemoteCluster')
+      .filter((cluster) => world.derive(standingsWith, cluster).get(key) === wanted)
+      .join(', ');
+  const [offered, unreached] = [those('offered'), those('unreached')];
+  if (those('tooMany') !== '')
+    return no(
+      'Failed',
+      `Not exported to ${those('tooMany')}: a cluster gets the ${mostServices} oldest exports only. Delete other ServiceExports.`,
+    );
+  if (those('tooLarge') !== '')
+    return no(
+      'Failed',
+      `Not exported to ${those('tooLarge')}: the exports to one cluster may have ${mostEntries} addresses and ports in all, and this is one of the largest. Run fewer pods behind it, or delete other ServiceExports.`,
+    );
+  if (offered === '' && unreached === '')
+    return no(
+      'Pending',
+      `No other cluster reaches Vpc ${world.derive(exportedPods, key).vpcs.join(', ') || 'of this namespace'}. Ask the network admins of both clusters for a VpcPeering with spec.cluster.`,
+    );
+  const sentences = [
+    ...(offered === '' ? [] : [`Exported to ${offered}.`]),
+    ...(unreached === ''
+      ? []
+      : [`Exported to ${unreached} without endpoints: no ready pod has an address in the cidrs of the VpcPeering.`]),
+  ];
+  return yes('Exported', sentences.join(' '));
+}
+
+const hasPortsOf = (a: Export, b: Export): boolean =>
+  a.ports.every((port) => b.ports.some((each) => isSamePort(each, port)));
+
+/** What exports can disagree about: the reason, whether two agree, and what follows. */
+const properties: readonly (readonly [string, (a: Export, b: Export) => boolean, (of: Import) => string])[] = [
+  [
+    'TypeConflict',
+    (a, b) => !a.headless === !b.headless,
+    ({ exports: [{ headless }] }) => `the import ${headless ? 'is headless' : 'has an address'}`,
+  ],
+  [
+    'PortConflict',
+    (a, b) => hasPortsOf(a, b) && hasPortsOf(b, a),
+    ({ ports }) =>
+      `the import has ${ports
+        .slice(0, 16)
+        .map(({ name, protocol, port }) => `${protocol} ${port}${name ? ` (${name})` : ''}`)
+        .join(', ')}, and each cluster serves only the ports that it exports so`,
+  ],
+  [
+    'SessionAffinityConflict',
+    (a, b) => a.headless || b.headless || !a.affinitySeconds === !b.affinitySeconds,
+    ({ exports: [{ affinitySeconds }] }) => `the import has sessionAffinity ${affinitySeconds ? 'ClientIP' : 'None'}`,
+  ],
+  [
+    'SessionAffinityConfigConflict',
+    (a, b) => !a.affinitySeconds || !b.affinitySeconds || a.affinitySeconds === b.affinitySeconds,
+    ({ exports: [{ affinitySeconds }] }) => `the import has timeoutSeconds ${affinitySeconds}`,
+  ],
+  [
+    'IPFamilyConflict',
+    (a, b) => a.families.toSorted().join() === b.families.toSorted().join(),
+    () => 'a client reaches only the clusters that export its address family',
+  ],
+];
+
+function conflicts(imported: Import): Verdict {
+  const [oldest, ...others] = imported.exports;
+  const found = properties.filter(([, agree]) => others.some((other) => !agree(oldest, other)));
+  if (found.length === 0) return noConflicts;
+  const differing = others.filter((other) => found.some(([, agree]) => !agree(oldest, other)));
+  return yes(
+    found.map(([reason]) => reason).join(','),
+    `The Service of ${differing.map(({ cluster }) => cluster).join(', ')} differs from that of ${oldest.cluster}, whose export is the oldest: ${found.map(([, , result]) => result(imported)).join('; ')}. Make the Services equal.`,
+  );
+}

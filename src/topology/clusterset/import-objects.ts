@@ -1,0 +1,217 @@
+/**
+ * The objects of an import: the ServiceImport, a derived Service without selector that gives it its addresses, and EndpointSlices for each
+ * cluster. The NetworkConfig owns the ServiceImport, and that owns the rest, so an uninstallation removes them all.
+ */
+import { apiVersion, defaultName, kinds, labels } from '../../api/index.ts';
+import { apiVersionOf } from '../../kube/resource.ts';
+import type { Inputs } from '../../model/facts.ts';
+import type { Endpoint, ServiceFacts } from '../../model/kubernetes.ts';
+import type { Meta } from '../../model/meta.ts';
+import { nameHash } from '../../model/name-hash.ts';
+import {
+  derivedName,
+  type ImportSpec,
+  importLabel,
+  importOfService,
+  importsManager,
+  type StandardCondition,
+  serviceImports,
+  sourceClusterLabel,
+} from '../../model/service-exports.ts';
+import { type Family, familyOf } from '../../net/address.ts';
+import { equal } from '../../store/equal.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { configOf } from '../addressing/join-network.ts';
+import type { OwnSlice } from '../attachments/endpoint-slices.ts';
+import { clusterName } from '../peerings/remote.ts';
+import { type Import, importOf, servingPorts } from '../services/imports.ts';
+import { remoteGroups } from '../services/remote-endpoints.ts';
+import { serviceInVpcs } from '../services/service-vpcs.ts';
+import { slicesBehind } from './offered-exports.ts';
+
+const made = { [labels.managedBy]: 'controller' };
+
+/** The import that this cluster should have under a name. The controller creates no namespace for one. */
+export const wantedImport: Derivation<Inputs, Import | undefined> = {
+  name: 'wantedImport',
+  compute(world, key) {
+    const namespace = world.get('Namespace', key.slice(0, key.indexOf('/')));
+    return namespace && !namespace.deleting ? world.derive(importOf, key) : undefined;
+  },
+};
+
+/** The ServiceImport to create; `undefined` if it exists or is not wanted. */
+export function missingImport(world: World<Inputs>, key: string): object | undefined {
+  const imported = world.get('ServiceImport', key) ? undefined : world.derive(wantedImport, key);
+  const uid = imported && configOf(world)?.meta.uid;
+  if (!imported || uid === undefined) return undefined;
+  const { namespace, name } = imported.exports[0];
+  const ownerReferences = [{ apiVersion, kind: kinds.NetworkConfig.kind, name: defaultName, uid }];
+  return { metadata: { name, namespace, labels: made, ownerReferences }, spec: importSpec(imported, undefined) };
+}
+
+const addressType = (family: Family | undefined): 'IPv4' | 'IPv6' => (family === 'ipv6' ? 'IPv6' : 'IPv4');
+
+function affinityOf({ exports: [{ affinitySeconds: timeoutSeconds }] }: Import) {
+  return timeoutSeconds === undefined
+    ? { sessionAffinity: 'None', sessionAffinityConfig: null }
+    : { sessionAffinity: 'ClientIP', sessionAffinityConfig: { clientIP: { timeoutSeconds } } };
+}
+
+export const isHeadless = ({ exports: [oldest] }: Import): boolean => oldest.headless === true;
+
+/** `ServiceImport.spec`. It lists only addresses of families that a cluster exports, so that DNS leads no client to an empty one. */
+export const importSpec = (imported: Import, derived: ServiceFacts | undefined): ImportSpec => ({
+  type: isHeadless(imported) ? 'Headless' : 'ClusterSetIP',
+  ports: imported.ports,
+  ips: (isHeadless(imported) ? [] : (derived?.clusterIPs ?? [])).filter((address) =>
+    imported.families.includes(addressType(familyOf(address))),
+  ),
+  ...affinityOf(imported),
+});
+
+/** The key of the Service that is derived from a ServiceImport. */
+export const derivedKey = ({ namespace, name }: Pick<Meta, 'namespace' | 'name'>): string =>
+  `${namespace}/${derivedName(name)}`;
+
+/** That Service, unless it is missing or somebody else's. */
+export function derivedService(world: World<Inputs>, meta: Meta): ServiceFacts | undefined {
+  const service = world.get('Service', derivedKey(meta));
+  return service && importOfService(service) !== undefined ? service : undefined;
+}
+
+const ownedBy = ({ name, uid }: Meta) => [
+  { apiVersion: apiVersionOf(serviceImports), kind: serviceImports.kind, name, uid, controller: true },
+];
+
+/** The derived Service, as an object to create and as a merge patch; `undefined` if it is as wanted, or if its name is taken. */
+export function serviceToWrite(world: World<Inputs>, meta: Meta, imported: Import): object | undefined {
+  const ports = imported.ports.map(({ name = '', protocol, port }) => ({ name, protocol, port }));
+  const present = world.get('Service', derivedKey(meta));
+  if (present && (present.meta.deleting || !derivedService(world, meta))) return undefined;
+  const isAsWanted =
+    present?.type === 'ClusterIP' &&
+    !present.hasSelector &&
+    !present.internalLocal &&
+    present.externalIPs.length === 0 &&
+    present.affinitySeconds === imported.exports[0].affinitySeconds &&
+    equal(
+      present.ports.map(({ name, protocol, port }) => ({ name, protocol, port })),
+      ports,
+    );
+  if (isAsWanted) return undefined;
+  return {
+    metadata: {
+      name: derivedName(meta.name),
+      namespace: meta.namespace,
+      labels: { ...made, [importLabel]: meta.name },
+      ownerReferences: ownedBy(meta),
+    },
+    spec: {
+      type: 'ClusterIP',
+      selector: null,
+      externalIPs: null,
+      internalTrafficPolicy: 'Cluster',
+      ipFamilyPolicy: 'PreferDualStack',
+      ports,
+      ...affinityOf(imported),
+    },
+  };
+}
+
+/** The API server refuses a slice with more. */
+const mostEndpoints = 1000;
+
+/**
+ * The EndpointSlices of a ServiceImport. Each slice of this cluster's Service has one copy, so that one change costs one write. Only these
+ * copies name the derived Service: no proxy on a node may use the pods of another cluster.
+ */
+export const importedSlices: Derivation<Inputs, readonly OwnSlice[]> = {
+  name: 'importedSlices',
+  compute(world, key) {
+    const [meta, imported] = [world.get('ServiceImport', key)?.meta, world.derive(wantedImport, key)];
+    if (!meta || !imported) return [];
+    const metadata = (cluster: string, isProxied: boolean, ...identity: readonly string[]): OwnSlice['metadata'] => ({
+      name: `${derivedName(meta.name)}-${nameHash(meta.uid, cluster, String(isProxied), ...identity)}`,
+      namespace: meta.namespace,
+      labels: {
+        'endpointslice.kubernetes.io/managed-by': importsManager,
+        [importLabel]: meta.name,
+        [sourceClusterLabel]: cluster,
+        ...(isProxied
+          ? { 'kubernetes.io/service-name': derivedName(meta.name) }
+          : { 'service.kubernetes.io/headless': '' }),
+      },
+      ownerReferences: ownedBy(meta),
+    });
+    const own = world.derive(clusterName, '') ?? '';
+    const isProxied = !isHeadless(imported) && derivedService(world, meta) !== undefined;
+    // Until the derived Service exists, its slices would have to be replaced at once.
+    const copies = imported.exports.some(({ cluster }) => cluster === own) && (isProxied || isHeadless(imported));
+    const local = (copies ? slicesBehind(world, key) : [])
+      .filter(({ family }) => family !== undefined)
+      .map((slice) => ({
+        metadata: metadata(own, isProxied, slice.meta.name, addressType(slice.family)),
+        addressType: addressType(slice.family),
+        ports: servingPorts(imported, own, slice.ports),
+        endpoints: slice.endpoints.map(copyOf),
+      }));
+    const remote = new Map<string, OwnSlice>();
+    for (const { cluster, peering, family, ports, endpoints, ready } of world.derive(remoteGroups, key)) {
+      const conditions = { ready, serving: ready, terminating: false };
+      for (let first = 0; first < endpoints.length; first += mostEndpoints) {
+        const identity = [peering, family, JSON.stringify(ports)];
+        // Groups that differed only in ports that the import does not have are numbered on.
+        let index = 0;
+        while (remote.has([...identity, index].join())) index++;
+        remote.set([...identity, index].join(), {
+          metadata: metadata(cluster, false, ...identity, String(index)),
+          addressType: addressType(family),
+          ports,
+          endpoints: endpoints
+            .slice(first, first + mostEndpoints)
+            .map(({ address, hostname }) => ({ addresses: [address], conditions, ...(hostname ? { hostname } : {}) })),
+        });
+      }
+    }
+    return [...local, ...remote.values()];
+  },
+};
+
+/** Without hints: they were computed without the other clusters' endpoints. */
+const copyOf = ({ address, ready, serving, terminating, node, hostname, pod }: Endpoint) => ({
+  addresses: [address],
+  conditions: { ready, serving, terminating },
+  ...(node ? { nodeName: node } : {}),
+  ...(hostname ? { hostname } : {}),
+  ...(pod ? { targetRef: { kind: 'Pod', ...pod } } : {}),
+});
+
+/** The condition Ready of a ServiceImport. */
+export function importCondition(world: World<Inputs>, meta: Meta, imported: Import): StandardCondition {
+  const condition = (status: string, reason: string, message: string): StandardCondition => ({
+    type: 'Ready',
+    status,
+    reason,
+    message,
+    observedGeneration: meta.generation,
+  });
+  const groups = world.derive(remoteGroups, `${meta.namespace}/${meta.name}`);
+  const down = [...new Set(groups.flatMap(({ ready, peering }) => (ready ? [] : [peering])))].join(', ');
+  const without = down === '' ? '' : ` The endpoints behind VpcPeering ${down} are not used while its link is down.`;
+  if (isHeadless(imported)) return condition('True', 'Ready', `DNS answers with the addresses of the pods.${without}`);
+  const name = derivedName(meta.name);
+  const service = derivedService(world, meta);
+  if (!service && world.get('Service', derivedKey(meta)))
+    return condition('False', 'NameTaken', `The import needs the name of Service ${name}. Delete that Service.`);
+  if (!service) return condition('False', 'Pending', `The controller has not created Service ${name} yet.`);
+  if (importSpec(imported, service).ips.length === 0)
+    return condition(
+      'False',
+      'IPFamilyNotSupported',
+      `The Service is exported with ${imported.families.join(' and ')} only, and this cluster has no such range for Services. Add ${service.families.join(' or ')} to its ipFamilies.`,
+    );
+  const vpcs = world.derive(serviceInVpcs, derivedKey(meta)).map(({ vpc }) => vpc);
+  const users = vpcs.length === 0 ? 'No pod' : `Pods of Vpc ${vpcs.slice(0, 16).join(', ')}`;
+  return condition('True', 'Ready', `${users} can use it, through Service ${name}.${without}`);
+}

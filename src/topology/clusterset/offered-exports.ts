@@ -1,0 +1,126 @@
+/** Which exported Services this cluster offers to another one, and with which endpoints. */
+import type { ClusterOfferEndpoint, ClusterOfferService, ClusterOfferSlice } from '../../api/index.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { slicesOfService, unproxiedSlices } from '../../model/indexes.ts';
+import type { EndpointSliceFacts } from '../../model/kubernetes.ts';
+import { compare } from '../../model/precedence.ts';
+import { isInRanges } from '../../net/cidr.ts';
+import { getOrCreate } from '../../store/get-or-create.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { entriesOf, mostEntries, mostServices } from '../clusters/heard-services.ts';
+import { offerPort, ownExport } from '../services/imports.ts';
+import { agreedPeerings } from '../services/remote-peerings.ts';
+import { outside, placeOf, servingVpcs } from '../services/service-vpcs.ts';
+
+/** The EndpointSlices of a Service, headless or not. */
+export const slicesBehind = (world: World<Inputs>, key: string): readonly EndpointSliceFacts[] =>
+  [...world.list(slicesOfService, key), ...world.list(unproxiedSlices, key)].map(
+    (each) => world.get('EndpointSlice', each)!,
+  );
+
+/** The pods behind an exported Service. */
+interface Pods {
+  /** The Vpcs of all its pods; without a pod, those that serve its namespace. */
+  readonly vpcs: readonly string[];
+  /** The ready ones, sorted. */
+  readonly slices: readonly ClusterOfferSlice[];
+}
+
+/** Those of a Service (`namespace/name`). */
+export const exportedPods: Derivation<Inputs, Pods> = {
+  name: 'exportedPods',
+  compute(world, key) {
+    const namespace = key.slice(0, key.indexOf('/'));
+    const vpcs = new Set<string>();
+    const groups = new Map<string, Omit<ClusterOfferSlice, 'endpoints'> & { all: Map<string, ClusterOfferEndpoint> }>();
+    for (const slice of slicesBehind(world, key)) {
+      // The API server takes any number in a slice, and would refuse the whole offer for it.
+      const ports = slice.ports
+        .filter(({ port }) => port > 0 && port <= 65_535)
+        .map(offerPort)
+        .sort((a, b) => compare(a.name ?? '', b.name ?? ''));
+      const text = JSON.stringify(ports);
+      for (const endpoint of slice.endpoints) {
+        // Only a pod of the namespace proves its Vpc: an address alone may be another tenant's.
+        const vpc = endpoint.pod?.namespace === namespace ? placeOf(world, namespace, endpoint) : undefined;
+        if (vpc === undefined || vpc === outside) continue;
+        vpcs.add(vpc);
+        const { address, hostname, ready } = endpoint;
+        if (!ready) continue;
+        const group = getOrCreate(groups, `${vpc} ${text}`, () => ({ vpc, ports, all: new Map() }));
+        group.all.set(address, { address, ...(hostname ? { hostname } : {}) });
+      }
+    }
+    return {
+      vpcs: vpcs.size > 0 ? [...vpcs].sort(compare) : world.derive(servingVpcs, namespace),
+      slices: [...groups]
+        .sort(([a], [b]) => compare(a, b))
+        .map(([, { vpc, ports, all }]) => ({
+          vpc,
+          ports,
+          endpoints: [...all.values()].sort((a, b) => compare(a.address, b.address)),
+        })),
+    };
+  },
+};
+
+/** A Service as a cluster would hear of it; `undefined` unless one of its Vpcs is peered with that cluster. */
+const candidate: Derivation<Inputs, ClusterOfferService | undefined, [cluster: string, key: string]> = {
+  name: 'exportCandidate',
+  compute(world, cluster, key) {
+    const own = world.derive(ownExport, key);
+    if (!own) return undefined;
+    const pods = world.derive(exportedPods, key);
+    const peerings = world.derive(agreedPeerings, cluster).filter(({ vpc }) => pods.vpcs.includes(vpc));
+    if (peerings.length === 0) return undefined;
+    const slices = pods.slices.flatMap((slice) => {
+      const ranges = peerings.flatMap(({ vpc, cidrs }) => (vpc === slice.vpc ? cidrs : []));
+      const endpoints = slice.endpoints.filter(({ address }) => isInRanges(ranges, address));
+      return endpoints.length === 0 ? [] : [{ ...slice, endpoints }];
+    });
+    const { cluster: _, ...service } = own;
+    return { ...service, slices };
+  },
+};
+
+/** What becomes of an export in the offer to one cluster. */
+export type Standing = 'offered' | 'unreached' | 'tooMany' | 'tooLarge';
+
+const decisions: Derivation<
+  Inputs,
+  { readonly services: readonly ClusterOfferService[]; readonly standings: ReadonlyMap<string, Standing> }
+> = {
+  name: 'exportDecisions',
+  compute(world, cluster) {
+    const all = world
+      .all('ServiceExport')
+      .flatMap((key) => {
+        const service = world.derive(candidate, cluster, key);
+        return service ? [{ key, service, entries: entriesOf(service) }] : [];
+      })
+      .sort((a, b) => compare(a.service.created, b.service.created) || compare(a.key, b.key));
+    const standings = new Map<string, Standing>(all.map(({ key }) => [key, 'tooMany']));
+    // The smallest first, so that a Service that grows displaces no smaller one.
+    let entries = 0;
+    const offered = [];
+    for (const each of all.slice(0, mostServices).sort((a, b) => a.entries - b.entries)) {
+      entries += each.entries;
+      const isFitting = entries <= mostEntries;
+      if (isFitting) offered.push(each);
+      standings.set(each.key, !isFitting ? 'tooLarge' : each.service.slices.length > 0 ? 'offered' : 'unreached');
+    }
+    return { standings, services: offered.sort((a, b) => compare(a.key, b.key)).map(({ service }) => service) };
+  },
+};
+
+/** `services` of the offer to a cluster; `undefined` if there is none. */
+export function servicesOfferedTo(world: World<Inputs>, cluster: string): readonly ClusterOfferService[] | undefined {
+  const { services } = world.derive(decisions, cluster);
+  return services.length === 0 ? undefined : services;
+}
+
+/** The standings of all exports with a cluster. They change less often than the offer. */
+export const standingsWith: Derivation<Inputs, ReadonlyMap<string, Standing>> = {
+  name: 'exportStandings',
+  compute: (world, cluster) => world.derive(decisions, cluster).standings,
+};

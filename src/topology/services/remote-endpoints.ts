@@ -1,0 +1,71 @@
+/**
+ * The endpoints that other clusters offer for an import. Load balancers take them from the offer, and not from EndpointSlices. So whoever may
+ * write a slice can't place a Service in another Vpc, and nodes and Gateways never see these endpoints.
+ */
+import type { ClusterOfferEndpoint } from '../../api/index.ts';
+import type { Inputs } from '../../model/facts.ts';
+import type { ServiceFacts } from '../../model/kubernetes.ts';
+import { importOfService } from '../../model/service-exports.ts';
+import { type Family, formatAddress, parseAddress } from '../../net/address.ts';
+import { contains } from '../../net/cidr.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { heardService, importOf, isLabel, servingPorts } from './imports.ts';
+import { agreedPeerings, isLinkUp } from './remote-peerings.ts';
+import type { ServiceEndpoint } from './services.ts';
+
+/** Endpoints behind one peering, of one family and with the same ports. */
+export interface RemoteGroup {
+  readonly cluster: string;
+  readonly peering: string;
+  /** The Vpc of this cluster whose pods reach them. */
+  readonly vpc: string;
+  /** False while the peering's link is down. */
+  readonly ready: boolean;
+  readonly family: Family;
+  readonly ports: ServiceEndpoint['ports'];
+  readonly endpoints: readonly ClusterOfferEndpoint[];
+}
+
+/** The groups of an import. An address outside the peering's `peerCidrs` is in none, whatever the other cluster says. */
+export const remoteGroups: Derivation<Inputs, readonly RemoteGroup[]> = {
+  name: 'remoteGroups',
+  compute(world, key) {
+    const imported = world.derive(importOf, key);
+    return (imported?.exports ?? []).flatMap(({ cluster }) =>
+      (world.derive(heardService, cluster, key)?.slices ?? []).flatMap((slice) => {
+        const ports = servingPorts(imported!, cluster, slice.ports).map(({ name = '', protocol, port }) => ({
+          name,
+          protocol,
+          port,
+        }));
+        const peerings = world.derive(agreedPeerings, cluster).filter(({ peer }) => peer === slice.vpc);
+        return peerings.flatMap(({ name: peering, vpc, peerCidrs }) =>
+          (['ipv4', 'ipv6'] as const).flatMap((family) => {
+            const endpoints = slice.endpoints.flatMap(({ address: text, hostname }) => {
+              const address = parseAddress(text);
+              if (address?.family !== family || !peerCidrs.some((range) => contains(range, address))) return [];
+              return { address: formatAddress(address), ...(hostname && isLabel(hostname) ? { hostname } : {}) };
+            });
+            if (endpoints.length === 0) return [];
+            return { cluster, peering, vpc, ready: world.derive(isLinkUp, peering), family, ports, endpoints };
+          }),
+        );
+      }),
+    );
+  },
+};
+
+/** The remote endpoints of a Service, each with the Vpc that reaches it. Only a Service that was derived from an import has any. */
+export function remoteEndpoints(
+  world: World<Inputs>,
+  service: ServiceFacts,
+): readonly { readonly endpoint: ServiceEndpoint; readonly place: string }[] {
+  const key = importOfService(service);
+  return (key === undefined ? [] : world.derive(remoteGroups, key)).flatMap(
+    ({ vpc, ready, family, ports, endpoints }) =>
+      endpoints.map(({ address }) => ({
+        place: vpc,
+        endpoint: { address, family, ports, ready, serving: ready, terminating: false },
+      })),
+  );
+}

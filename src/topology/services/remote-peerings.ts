@@ -1,0 +1,52 @@
+/** What Services need to know of the peerings with other clusters. */
+import type { Inputs } from '../../model/facts.ts';
+import type { Cidr } from '../../net/cidr.ts';
+import { isInRanges } from '../../net/cidr.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { clusterLink, linkActivity } from '../clusters/links.ts';
+import { remotePeering, remotePeeringsOf } from '../peerings/peerings.ts';
+
+/** A peering with another cluster to which both consent. */
+export interface AgreedPeering {
+  readonly name: string;
+  readonly cluster: string;
+  readonly vpc: string;
+  readonly peer: string;
+  readonly cidrs: readonly Cidr[];
+  readonly peerCidrs: readonly Cidr[];
+}
+
+/** One by its name. Its border nodes can change without a change here. */
+export const agreedPeering: Derivation<Inputs, AgreedPeering | undefined> = {
+  name: 'agreedPeering',
+  compute(world, name) {
+    const own = world.derive(remotePeering, name);
+    if (!own || !world.derive(clusterLink, name)) return undefined;
+    const { cluster, vpc, peer, cidrs, peerCidrs } = own;
+    return { name, cluster, vpc, peer, cidrs, peerCidrs };
+  },
+};
+
+/** Those with one cluster, sorted by name. */
+export const agreedPeerings: Derivation<Inputs, readonly AgreedPeering[]> = {
+  name: 'agreedPeerings',
+  compute: (world, cluster) =>
+    world
+      .all('VpcPeering')
+      .filter((name) => world.get('VpcPeering', name)?.spec.cluster === cluster)
+      .flatMap((name) => world.derive(agreedPeering, name) ?? []),
+};
+
+/** Those of one Vpc. */
+export const agreedPeeringsOf = (world: World<Inputs>, vpc: string): readonly AgreedPeering[] =>
+  world.derive(remotePeeringsOf, vpc).flatMap(({ name }) => world.derive(agreedPeering, name) ?? []);
+
+/** The one that leads from a Vpc to an address. */
+export const peeringTowards = (world: World<Inputs>, vpc: string, address: string): AgreedPeering | undefined =>
+  agreedPeeringsOf(world, vpc).find(({ peerCidrs }) => isInRanges(peerCidrs, address));
+
+/** Whether packets pass a peering now. */
+export const isLinkUp: Derivation<Inputs, boolean> = {
+  name: 'isLinkUp',
+  compute: (world, name) => world.derive(linkActivity, name)?.isUp === true,
+};

@@ -1,0 +1,276 @@
+// `subnetes connect` between two clusters, and examples/two-clusters: a Service that both export. Each case builds on the one before.
+import assert from 'node:assert/strict';
+import { readFile, stat, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { gunzipSync } from 'node:zlib';
+import { parseAllDocuments } from 'yaml';
+import { linkPorts } from '../../src/net/cluster-link.ts';
+import type { RunningPod } from '../bed/cluster.ts';
+import { multiclusterKinds, startClusterSetDns, startControllerManager } from '../bed/multicluster.ts';
+import { runSubnetes } from '../bed/subnetes.ts';
+import { otherServer, type Side, TwoClusters } from '../bed/two-clusters.ts';
+import { eventually, fetchTcpTimes } from '../packets/traffic.ts';
+
+const standard = '/apis/multicluster.x-k8s.io/v1alpha1/namespaces/market';
+const system = '/api/v1/namespaces/subnetes-system';
+const ours = '/apis/subnetes.io/v1alpha1';
+const clusterSetName = (name: string): string => `${name}.market.svc.clusterset.local`;
+
+describe('Services of two clusters', function () {
+  this.timeout(300_000);
+  let both: TwoClusters;
+  let east: Side;
+  let west: Side;
+  let resolve: (name: string) => Promise<readonly string[]>;
+  let pods: Record<'east' | 'west' | 'client', RunningPod>;
+
+  const get = async ({ cluster }: Side, path: string) => (await cluster.bed.kube.server.request('GET', path)).body;
+  const file = (name: string): string => join(east.cluster.bed.manifest.directory, name);
+  const toWest = (): readonly string[] => ['--peer-kubeconfig', west.cluster.bed.kube.kubeconfig];
+
+  /** Runs the command, which must exit with the code, and returns all that it printed. */
+  async function subnetes({ cluster }: Side, code: number, ...args: readonly string[]): Promise<string> {
+    const answer = await runSubnetes(cluster.bed.kube.kubeconfig, args);
+    assert.equal(answer.code, code, `${args.join(' ')}\n${answer.stderr}${answer.stdout}`);
+    return answer.stderr + answer.stdout;
+  }
+
+  /** What `connect` made in a cluster, with the versions. */
+  async function made(side: Side): Promise<readonly string[]> {
+    const rbac = ['roles', 'rolebindings', 'clusterroles', 'clusterrolebindings'];
+    const paths = [
+      `${system}/secrets`,
+      `${system}/serviceaccounts`,
+      ...rbac.map((each) => `/apis/rbac.authorization.k8s.io/v1/${each}`),
+    ];
+    const lists = await Promise.all(paths.map((path) => get(side, `${path}?labelSelector=subnetes.io/remote-cluster`)));
+    return lists.flatMap(({ items }) => items).map(({ metadata }) => `${metadata.name} ${metadata.resourceVersion}`);
+  }
+
+  /** The names of what the controller made for imports. */
+  async function imports(side: Side): Promise<readonly string[]> {
+    const selected = '?labelSelector=multicluster.kubernetes.io/service-name';
+    const paths = [
+      `${standard}/serviceimports`,
+      `/api/v1/services${selected}`,
+      `/apis/discovery.k8s.io/v1/endpointslices${selected}`,
+    ];
+    const lists = await Promise.all(paths.map((path) => get(side, path)));
+    return lists.flatMap(({ items }) => items).map(({ metadata }) => metadata.name);
+  }
+
+  /** Waits until all of 40 connections are answered, by exactly these pods. */
+  const answeredBy = (from: RunningPod, address: string, ...servers: readonly RunningPod[]) =>
+    eventually(`${address} is answered by ${servers.map(({ name }) => name).join(' and ')}`, 60, async () => {
+      const names = new Set(await fetchTcpTimes(from.from, address, 80, 40, 2));
+      return names.size === servers.length && servers.every(({ name }) => names.has(`${name}\n`));
+    });
+
+  const addressesOfImport = (side: Side): Promise<readonly string[]> =>
+    eventually(`the import in ${side.name} has its addresses`, 60, async () => {
+      const { spec, status } = await get(side, `${standard}/serviceimports/prices`);
+      return status?.clusters?.length === 2 && spec.ips.length === 2 && spec.ips;
+    });
+
+  before(async () => {
+    const options = { definitions: await multiclusterKinds(), networkConfig: { clusterName: undefined } };
+    both = await TwoClusters.up({ east: options, west: options });
+    ({ east, west } = both);
+    [resolve] = await Promise.all([
+      startClusterSetDns(east.cluster),
+      ...both.sides.map(({ cluster }) => startControllerManager(cluster)),
+    ]);
+  });
+
+  after(() => both?.down());
+
+  it('are not connected by a wrong command line or a dry run', async () => {
+    const named = ['connect', ...toWest(), '--name', 'east', '--peer-name', 'west'];
+    await writeFile(file('wrong.json'), '{"token": "a-secret-token"');
+    const mistakes: readonly (readonly [readonly string[], RegExp])[] = [
+      [['connect', ...toWest()], /has no name yet.*--name/],
+      [named, /another cluster can't reach.*--server/],
+      [['connect', '--peer-context', 'admin'], /the same cluster/],
+      [
+        ['connect', '--accept', file('wrong.json')],
+        /^subnetes: \S+ is no invitation: it is not a JSON object\. Ask[^{]*$/,
+      ],
+    ];
+    await Promise.all(mistakes.map(async ([args, words]) => assert.match(await subnetes(east, 1, ...args), words)));
+    const printed = await subnetes(
+      east,
+      0,
+      ...named,
+      '--server',
+      otherServer,
+      '--peer-server',
+      otherServer,
+      '--dry-run',
+    );
+    const kinds = parseAllDocuments(printed).map((document) => document.get('kind'));
+    const each =
+      'NetworkConfig ServiceAccount ClusterRole ClusterRoleBinding Secret Secret Role RoleBinding RemoteCluster';
+    assert.equal(kinds.join(' '), `${each} ${each}`);
+    for (const side of both.sides) {
+      assert.deepEqual(await made(side), []);
+      assert.equal((await get(side, `${ours}/networkconfigs/default`)).spec.clusterName, undefined);
+    }
+  });
+
+  it('are connected by two admins, with tokens that open one object', async () => {
+    const invite = (name: string) => ['--invite', file(`${name}.json`), '--server', otherServer];
+    await subnetes(east, 0, 'connect', '--name', 'east', '--peer-name', 'west', ...invite('east'));
+    assert.equal((await stat(file('east.json'))).mode & 0o777, 0o600);
+    assert.match(
+      await subnetes(east, 1, 'connect', '--accept', file('east.json')),
+      /is for cluster west, and this one is east/,
+    );
+    await subnetes(west, 0, 'connect', '--accept', file('east.json'), ...invite('west'));
+    assert.match(await subnetes(east, 0, 'connect', '--accept', file('west.json')), /east and west are connected/);
+    await west.says('RemoteCluster', 'east', 'Ready');
+    const { token } = JSON.parse(await readFile(file('east.json'), 'utf8'));
+    const status = async (method: string, path: string) =>
+      (await east.cluster.bed.kube.server.request(method, path, { user: { token } })).status;
+    assert.equal(await status('GET', `${ours}/remoteclusters/west`), 200);
+    assert.equal(await status('DELETE', `${ours}/remoteclusters/west`), 403);
+    const closed = ['remoteclusters', 'remoteclusters/third', 'vpcs', 'networkconfigs/default'].map(
+      (each) => `${ours}/${each}`,
+    );
+    for (const path of [...closed, `${system}/secrets/cluster-west`, '/api/v1/pods'])
+      assert.equal(await status('GET', path), 403, path);
+  });
+
+  it('stay as they are when one admin connects them again', async () => {
+    const before = await Promise.all(both.sides.map(made));
+    assert.deepEqual(
+      before.map(({ length }) => length),
+      [7, 7],
+    );
+    assert.match(await subnetes(east, 0, 'connect', ...toWest()), /east and west are connected/);
+    assert.deepEqual(await Promise.all(both.sides.map(made)), before);
+  });
+
+  it('answer from both clusters under one name', async () => {
+    const run = async ({ cluster }: Side, name: string, app: string) => {
+      const pod = await cluster.runPod(name, { namespace: 'market', node: 'n1', labels: { app } });
+      await cluster.serve(pod, 8080);
+      return pod;
+    };
+    for (const { name, cluster } of both.sides) {
+      await cluster.kubectl(
+        'apply',
+        '-f',
+        fileURLToPath(new URL(`../../examples/two-clusters/${name}.yaml`, import.meta.url)),
+      );
+      await cluster.wait('subnets.subnetes.io/market');
+    }
+    const all = await Promise.all([
+      run(east, 'east-0', 'prices'),
+      run(west, 'west-0', 'prices'),
+      run(east, 'client', 'client'),
+    ]);
+    pods = { east: all[0], west: all[1], client: all[2] };
+    const addresses = await addressesOfImport(east);
+    await eventually(
+      'DNS knows the import',
+      60,
+      async () => (await resolve(clusterSetName('prices')))[0] === addresses[0],
+    );
+    for (const address of addresses) await answeredBy(pods.client, address, pods.east, pods.west);
+    await answeredBy(pods.west, (await addressesOfImport(west))[0]!, pods.east, pods.west);
+    await answeredBy(pods.client, (await resolve('prices.market.svc.cluster.local'))[0]!, pods.east);
+  });
+
+  it('are explained by trace, why and status, and the bundle has no token', async () => {
+    await east.says('VpcPeering', 'market-west', 'Ready');
+    await eventually('the export has its endpoint', 60, async () =>
+      JSON.stringify((await get(east, `${standard}/serviceexports/prices`)).status).includes('Exported to west.'),
+    );
+    const [out, named, back, exported, status] = await Promise.all([
+      subnetes(east, 0, 'trace', 'market/client', pods.west.ipv4!, '8080'),
+      subnetes(east, 0, 'trace', 'market/client', clusterSetName('prices')),
+      subnetes(west, 0, 'trace', pods.client.ipv4!, 'market/west-0', '8080'),
+      subnetes(east, 0, 'why', 'svcex', 'prices', '-n', 'market'),
+      runSubnetes(east.cluster.bed.kube.kubeconfig, ['status']),
+      subnetes(east, 0, 'bundle', '-w', file('bundle.tar.gz')),
+    ]);
+    assert.match(out, /market\/client leaves for cluster west through VpcPeering market-west/);
+    assert.match(named, new RegExp(`sends it to one of ${pods.east.ipv4}:8080, ${pods.west.ipv4}:8080`));
+    assert.match(back, /reaches market\/west-0 on TCP 8080/);
+    assert.match(exported, /is Ready\n +Exported to west\./);
+    assert.match(
+      status.stdout,
+      /cluster west: clear link, border nodes n1; 1 of 1 peerings Ready; Services: 1 exported, 1 imported/,
+    );
+    const bundle = gunzipSync(await readFile(file('bundle.tar.gz'))).toString();
+    for (const kind of ['RemoteCluster', 'ServiceExport', 'ServiceImport'])
+      assert.ok(bundle.includes(`objects/${kind}.json`), kind);
+    for (const { name } of both.sides) {
+      const { token } = JSON.parse(await readFile(file(`${name}.json`), 'utf8'));
+      for (const form of [token, btoa(token)]) assert.ok(!bundle.includes(form.slice(-40)));
+    }
+  });
+
+  it('name the pods of a headless Service that only the other cluster has, until its export goes', async () => {
+    const before = await imports(east);
+    const metadata = { name: 'members', namespace: 'market' };
+    const { name, namespace, uid, ipv4 } = pods.west;
+    await west.cluster.apply(
+      { apiVersion: 'v1', kind: 'Service', metadata, spec: { clusterIP: 'None', ports: [{ port: 8080 }] } },
+      {
+        apiVersion: 'discovery.k8s.io/v1',
+        kind: 'EndpointSlice',
+        metadata: {
+          ...metadata,
+          labels: { 'kubernetes.io/service-name': 'members', 'service.kubernetes.io/headless': '' },
+        },
+        addressType: 'IPv4',
+        ports: [{ name: '', port: 8080 }],
+        endpoints: [{ addresses: [ipv4], hostname: 'first', targetRef: { kind: 'Pod', namespace, name, uid } }],
+      },
+      { apiVersion: 'multicluster.x-k8s.io/v1alpha1', kind: 'ServiceExport', metadata },
+    );
+    for (const each of ['members', 'first.west.members'])
+      await eventually(`DNS knows ${each}`, 60, async () => (await resolve(clusterSetName(each))).join() === ipv4);
+    await west.cluster.bed.kube.api.call('DELETE', `${standard}/serviceexports/members`);
+    await eventually('its import is gone', 60, async () => (await imports(east)).join() === before.join());
+  });
+
+  it('answer from the own cluster while the link is down, and from both while the token is revoked', async () => {
+    const [address] = (await addressesOfImport(east)) as [string];
+    await subnetes(
+      west,
+      0,
+      'connect',
+      '--peer-name',
+      'east',
+      '--new-token',
+      '--invite',
+      file('west.json'),
+      '--server',
+      otherServer,
+    );
+    await east.block(linkPorts.clear);
+    await east.says('VpcPeering', 'market-west', 'LinkDown');
+    await answeredBy(pods.client, address, pods.east);
+    await east.block(undefined);
+    await east.says('RemoteCluster', 'west', 'AccessDenied');
+    await answeredBy(pods.client, address, pods.east, pods.west);
+    assert.match(await subnetes(east, 0, 'connect', '--accept', file('west.json')), /are connected/);
+  });
+
+  it('part with disconnect, and leave nothing when the NetworkConfig goes as in an uninstallation', async () => {
+    const [address] = (await addressesOfImport(east)) as [string];
+    assert.match(await subnetes(east, 1, 'disconnect', 'west'), /would cut VpcPeering market-west/);
+    await subnetes(east, 0, 'disconnect', 'west', '--force');
+    assert.deepEqual([await made(east), (await get(east, `${ours}/remoteclusters`)).items], [[], []]);
+    await answeredBy(pods.client, address, pods.east);
+    await east.cluster.bed.kube.api.call('DELETE', `${standard}/serviceexports/prices`);
+    await eventually('the import is gone', 60, async () => (await imports(east)).length === 0);
+    assert.notDeepEqual(await imports(west), []);
+    await west.cluster.controller.kill();
+    await west.cluster.bed.kube.api.call('DELETE', `${ours}/networkconfigs/default`);
+    await eventually('west is clean', 60, async () => (await made(west)).length + (await imports(west)).length === 0);
+  });
+});
