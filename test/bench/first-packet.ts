@@ -38,7 +38,7 @@ interface Side {
 /** This item. */
 export async function firstPacket(): Promise<readonly Finding[]> {
   const places = sizeList('IN_PLACE', [100, 10_000]);
-  const count = size('FIRST_PACKETS', 30);
+  const count = size('FIRST_PACKETS', 50);
   const [subnets, rounds] = [size('SUBNETS', 300), size('CHURN_ROUNDS', 3)];
   const ovn = await largeClusterOvn();
   const bed = await Bed.up({ nodes: 2, ovn, kubernetes: true, etcd: await benchEtcd() });

@@ -21,7 +21,7 @@
 //   ways          PORTS_BESIDE=5000 FLOATING=1000;  WAYS=10 of each sort
 //   cni           ADDS=40 of each sort, in ROUNDS=4 parts
 //   agent-cost    VPCS=5 private Vpcs with two pods each;  IDLE_SECONDS=60
-//   first-packet  IN_PLACE=100,10000 pods, beyond 1,000 copies in SUBNETS=300;  FIRST_PACKETS=30 of each sort;  CHURN_ROUNDS=3
+//   first-packet  IN_PLACE=100,10000 pods, beyond 1,000 copies in SUBNETS=300;  FIRST_PACKETS=50 of each sort;  CHURN_ROUNDS=3
 //   pod-start     LONE_PODS=4 one by one, and BURST=50 at once, in START_ROUNDS=3
 //   data-path     DATA_POLICIES=100;  DATA_SECONDS=1 of TCP for each path, in DATA_ROUNDS=3
 //   kernel-path   the same, in a guest

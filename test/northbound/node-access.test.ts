@@ -1,5 +1,6 @@
 /** The ACLs by which nodes reach their own pods: how many there are, and how they take over from those that each node had. */
 import assert from 'node:assert/strict';
+import { rowsOf } from '../../operator/controller/inspections/rows.ts';
 import { switchesOf } from '../../src/northbound/nodes.ts';
 import { northbound } from '../../src/northbound/ownership.ts';
 import { aclPlaces } from '../../src/northbound/priorities.ts';
@@ -51,6 +52,9 @@ describe('the ACLs for the probes of nodes', function () {
       await later.start();
       assert.deepEqual([...new Set(later.committed.map((change) => change.owner))], ['NodeAccess/a', owner]);
       assert.equal((await bed.rows('ACL')).filter(({ priority }) => priority === aclPlaces.own.priority).length, 1);
+      assert.ok(
+        rowsOf(later.database, installation, 'Vpc/a').some(({ columns }) => columns.match?.includes('node/n1')),
+      );
     } finally {
       await Promise.all(lives.map((life) => life.stop()));
       await bed.remove();

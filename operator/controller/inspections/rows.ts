@@ -4,6 +4,7 @@ import { northbound } from '../../../src/northbound/ownership.ts';
 import { variablesOf } from '../../../src/northbound/rows.ts';
 import type { OvsdbClient, Row, Value } from '../../../src/ovsdb/index.ts';
 import type { AclRow, Rows } from '../../../src/preview/trace/rows.ts';
+import { splitOwner } from '../../../src/reconcile/output.ts';
 import { readStamp, stampIndex, stampKeys, stampOf } from '../../../src/reconcile/ownership.ts';
 
 /** The schema's limits (`InspectionStatus.rows`). */
@@ -44,14 +45,21 @@ export function variablesOn(
 
 const ownKeys: ReadonlySet<string> = new Set(Object.values(stampKeys));
 
+/** Owners that keep rows for an object of another kind, under its name. */
+const keepers: Readonly<Record<string, string>> = { Vpc: 'NodeAccess', Subnet: 'SubnetLimits' };
+
 /** The rows of an object, by its owner (`Service/shop/db`). */
-export function rowsOf(database: OvsdbClient, installation: string, owner: string): readonly InspectionRow[] {
-  const found = Object.entries(northbound.tables).flatMap(([table, rules]) => {
-    const [index, value] = stampIndex(rules, installation, owner);
-    return [...database.replica.table(table).find(index, value)]
-      .filter((row) => stampOf(rules, row, installation)?.owner === owner)
-      .map((row) => ({ table, uuid: row._uuid, columns: columnsOf(row) }));
-  });
+export function rowsOf(database: OvsdbClient, installation: string, object: string): readonly InspectionRow[] {
+  const { kind, key } = splitOwner(object);
+  const owners = keepers[kind] ? [object, `${keepers[kind]}/${key}`] : [object];
+  const found = owners.flatMap((owner) =>
+    Object.entries(northbound.tables).flatMap(([table, rules]) => {
+      const [index, value] = stampIndex(rules, installation, owner);
+      return [...database.replica.table(table).find(index, value)]
+        .filter((row) => stampOf(rules, row, installation)?.owner === owner)
+        .map((row) => ({ table, uuid: row._uuid, columns: columnsOf(row) }));
+    }),
+  );
   let text = 0;
   return found
     .sort((a, b) => (a.table < b.table ? -1 : a.table > b.table ? 1 : a.uuid < b.uuid ? -1 : 1))
