@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { allocator } from '../../operator/ovn/databases/northd.ts';
+import { allocator, allocatorSettings } from '../../operator/ovn/databases/northd.ts';
 import { ovnPackages } from '../../tools/ovn-image.ts';
 import { OvnUnavailableError, type OvnVersion, ovnRoot } from '../../tools/ovn-root.ts';
 import type { Northd } from '../bed/northd.ts';
@@ -29,7 +29,7 @@ export async function bundledNorthd(version: OvnVersion): Promise<readonly strin
   const { tree } = await ovnPackages(version);
   const libraries = join(tree, 'usr/lib/x86_64-linux-gnu');
   const loader = [join(libraries, 'ld-linux-x86-64.so.2'), '--library-path', libraries, '--preload', allocator];
-  return [...loader, join(tree, 'usr/bin/ovn-northd')];
+  return ['env', `MALLOC_CONF=${allocatorSettings}`, ...loader, join(tree, 'usr/bin/ovn-northd')];
 }
 
 /** Measures one ovn-northd. */

@@ -14,6 +14,9 @@ const control = '/run/ovn/ovn-northd.ctl';
 /** The allocator of ovn-northd in the image. It spends much of its time in `malloc` and `free`. */
 export const allocator = 'libjemalloc.so.2';
 
+/** Its settings (jemalloc(3), `MALLOC_CONF`): huge pages where the kernel has them, for ovn-northd's large hash tables. */
+export const allocatorSettings = 'thp:always,metadata_thp:auto';
+
 export class Northd {
   readonly #log: Log;
   readonly #endpoints = new Map<Database, readonly string[]>();
@@ -50,7 +53,7 @@ export class Northd {
 
   /** jemalloc refuses to work on a kernel with larger pages than it was built for. */
   async #environment(): Promise<NodeJS.ProcessEnv> {
-    const env = { ...process.env, LD_PRELOAD: allocator };
+    const env = { ...process.env, LD_PRELOAD: allocator, MALLOC_CONF: allocatorSettings };
     try {
       await promisify(execFile)('ovn-northd', ['--version'], { env });
       return env;
