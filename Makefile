@@ -48,7 +48,7 @@ test: verify setup build ## check types and style, then run all tests; FILES='qo
 	@$(RUN) test/run/run-tests.ts $(FILES)
 
 test-all: verify setup build ## run all tests, and on every OVN version more of them than "make test" does
-	@$(RUN) test/run/run-tests.ts --full $(FILES)
+	@NEW_SEEDS=1 $(RUN) test/run/run-tests.ts --full $(FILES)
 
 test-unit: setup build ## run all tests except the end-to-end tests
 	@$(RUN) test/run/run-tests.ts --unit $(FILES)

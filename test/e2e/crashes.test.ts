@@ -9,11 +9,11 @@ import { nodeSnapshot } from '../expect/node-snapshot.ts';
 import { northboundSnapshot } from '../expect/northbound-snapshot.ts';
 import { mirrorSession, namespaceNamed, subnet, vpc } from '../expect/objects.ts';
 import { assertNoPodTraces, northboundRows } from '../expect/residue.ts';
+import { seed } from '../fuzz/seed.ts';
 import { assertReaches, Capture, eventually, iperf, ping } from '../packets/traffic.ts';
 import { seenAs, serveWhoAsks } from '../packets/who-asks.ts';
 
 const apiVersion = 'subnetes.io/v1alpha1';
-const seed = Number(process.env.SEED ?? Math.floor(Math.random() * 1e9));
 const port = 7003;
 /** Seconds in which everything must have come to rest again. */
 const patience = 90;

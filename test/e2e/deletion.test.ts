@@ -3,13 +3,11 @@ import assert from 'node:assert/strict';
 import { Cluster } from '../bed/cluster.ts';
 import { forPod, ip, namespaceNamed, subnet, vpc } from '../expect/objects.ts';
 import { assertNoPodTraces, northboundRows } from '../expect/residue.ts';
+import { seed } from '../fuzz/seed.ts';
 import { assertReaches, eventually } from '../packets/traffic.ts';
 
-/** Seeds of the orders; SEED=n adds one that failed elsewhere. */
-const seeds = [
-  ...(process.env.SEED === undefined ? [] : [Number(process.env.SEED)]),
-  ...[1, 2].map(() => Math.floor(Math.random() * 1e9)),
-];
+/** Seeds of the orders. */
+const seeds = [seed, seed + 1];
 
 const networkConfig = {
   apiVersion: 'subnetes.io/v1alpha1',

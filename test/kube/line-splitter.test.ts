@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { LineSplitter } from '../../src/kube/line-splitter.ts';
+import '../fuzz/seed.ts';
 
 describe('the line splitter', () => {
   it('gives the same lines however the stream is cut, characters of several bytes included', () => {

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { compareVersions, resourcePath } from '../../src/kube/index.ts';
 import { configMaps, namespaces } from './server.ts';
+import '../fuzz/seed.ts';
 
 describe('the URL of a resource', () => {
   it('has the core group under /api and other groups under /apis', () => {

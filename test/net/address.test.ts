@@ -14,6 +14,7 @@ import {
   without,
 } from '../../src/net/cidr.ts';
 import { macOf } from '../../src/net/mac.ts';
+import '../fuzz/seed.ts';
 
 const address = (text: string) => {
   const parsed = parseAddress(text);

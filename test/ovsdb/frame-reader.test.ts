@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { OvsdbProtocolError } from '../../src/ovsdb/errors.ts';
 import { type FrameLimits, FrameReader } from '../../src/ovsdb/frame-reader.ts';
+import '../fuzz/seed.ts';
 
 function read(chunks: readonly (string | Uint8Array)[], limits?: FrameLimits): unknown[] {
   const reader = new FrameReader(limits);

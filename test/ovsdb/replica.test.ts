@@ -15,6 +15,7 @@ import { parseSchema } from '../../src/ovsdb/schema.ts';
 import { OvsdbBed } from '../bed/ovsdb-server.ts';
 import { Clients, soon } from './clients.ts';
 import { everythingDatabase, everythingSchema } from './schema-of-everything.ts';
+import '../fuzz/seed.ts';
 
 const schema = parseSchema(everythingSchema);
 const indexes = ['name', 'maybe_text', 'texts', 'text_by_text:owner'];

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { Change } from '../../src/reconcile/diff.ts';
 import { chunks, mentioned, operations, units, withoutBlocked } from '../../src/reconcile/plan.ts';
+import '../fuzz/seed.ts';
 
 const owner = fc.constantFrom('a', 'b', 'c', 'd', 'e');
 const row = fc.integer({ min: 0, max: 7 }).map((number) => `row-${number}`);

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import fc from 'fast-check';
 import { rowId } from '../../src/reconcile/row-id.ts';
+import '../fuzz/seed.ts';
 
 const vectors = [
   ['cluster', 'Logical_Router', 'Vpc/default', '', 'acebbfb2-7435-5d33-8b7d-405318142c75'],

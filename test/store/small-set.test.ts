@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { each, holds, minus, plus, type SmallSet, sizeOf } from '../../src/store/small-set.ts';
+import '../fuzz/seed.ts';
 
 describe('a set of few elements', () => {
   it('is what a Set would be, whatever is added and deleted, below and above its limit', () => {

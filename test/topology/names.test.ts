@@ -8,6 +8,7 @@ import { poolDecisions } from '../../src/topology/services/load-balancer-pools.t
 import { idOf, storeOf, translate } from '../laws/controller-line.ts';
 import { type AnyObject, config, namespace, object, pod, subnet, vpc } from '../laws/objects.ts';
 import { crowds } from '../laws/random-world.ts';
+import '../fuzz/seed.ts';
 
 const inherited = ['constructor', 'toString', 'valueOf', 'hasOwnProperty', '__proto__'];
 

@@ -24,6 +24,7 @@ import { serviceRoutes } from '../../src/topology/services/services.ts';
 import { type AnyObject, config, object, service } from '../laws/objects.ts';
 import { border, eastWith, exported, http, imported, offered, onPods, west } from './exporting.ts';
 import { campus, History } from './history.ts';
+import '../fuzz/seed.ts';
 
 const db = 'shop/db';
 const derived = `shop/${derivedName('db')}`;

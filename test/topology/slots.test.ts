@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { slotCounts, slotOf } from '../../src/topology/qos/slots.ts';
 import { storeOf, translate } from '../laws/controller-line.ts';
 import { type AnyObject, config, madeIp, namespace, node, object, pod, subnet, vpc } from '../laws/objects.ts';
+import '../fuzz/seed.ts';
 
 const policy = object({
   kind: 'QoSPolicy',

@@ -8,6 +8,7 @@ import { capacity } from '../../src/topology/addressing/subnet-ranges.ts';
 import { subnetNetwork } from '../../src/topology/addressing/subnets.ts';
 import { storeOf } from '../laws/controller-line.ts';
 import { config, madeIp, namespace, object, pod, subnet, vpc } from '../laws/objects.ts';
+import '../fuzz/seed.ts';
 
 const worldOf = (spec: Readonly<Record<string, unknown>>) =>
   storeOf([

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { type KernelObject, nameOf } from '../../../../src/kernel/objects.ts';
 import { BusyNode } from './busy-node.ts';
+import '../../../fuzz/seed.ts';
 
 /** A new kind of object does not compile without an entry. These have tests in firewall.test.ts, or need the kernel's datapath (test/kernel). */
 type Kind = Exclude<
