@@ -57,6 +57,7 @@ export class Reporter {
         kind: name,
         ask: report,
         calls: (said) => said !== undefined,
+        isDone: (key, said) => this.#isWritten(name, key, said!),
         act: (key, said) => this.#write(name, key, said!),
       });
     }
@@ -71,6 +72,13 @@ export class Reporter {
   /** Writes nothing more. */
   stop(): void {
     this.#stage.stop();
+  }
+
+  #isWritten(kind: KindName, key: string, said: Report): boolean {
+    const present = this.#context.store.raw(kind, key) as Reported | undefined;
+    if (!present || newStatus(said, present)) return false;
+    this.#waitingSince.delete(`${kind}/${key}`);
+    return true;
   }
 
   async #write(kind: KindName, key: string, said: Report): Promise<boolean> {

@@ -86,6 +86,19 @@ export class Watch {
     await Promise.all([...this.#reflectors.values()].map((reflector) => reflector.barrier(signal)));
   }
 
+  /** How far each watch has come, as a text for {@link catchUp} of the next leader. */
+  get progress(): string {
+    return [...this.#reflectors].flatMap(([kind, { newest }]) => (newest ? `${kind}=${newest}` : [])).join(',');
+  }
+
+  /** Resolves when the store holds all that the leader before knew and wrote. Without its {@link progress} that takes a {@link barrier}. */
+  async catchUp(progress: string | undefined, signal: AbortSignal): Promise<void> {
+    const versions = new Map(
+      [...(progress ?? '').matchAll(/(\w+)=(\d+)/g)].map(([, kind, version]) => [kind, version]),
+    );
+    await Promise.all([...this.#reflectors].map(([kind, each]) => each.catchUp(versions.get(kind), signal)));
+  }
+
   /**
    * Whether addresses that seem free may be in use, or IPs that seem to have no owner may have one. The API server was away so long that it
    * may have been restored from a backup. The next lists settle it.

@@ -116,11 +116,17 @@ const DEFAULT_DEADLINE_MS = 30_000;
 /** Attempts of a read before its last error is given to the caller. */
 const READ_ATTEMPTS = 6;
 
+/** Milliseconds for which the server may still execute a write whose answer was lost (kube-apiserver's --request-timeout). */
+const EXECUTION_MS = 60_000;
+
 /** Talks to one API server over kept-alive connections. */
 export class KubeClient {
   readonly #transport: HttpTransport;
   readonly #options: KubeClientOptions;
   #closed = false;
+  #writes = 0;
+  /** When a write last ended without an answer that says whether it was executed. */
+  #unansweredAt = Number.NEGATIVE_INFINITY;
 
   constructor(connection: KubeConnection, options: KubeClientOptions = {}) {
     this.#transport = connection.transport?.(options) ?? new Transport(connection, options);
@@ -130,6 +136,16 @@ export class KubeClient {
   /** Connections made so far. */
   get connectionsOpened(): number {
     return this.#transport.connectionsOpened;
+  }
+
+  /** Writes that are under way. */
+  get writes(): number {
+    return this.#writes;
+  }
+
+  /** Whether the server may have executed a recent write although its caller got an error. */
+  get hasUnansweredWrite(): boolean {
+    return performance.now() - this.#unansweredAt < EXECUTION_MS;
   }
 
   /** Reads one object, from the quorum. @throws KubeError, `notFound` when it does not exist */
@@ -291,6 +307,7 @@ export class KubeClient {
       if (this.#closed) throw new KubeError('the client is closed', { reason: 'Closed', executed: 'no' });
       const started = performance.now();
       let status = 0;
+      if (write) this.#writes++;
       try {
         const response = await this.#transport.send({
           ...request,
@@ -302,6 +319,7 @@ export class KubeClient {
         status = response.status;
         return readBody(`${verb} ${type.plural}`, response);
       } catch (error) {
+        if (write && !(error instanceof KubeError && error.executed === 'no')) this.#unansweredAt = performance.now();
         // The last attempt can have milliseconds left. The one before it says why the server was not reached.
         if (error instanceof KubeError && error.reason === 'DeadlineExceeded' && error.executed === 'no')
           throw earlier ?? error;
@@ -311,6 +329,7 @@ export class KubeClient {
         renewToken = (error as KubeError).status === 401;
         await pause(again, signal);
       } finally {
+        if (write) this.#writes--;
         this.#observe({ verb, resource: type.plural, status, seconds: (performance.now() - started) / 1000 });
       }
     }

@@ -73,6 +73,9 @@ export interface LeaderElectionOptions {
  */
 const handover = { wanted: 'subnetes.io/successor-wanted', successor: 'subnetes.io/successor' } as const;
 
+/** The annotation with a leader's note for the next one. The epoch comes first, because an earlier release leaves the annotation in place. */
+const noteKey = 'subnetes.io/handover';
+
 /** The three times of a Lease. */
 export type LeaseTimes = Required<
   Pick<LeaderElectionOptions, 'leaseDurationSeconds' | 'renewDeadlineSeconds' | 'retryPeriodSeconds'>
@@ -89,6 +92,8 @@ export const areLeaseTimes = ({
 export interface Leadership {
   /** `spec.leaseTransitions` as this process has written it: its epoch, greater than that of every leader before. */
   readonly transitions: number;
+  /** What the leader directly before has passed to {@link LeaderElection.release}. */
+  readonly note?: string;
 }
 
 /** One candidacy, with at most one leadership. A program that lost it must be restarted. */
@@ -110,6 +115,7 @@ export class LeaderElection {
   #handOverTo: (successor: string) => void = () => {};
   /** Why another process should lead. */
   #trouble: string | undefined;
+  #note: string | undefined;
   /** The Lease as last seen, and when that version was first seen. */
   #seen: Lease | undefined;
   /** By the monotonic clock: the clocks of two machines may differ, and taking over too early does harm. */
@@ -236,8 +242,9 @@ export class LeaderElection {
    * Gives the leadership back: the next candidate takes it at once. The number of transitions stays in the Lease.
    * Without a leadership it only ends the candidacy. Does not throw: a Lease that can't be given back runs out.
    */
-  async release(): Promise<void> {
+  async release(note?: string): Promise<void> {
     const held = this.holds();
+    if (held) this.#note = note;
     this.#trouble = undefined;
     if (this.#state !== 'lost') this.#state = 'released';
     this.#endPause();
@@ -295,7 +302,9 @@ export class LeaderElection {
       if (elapsedMs(sentAt) >= this.#deadlineMs) return undefined; // old already: look again
       this.#renewedAt = sentAt;
       this.#remember(written);
-      return { transitions };
+      const left = lease?.metadata.annotations?.[noteKey];
+      const isForUs = !lease?.spec?.holderIdentity && transitions === before + 1 && left?.startsWith(`${before} `);
+      return isForUs ? { transitions, note: left?.slice(`${before} `.length) ?? '' } : { transitions };
     } catch (error) {
       signal?.throwIfAborted();
       const lostRace = error instanceof KubeError && (error.conflict || error.alreadyExists);
@@ -371,8 +380,9 @@ export class LeaderElection {
     const sought = this.#trouble === undefined ? {} : { [handover.wanted]: this.#trouble };
     const answered = this.#trouble === undefined || successor === undefined ? {} : { [handover.successor]: successor };
     const told = own?.() ?? {};
-    const kept = Object.fromEntries(Object.entries(others).filter(([key]) => !(key in told)));
-    const annotations = { ...kept, ...(this.#state === 'released' ? {} : told), ...sought, ...answered };
+    const kept = Object.fromEntries(Object.entries(others).filter(([key]) => !(key in told) && key !== noteKey));
+    const note = this.#note === undefined ? {} : { [noteKey]: `${spec?.leaseTransitions} ${this.#note}` };
+    const annotations = { ...kept, ...(this.#state === 'released' ? note : told), ...sought, ...answered };
     const metadata: ObjectMeta = { ...(lease?.metadata ?? { namespace, name }), annotations };
     const object = { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata, spec } as Lease;
     // One try must leave time for another before the deadline, unless that has passed.

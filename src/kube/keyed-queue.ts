@@ -60,6 +60,11 @@ export class KeyedQueue {
     }
   }
 
+  /** Whether a key waits or works. */
+  has(key: string): boolean {
+    return this.#entries.has(key);
+  }
+
   /** Keys that wait or work. */
   get size(): number {
     return this.#entries.size;

@@ -12,44 +12,18 @@
 
 import { anySignal } from '../any-signal.ts';
 import { type Log, silentLog } from '../log.ts';
-import type { KubeClient, Selection, WatchEvent } from './client.ts';
+import type { KubeClient, WatchEvent } from './client.ts';
 import { elapsedMs, type Instant, now } from './elapsed.ts';
 import { KubeError } from './errors.ts';
-import { ObjectCopy, type ReflectorEvent } from './object-copy.ts';
+import { ObjectCopy } from './object-copy.ts';
 import { Backoff, pause } from './pause.ts';
+import type { ReflectorOptions } from './reflector-options.ts';
 import { compareVersions, type KubeList, type KubeObject, type ResourceType } from './resource.ts';
 import { withSharedParts } from './shared-parts.ts';
 import { VersionWaiters } from './version-waiters.ts';
 import { SessionEnded, Silence, watchEnd } from './watch-end.ts';
 
-/** Settings of a {@link Reflector}. */
-export interface ReflectorOptions<T extends KubeObject> extends Selection {
-  /** Called for each change, in the server's order, with the object's key. If it throws, the reflector stops and reports it through `onError`. */
-  readonly onEvent: (event: ReflectorEvent<T>, key: string) => void;
-  /** Called when the copy is complete: after the first list and after each later one. It is told whether the copy was {@link Reflector.doubtful}. */
-  readonly onResync?: ((wasDoubtful: boolean) => void) | undefined;
-  /**
-   * Called when a handler throws an error. The copy and the state of the handler may then differ, so the process should end.
-   * Without this callback the error is thrown where nothing catches it, which ends the process too.
-   */
-  readonly onError?: ((error: unknown) => void) | undefined;
-  /** Trims an object before it is kept; `managedFields` are gone already. Must keep name, namespace, uid and resourceVersion. */
-  readonly project?: ((object: T) => T) | undefined;
-  /** What the copy holds of an object that `onEvent` was told of whole; the object itself when absent. Must keep the same. */
-  readonly remember?: ((object: T) => T) | undefined;
-  /** Milliseconds without a byte after which a watch is opened again. Default 4 min; bookmarks come every minute. */
-  readonly staleAfterMs?: number | undefined;
-  /** Objects in one page when WatchList is not available. Default 500. */
-  readonly pageSize?: number | undefined;
-  /** Never use WatchList, always list and then watch. */
-  readonly listOnly?: boolean | undefined;
-  /**
-   * The server may not know the kind, for example because its CustomResourceDefinition is not installed. Then the copy is complete and empty, and the
-   * server is asked again after a pause of up to 45 s. (A server that has not read its definitions yet answers 503, not 404.)
-   */
-  readonly optional?: boolean | undefined;
-  readonly log?: Log | undefined;
-}
+export type { ReflectorOptions };
 
 /** Milliseconds of silence after which a WatchList is replaced by list and watch. */
 const INITIAL_SILENCE_MS = 20_000;
@@ -61,6 +35,9 @@ const HEALTHY_MS = 10_000;
 const RESTORE_MS = 2_000;
 /** Milliseconds for reading the server's present version. */
 const HEAD_DEADLINE_MS = 5_000;
+
+/** How long a copy waits for events that another one has got. */
+const CATCH_UP = { times: 25, pauseMs: 10 } as const;
 
 const END_OF_INITIAL_EVENTS = 'k8s.io/initial-events-end';
 
@@ -75,6 +52,8 @@ export class Reflector<T extends KubeObject> {
   #watchList: boolean;
   /** Everything up to this version is in the copy. */
   #version: string | undefined;
+  /** The version of the last change that a list, an event or an answer has shown. Bookmarks don't count. */
+  #newest = '0';
   /** A new list is needed before the next watch: at the start, after 410, when a barrier asks. */
   #incomplete = true;
   #complete = false;
@@ -145,6 +124,7 @@ export class Reflector<T extends KubeObject> {
 
   /** Puts the answer to a read or write of ours into the copy. It may be newer than the watch. */
   putAnswer(object: T): void {
+    this.#noteChange(object.metadata.resourceVersion);
     this.#copy.putAnswer(object);
   }
 
@@ -201,6 +181,26 @@ export class Reflector<T extends KubeObject> {
     if (before !== undefined && compareVersions(target, before) < 0) this.#doubt();
     if (!this.#reached(target)) this.#listAnew('a barrier asks for a newer version than the watch has brought');
     await this.#wait(target, signal);
+  }
+
+  /** Another copy that has reached this version knows all that this one knows. Undefined if there is no such version. */
+  get newest(): string | undefined {
+    return this.#reached('0') && !this.doubtful ? this.#newest : undefined;
+  }
+
+  /**
+   * Resolves when the copy knows all that another one knew, whose {@link newest} is given. That needs no request if the watch has
+   * brought the same events. Otherwise it ends as a {@link barrier}.
+   */
+  async catchUp(version: string | undefined, signal?: AbortSignal): Promise<void> {
+    const isThere = () => version !== undefined && this.#reached(version) && !this.doubtful;
+    for (let times = version === undefined ? 0 : CATCH_UP.times; times > 0 && !isThere(); times--)
+      await pause(CATCH_UP.pauseMs, signal);
+    if (!isThere()) await this.barrier(signal);
+  }
+
+  #noteChange(version = '0'): void {
+    if (compareVersions(version, this.#newest) > 0) this.#newest = version;
   }
 
   /** The version that the server has reached: a list without `resourceVersion` is a quorum read. */
@@ -388,6 +388,7 @@ export class Reflector<T extends KubeObject> {
     }
     if (event.type === 'DELETED') this.#copy.remove(event.object);
     else if (event.type !== 'BOOKMARK') this.#copy.put(event.object);
+    if (event.type !== 'BOOKMARK') this.#noteChange(version);
     this.#advance(version);
   }
 
@@ -407,6 +408,7 @@ export class Reflector<T extends KubeObject> {
     this.#complete = true;
     this.#lastError = undefined;
     this.#guarded(() => this.#options.onResync?.(wasDoubtful));
+    this.#noteChange(version);
     this.#advance(version);
     const { awaited } = this.#waiters;
     if (awaited === undefined) return;

@@ -10,21 +10,16 @@
  * agent (Open_vSwitch). It is long because the steps of a pass share their state; each step's own logic is in a file beside this one.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import {
-  type Operation,
-  type OvsdbClient,
-  OvsdbDisconnectedError,
-  OvsdbTransactionError,
-  type RowChange,
-} from '../ovsdb/index.ts';
-import type { ImpliedChange, Key, Store } from '../store/store.ts';
+import { OvsdbDisconnectedError, OvsdbTransactionError, type RowChange } from '../ovsdb/index.ts';
+import type { ImpliedChange, Key } from '../store/store.ts';
 import { Assembly } from './assemble.ts';
-import { type CommitResult, commit, type Refusal } from './commit.ts';
+import { type CommitResult, commit } from './commit.ts';
 import { DeletionGuard } from './deletion-guard.ts';
 import { type Change, type Difference, diff, type ReadReplica } from './diff.ts';
 import { DriftBackoff } from './drift-backoff.ts';
 import { waitingFor } from './explanations.ts';
-import { type Confirmation, NorthdProgress } from './northd-progress.ts';
+import type { LineOptions } from './line-options.ts';
+import { NorthdProgress } from './northd-progress.ts';
 import { extraOwner, nothing, type Output, type Owner } from './output.ts';
 import { OwnerStates } from './owner-states.ts';
 import { type Ownership, stampIndex } from './ownership.ts';
@@ -32,39 +27,9 @@ import { units, withoutBlocked } from './plan.ts';
 import type { LineInputs } from './programming.ts';
 import { recall } from './recall.ts';
 import { Schedule } from './schedule.ts';
+import { Standby } from './standby.ts';
 import { touchAll, touchChanged } from './touch.ts';
-import { type LineKind, Translations } from './translations.ts';
-
-/** Callbacks for metrics, logs and events. All are optional, and no decision depends on them. */
-export interface LineObserver {
-  committed?(transactions: number, changes: readonly Change[], milliseconds: number): void;
-  /** Another client changed our rows, and they were restored. */
-  healed?(owner: Owner, change: Change): void;
-  /** A translation threw an error: a bug. Other owners are not affected. */
-  failed?(owner: Owner, error: unknown): void;
-  refused?(owner: Owner, error: Refusal): void;
-  /** Deletions are withheld until a second list agrees (law 11): their number, and one owner. */
-  deletionsWithheld?(count: number, example: Owner): void;
-  passed?(): void;
-}
-
-/** Settings of a {@link Line}. */
-export interface LineOptions<Inputs extends LineInputs> {
-  readonly store: Store<Inputs>;
-  readonly kinds: readonly LineKind<Inputs>[];
-  readonly database: OvsdbClient;
-  readonly ownership: Ownership;
-  readonly installation: string;
-  /** Operations that every transaction begins with. They fail when this process may not write. */
-  fence(): readonly Operation[];
-  /** The table and columns with which the database's consumer confirms a transaction, if it does. */
-  readonly confirmation?: Confirmation;
-  /** Lists the objects again and resolves when the list is complete. Called before many rows are deleted for objects whose deletion was not watched. */
-  confirmAbsent?(): Promise<void>;
-  /** Milliseconds between two transactions, from those that the database's consumer needs for one (`undefined` before the first). A single change is written at once. */
-  intervalMs?(consumerMs: number | undefined): number;
-  readonly observer?: LineObserver;
-}
+import { Translations } from './translations.ts';
 
 /** Milliseconds of translating after which other work gets its turn, so that leases are renewed and probes answered. */
 const SLICE_MS = 8;
@@ -75,6 +40,7 @@ const MOST_TURNS = 8;
 
 /** Thrown by {@link Line.run} when the database holds the epoch of another leader. */
 export { FencedError } from './commit.ts';
+export type { LineObserver, LineOptions } from './line-options.ts';
 export { splitOwner } from './output.ts';
 export type { LineKind } from './translations.ts';
 
@@ -99,9 +65,9 @@ export class Line<Inputs extends LineInputs> {
   /** Whether the intake drains by itself: in a standby before {@link run}, and while a pass waits for the database. */
   #unattended = false;
   #drainsSoon = false;
-  /** Whether translations are computed before {@link run}, and whether the next turn will. */
-  #warming = false;
-  #warmsSoon = false;
+  #standby: Standby<Inputs> | undefined;
+  /** Whether a standby has compared rows. From then on each change of a row is noted, as in a leader. */
+  #compared = false;
 
   constructor(options: LineOptions<Inputs>) {
     this.#options = options;
@@ -203,8 +169,8 @@ export class Line<Inputs extends LineInputs> {
   async run(signal: AbortSignal): Promise<void> {
     await this.#options.database.synced(signal);
     this.#unattended = false;
-    touchAll(this.#assembly, this.#options.ownership, this.#options.database);
-    if (!this.#started) this.#translations.askAll();
+    if (this.#standby) this.takeOver();
+    if (this.#started || !this.#compared) touchAll(this.#assembly, this.#options.ownership, this.#options.database);
     this.#started = true;
     this.wake();
     while (!signal.aborted) {
@@ -226,27 +192,54 @@ export class Line<Inputs extends LineInputs> {
     this.#unattended = true;
   }
 
-  /**
-   * Until {@link run}, computes translations as objects arrive, so that a standby that takes over only has to compare them with the database.
-   * Nothing is written before.
-   */
+  /** Until {@link takeOver}, translates and assembles as objects arrive. Nothing is written. */
   warmWhileStandby(): void {
-    this.#warming = true;
+    if (this.#started) return;
+    this.#standby ??= new Standby({
+      translations: this.#translations,
+      sliceMs: SLICE_MS,
+      want: (owner, translation) => {
+        this.#want(owner, translation?.output ?? nothing, translation?.extra);
+        if (!translation) this.#unconfirmed.delete(owner);
+      },
+      compare: () => this.#compareOnly(),
+    });
     this.#drainSoon();
+  }
+
+  /** As {@link warmWhileStandby}, and notes which rows the leader has written. The store must be complete. */
+  compareWhileStandby(): void {
+    this.warmWhileStandby();
+    this.#standby?.beginComparing();
   }
 
   /** Whether a standby computes translations and decisions that it may not apply yet. */
   get warming(): boolean {
-    return this.#warming && !this.#started;
+    return this.#standby !== undefined;
   }
 
-  #warmSoon(): void {
-    if (!this.warming || this.#warmsSoon) return;
-    this.#warmsSoon = true;
-    setImmediate(() => {
-      this.#warmsSoon = false;
-      if (this.warming && !this.#translations.warm(SLICE_MS)) this.#warmSoon();
-    });
+  /** Ends the standby. Afterwards only owners whose present rows were found in the database have a state. */
+  takeOver(): void {
+    this.#drain();
+    const standby = this.#standby;
+    this.#standby = undefined;
+    standby?.end();
+    if (!standby || !this.#compared) return;
+    for (const [kind, key] of this.#translations.stale()) this.#unconfirmed.add(`${kind}/${key}`);
+    for (const owner of this.#unconfirmed) this.#states.forget(owner);
+    this.#drain();
+  }
+
+  #compareOnly(): void {
+    const { database, ownership, installation } = this.#options;
+    if (!database.connected) return;
+    if (!this.#compared) touchAll(this.#assembly, ownership, database);
+    this.#compared = true;
+    const before = this.#unconfirmed.size;
+    const difference = diff(this.#assembly, this.#replica, ownership, installation, () => false);
+    this.#confirm(difference, [...difference.orphaned, ...difference.foreignChildren]);
+    if (this.#assembly.touched.size === 0) this.#deletionGuard.settled();
+    if (this.#unconfirmed.size < before) this.#drain();
   }
 
   #drainSoon(): void {
@@ -274,7 +267,7 @@ export class Line<Inputs extends LineInputs> {
     this.#options.store.graph.settle();
     for (const owner of this.#progress.takeConfirmed()) this.#states.realised(owner);
     for (const stage of this.#afterDrain) stage();
-    this.#warmSoon();
+    this.#standby?.changed();
   }
 
   async #passSafely(signal: AbortSignal): Promise<void> {
@@ -299,7 +292,8 @@ export class Line<Inputs extends LineInputs> {
       for (let turn = 1; !this.#isCaughtUp(turn > MOST_TURNS); turn++) await this.#translate(signal);
       const difference = this.#difference();
       const { changes, blocked } = this.#committable(difference);
-      this.#settle(difference, changes, blocked);
+      this.#confirm(difference, [...changes.map(({ owner }) => owner), ...blocked.keys()]);
+      this.#noteBlocked(difference, blocked);
       if (changes.length === 0) break;
       if (round === 3) {
         // The server accepts the changes and the rows stay different: wait before the next attempt.
@@ -374,9 +368,13 @@ export class Line<Inputs extends LineInputs> {
       this.#states.waits(owner, (this.#assembly.output(owner)?.rows.length ?? 0) > 0);
       return;
     }
-    this.#assembly.apply(owner, result.value.output);
+    this.#want(owner, result.value.output, result.value.extra);
+  }
+
+  #want(owner: Owner, output: Output, extra?: Output): void {
+    this.#assembly.apply(owner, output);
     this.#unconfirmed.add(owner);
-    this.#applyExtra(owner, result.value.extra);
+    this.#applyExtra(owner, extra);
   }
 
   /** What an object wants beside its rows has an owner of its own, so that the server can refuse it alone. */
@@ -409,6 +407,7 @@ export class Line<Inputs extends LineInputs> {
     this.#assembly.apply(owner, nothing);
     this.#applyExtra(owner);
     this.#unconfirmed.delete(owner);
+    this.#standby?.forget(owner);
     this.#progress.forget(owner);
     this.#states.forget(owner);
   }
@@ -435,18 +434,10 @@ export class Line<Inputs extends LineInputs> {
     );
   }
 
-  /** Forgets the rows that are as wanted, and records the state of each owner that is done or can't go on. */
-  #settle(
-    { settled, changes: all, foreignChildren }: Difference,
-    changes: readonly Change[],
-    blocked: ReadonlyMap<Owner, Owner | undefined>,
-  ): void {
+  /** Forgets the rows that are as wanted, and records the owners that are done. */
+  #confirm({ settled, changes }: Difference, blocked: Iterable<Owner>): void {
     for (const uuid of settled) this.#assembly.touched.delete(uuid);
-    const busy = new Set([
-      ...all.map((change) => change.owner),
-      ...changes.map((change) => change.owner),
-      ...blocked.keys(),
-    ]);
+    const busy = new Set([...changes.map((change) => change.owner), ...blocked]);
     for (const owner of this.#unconfirmed) {
       if (busy.has(owner)) continue;
       this.#unconfirmed.delete(owner);
@@ -455,6 +446,10 @@ export class Line<Inputs extends LineInputs> {
       for (const { table, uuid, columns } of this.#assembly.output(owner)?.rows ?? [])
         this.#options.database.replica.share(table, uuid, columns);
     }
+  }
+
+  /** Records why owners can't go on. */
+  #noteBlocked({ foreignChildren }: Difference, blocked: ReadonlyMap<Owner, Owner | undefined>): void {
     for (const [owner, cause] of blocked) {
       if (foreignChildren.has(owner)) {
         this.#states.hasForeignRows(owner);

@@ -52,9 +52,9 @@ export class Translations<Inputs> {
     return this.#kinds.get(kind)?.has(key) === true;
   }
 
-  /** Marks all translations stale; those that are fresh cost nothing to compute. */
-  askAll(): void {
-    for (const derivations of this.#kinds.values()) derivations.askAll();
+  /** Marks a translation stale; if it is fresh, it costs nothing to compute. */
+  ask(kind: string, key: Key): void {
+    this.#kinds.get(kind)?.ask(key);
   }
 
   /** Number of objects whose translation is not as new as the store. */
@@ -70,15 +70,5 @@ export class Translations<Inputs> {
   /** Computes one translation and marks it fresh; `undefined` when the object is not translated. */
   refresh(kind: string, key: Key): Refreshed<Translation> | undefined {
     return this.#kinds.get(kind)?.refresh(key);
-  }
-
-  /** Computes stale translations for some milliseconds. Says whether none is left. */
-  warm(milliseconds: number): boolean {
-    const end = performance.now() + milliseconds;
-    for (const [kind, key] of this.stale()) {
-      this.refresh(kind, key);
-      if (performance.now() >= end) return false;
-    }
-    return true;
   }
 }

@@ -69,9 +69,9 @@ export class WatchedDerivations<Inputs, V> {
     if (cell) this.#store.graph.forget(cell as DerivedCell<unknown>);
   }
 
-  /** Marks all values stale, so that the caller sees each of them. Those that have not changed are not computed again. */
-  askAll(): void {
-    for (const key of this.#cells.keys()) this.#stale.add(key);
+  /** Marks a value stale, so that the caller sees it again. If it has not changed, it is not computed again. */
+  ask(key: Key): void {
+    if (this.#cells.has(key)) this.#stale.add(key);
   }
 
   /** Whether the object is followed. */
