@@ -5,6 +5,7 @@
 import type { KubeConnection } from './connection.ts';
 import { errorFromStatus, KubeError, type Status } from './errors.ts';
 import type { HttpRequest, HttpResponse, HttpTransport, TransportOptions } from './http.ts';
+import { parseLean } from './lean-json.ts';
 import { LineSplitter } from './line-splitter.ts';
 import { Backoff, pause } from './pause.ts';
 import {
@@ -101,6 +102,8 @@ export interface WatchOptions extends Selection {
   readonly timeoutSeconds?: number | undefined;
   /** Milliseconds until the server must have accepted the watch. Default 30,000. */
   readonly openDeadlineMs?: number | undefined;
+  /** The caller does not read `managedFields`, so events may come without them. */
+  readonly lean?: boolean | undefined;
   /** Called when the server has accepted the watch, before the first event. */
   readonly onOpen?: (() => void) | undefined;
 }
@@ -269,7 +272,7 @@ export class KubeClient {
     for await (const chunk of stream.chunks) {
       const events: WatchEvent<T>[] = [];
       for (const line of splitter.push(chunk)) {
-        const event = parseEvent<T>(what, line);
+        const event = parseEvent<T>(what, line, options.lean ? parseLean : JSON.parse);
         if (event.type === 'ERROR') {
           // What came before in this chunk still counts.
           if (events.length > 0) yield events;
@@ -395,10 +398,11 @@ const eventTypes: ReadonlySet<string> = new Set(['ADDED', 'MODIFIED', 'DELETED',
 function parseEvent<T extends KubeObject>(
   what: string,
   line: string,
+  parse: (text: string) => unknown,
 ): WatchEvent<T> | { readonly type: 'ERROR'; readonly object: T } {
   let event: WatchEvent<T> | { readonly type: 'ERROR'; readonly object: T };
   try {
-    event = JSON.parse(line) as typeof event;
+    event = parse(line) as typeof event;
   } catch (error) {
     throw badResponse(what, `an event is not JSON: ${(error as Error).message}`);
   }

@@ -292,6 +292,7 @@ export class Reflector<T extends KubeObject> {
       fieldSelector,
       labelSelector,
       signal,
+      lean: true,
       ...(listing ? { sendInitialEvents: true } : { resourceVersion: this.#version }),
       // Spread over five minutes, so that the watches of many processes do not all end at once.
       timeoutSeconds: 300 + Math.floor(Math.random() * 300),

@@ -25,12 +25,34 @@ function first<T>(seen: Map<string, T>, key: string, value: T): T {
 
 const shared = <T>(value: T): T => first(values, JSON.stringify(value), value) as T;
 
+type Fields = Record<string, unknown>;
+
+/** Conditions by their time, which finds them faster than their JSON text would. */
+const conditions = new Map<string, Fields[]>();
+
+/** Conditions of one time that are remembered at most. */
+const MOST_AT_ONCE = 12;
+
+function sharedCondition(condition: Fields): Fields {
+  const known = first(conditions, String(condition.lastTransitionTime), []);
+  const found = known.find((each) => hasAll(each, condition) && hasAll(condition, each));
+  if (found) return found;
+  shareTexts(condition);
+  if (known.length < MOST_AT_ONCE) known.push(condition);
+  return condition;
+}
+
+function hasAll(a: Fields, b: Fields): boolean {
+  for (const key in b) if (a[key] !== b[key]) return false;
+  return true;
+}
+
 /** Replaces the texts in a value by equal ones that were seen before. */
-function shareTexts(value: object): void {
-  const parts = value as Record<string, unknown>;
+function shareTexts(value: object, except?: object): void {
+  const parts = value as Fields;
   for (const key of Object.keys(parts)) {
     const part = parts[key];
-    if (typeof part === 'object' && part !== null) shareTexts(part);
+    if (typeof part === 'object' && part !== null && part !== except) shareTexts(part, except);
     else if (typeof part === 'string' && part.length >= SHORTEST && part.length <= LONGEST)
       parts[key] = first(texts, part, part);
   }
@@ -38,10 +60,11 @@ function shareTexts(value: object): void {
 
 /** An equal object, which shares parts with others. It writes equal texts into the given object, which must not be frozen. */
 export function withSharedParts<T extends KubeObject>(object: T): T {
-  shareTexts(object);
+  const { status } = object as { readonly status?: { readonly conditions?: readonly Fields[] } };
+  const own = Array.isArray(status?.conditions) ? status.conditions : undefined;
+  shareTexts(object, own);
   const { metadata } = object;
   const { labels, finalizers } = metadata;
-  const { status } = object as { readonly status?: { readonly conditions?: readonly object[] } };
   return {
     ...object,
     metadata: {
@@ -49,6 +72,6 @@ export function withSharedParts<T extends KubeObject>(object: T): T {
       ...(labels && { labels: shared(labels) }),
       ...(finalizers && { finalizers: shared(finalizers) }),
     },
-    ...(Array.isArray(status?.conditions) && { status: { ...status, conditions: status.conditions.map(shared) } }),
+    ...(own && { status: { ...status, conditions: own.map(sharedCondition) } }),
   };
 }

@@ -4,7 +4,7 @@
  *
  * The derivation is an on-disk format: changing it replaces every row of every installation. Golden vectors are in the tests.
  */
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import type { Uuid } from '../ovsdb/index.ts';
 
 /** Version 5 UUID of the name `https://subnetes.io/rows/v1` in the namespace of URLs (RFC 9562 section 6.6); a test derives it. */
@@ -20,9 +20,8 @@ export interface RowIdentity {
 
 /** The UUID of a row in an installation. Names must not contain NUL, which no Kubernetes name does. */
 export function rowId(installation: string, { table, owner, key }: RowIdentity): Uuid {
-  const digest = createHash('sha1').update(NAMESPACE).update([installation, table, owner, key].join('\0')).digest();
-  digest[6] = (digest[6]! & 0x0f) | 0x50;
-  digest[8] = (digest[8]! & 0x3f) | 0x80;
-  const hex = digest.toString('hex', 0, 16);
-  return [hex.slice(0, 8), hex.slice(8, 12), hex.slice(12, 16), hex.slice(16, 20), hex.slice(20)].join('-');
+  const name = Buffer.from([installation, table, owner, key].join('\0'));
+  const hex = hash('sha1', Buffer.concat([NAMESPACE, name]));
+  const variant = '89ab'[Number.parseInt(hex[16]!, 16) & 3];
+  return [hex.slice(0, 8), hex.slice(8, 12), `5${hex.slice(13, 16)}`, variant + hex.slice(17, 20), hex.slice(20, 32)].join('-');
 }

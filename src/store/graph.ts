@@ -10,7 +10,7 @@
  * checking each pod would be expensive. Until then the cell is in doubt; every read from outside the graph first settles such cells.
  */
 import { equal } from './equal.ts';
-import { each, minus, plus, type SmallSet, sizeOf } from './small-set.ts';
+import { each, fixed, minus, plus, type SmallSet, sizeOf } from './small-set.ts';
 
 /** Readers above which a stale cell is verified before they are told. */
 const MANY_READERS = 16;
@@ -37,6 +37,8 @@ export abstract class Cell {
   readonly key: string;
   /** Revision of the graph at which the value last changed. */
   changedAt = 0;
+  /** The number of the computation that read it last. */
+  readIn = 0;
   readers: SmallSet<DerivedCell<unknown>> = undefined;
 
   constructor(type: CellType, key: string) {
@@ -88,6 +90,10 @@ export class DerivedCell<T> extends Cell {
 export class Graph {
   #revision = 1;
   readonly #computing: DerivedCell<unknown>[] = [];
+  /** What the computations in progress have read so far, the innermost last. A cell's own set is made once, at its end. */
+  readonly #reads: Cell[] = [];
+  /** The number of the innermost computation; 0 outside of all. */
+  #computation = 0;
   /** Stale cells with many readers that are not marked stale yet, and the revision at which each cell last changed. */
   readonly #doubtful = new Map<DerivedCell<unknown>, number>();
   /** How many computations ran: what the tests count instead of time. */
@@ -117,10 +123,12 @@ export class Graph {
 
   /** Records that the computation in progress, if any, depends on the cell. */
   record(cell: Cell): void {
-    const reader = this.#computing.at(-1);
-    if (!reader) return;
-    reader.reads = plus(reader.reads, cell);
-    cell.readers = plus(cell.readers, reader);
+    // Most reads repeat an earlier one, and the set of readers may be large.
+    if (this.#computation === 0 || cell.readIn === this.#computation) return;
+    cell.readIn = this.#computation;
+    const readers = sizeOf(cell.readers);
+    cell.readers = plus(cell.readers, this.#computing[this.#computing.length - 1]!);
+    if (sizeOf(cell.readers) > readers) this.#reads.push(cell);
   }
 
   /** The up-to-date value of a derived cell, recording the reader. @throws the error of its computation */
@@ -139,7 +147,7 @@ export class Graph {
    * Does nothing within a computation, which never begins before this is done.
    */
   settle(): void {
-    if (this.#computing.length > 0) return;
+    if (this.#computing.length > 0 || this.#doubtful.size === 0) return;
     for (const [cell, changedAt] of this.#doubtful) {
       this.#doubtful.delete(cell);
       this.#refresh(cell);
@@ -206,6 +214,9 @@ export class Graph {
     cell.reads = undefined;
     this.#computing.push(cell);
     this.computations++;
+    const outer = this.#computation;
+    const firstRead = this.#reads.length;
+    this.#computation = this.computations;
     let outcome: typeof cell.outcome;
     try {
       outcome = cell.type.compute(cell.key);
@@ -213,6 +224,8 @@ export class Graph {
       outcome = new Failure(error);
     } finally {
       this.#computing.pop();
+      this.#computation = outer;
+      cell.reads = fixed(this.#reads.splice(firstRead));
     }
     if (outcome instanceof Failure || cell.outcome instanceof Failure || !equal(cell.outcome, outcome)) {
       cell.outcome = outcome;

@@ -32,6 +32,10 @@ export function plus<T extends object | string>(few: SmallSet<T>, element: T): S
   return few.length < MAX_ARRAY ? few.concat([element]) : new Set(few).add(element);
 }
 
+/** The set of elements that differ from each other. It keeps the array, whatever its length, so it suits a set that is only iterated. */
+export const fixed = <T extends object | string>(elements: readonly T[]): SmallSet<T> =>
+  elements.length < 2 ? elements[0] : elements;
+
 /** The set without the element; a `Set` is changed. */
 export function minus<T extends object | string>(few: SmallSet<T>, element: T): SmallSet<T> {
   if (few === undefined || few === element) return undefined;

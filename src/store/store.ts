@@ -81,6 +81,8 @@ class Members extends Cell {
 interface Objects {
   readonly type: CellType;
   readonly cells: Map<Key, InputCell<unknown>>;
+  /** The cell that was asked for last: a translation reads its own object many times. */
+  last: InputCell<unknown> | undefined;
 }
 
 /** The values of one index. */
@@ -190,25 +192,45 @@ export class Store<Inputs> {
   }
 
   #object(kind: string, key: Key): InputCell<unknown> {
-    const { type, cells } = getOrCreate(this.#objects, kind, (): Objects => {
-      const made = new Map<Key, InputCell<unknown>>();
-      const forget = (cell: InputCell<unknown>) => {
-        if (cell.value === undefined && cell.readers === undefined) leave(made, cell);
-      };
-      return { type: { name: kind, onUnread: forget }, cells: made };
-    });
-    return getOrCreate(cells, key, () => new InputCell<unknown>(type, undefined, key));
+    const objects = this.#objects.get(kind) ?? this.#addKind(kind);
+    if (objects.last?.key === key) return objects.last;
+    let cell = objects.cells.get(key);
+    if (!cell) {
+      cell = new InputCell<unknown>(objects.type, undefined, key);
+      objects.cells.set(key, cell);
+    }
+    objects.last = cell;
+    return cell;
+  }
+
+  #addKind(kind: string): Objects {
+    const forget = (cell: InputCell<unknown>) => {
+      if (cell.value !== undefined || cell.readers !== undefined) return;
+      leave(objects.cells, cell);
+      objects.last = undefined;
+    };
+    const objects: Objects = { type: { name: kind, onUnread: forget }, cells: new Map(), last: undefined };
+    this.#objects.set(kind, objects);
+    return objects;
   }
 
   #members(index: string, value: string): Members {
-    const { type, cells } = getOrCreate(this.#values, index, (): Values => {
-      const made = new Map<string, Members>();
-      const forget = (cell: Members) => {
-        if (cell.keys === undefined && cell.readers === undefined) leave(made, cell);
-      };
-      return { type: { name: index, onUnread: forget }, cells: made };
-    });
-    return getOrCreate(cells, value, () => new Members(type, value));
+    const { type, cells } = this.#values.get(index) ?? this.#addIndex(index);
+    let members = cells.get(value);
+    if (!members) {
+      members = new Members(type, value);
+      cells.set(value, members);
+    }
+    return members;
+  }
+
+  #addIndex(index: string): Values {
+    const forget = (cell: Members) => {
+      if (cell.keys === undefined && cell.readers === undefined) leave(values.cells, cell);
+    };
+    const values: Values = { type: { name: index, onUnread: forget }, cells: new Map() };
+    this.#values.set(index, values);
+    return values;
   }
 
   #recorded<C extends Cell>(cell: C): C {
@@ -225,25 +247,32 @@ export class Store<Inputs> {
   }
 
   #derive<V>(derivation: Derivation<Inputs, V, string[]>, key: string): V {
-    const { type, cells } = getOrCreate(this.#derived, derivation, (): Derived => {
-      const made = new Map<string, DerivedCell<unknown>>();
-      return {
-        type: {
-          name: derivation.name,
-          compute: (each) =>
-            each.includes(SEPARATOR)
-              ? derivation.compute(this.world, ...each.split(SEPARATOR))
-              : derivation.compute(this.world, each),
-          onUnread: (cell) => {
-            leave(made, cell);
-            this.graph.drop(cell as DerivedCell<unknown>);
-          },
-        },
-        cells: made,
-      };
-    });
-    const cell = getOrCreate(cells, key, () => new DerivedCell(type, key));
+    const { type, cells } = this.#derived.get(derivation) ?? this.#addDerivation(derivation);
+    let cell = cells.get(key);
+    if (!cell) {
+      cell = new DerivedCell(type, key);
+      cells.set(key, cell);
+    }
     return this.graph.value(cell as DerivedCell<V>);
+  }
+
+  #addDerivation(derivation: Derivation<Inputs, unknown, string[]>): Derived {
+    const derived: Derived = {
+      type: {
+        name: derivation.name,
+        compute: (each) =>
+          each.includes(SEPARATOR)
+            ? derivation.compute(this.world, ...each.split(SEPARATOR))
+            : derivation.compute(this.world, each),
+        onUnread: (cell) => {
+          leave(derived.cells, cell);
+          this.graph.drop(cell as DerivedCell<unknown>);
+        },
+      },
+      cells: new Map(),
+    };
+    this.#derived.set(derivation, derived);
+    return derived;
   }
 
   #reindex(kind: string, key: Key, before: unknown, after: unknown): void {
