@@ -345,6 +345,12 @@ spec:
                   default: 30
                   minimum: 0
                   maximum: 86400
+                narrowWatches:
+                  type: string
+                  description: Whether agents watch only the IPs and EndpointSlices that their nodes need, for which the controller labels Services; absent means from 100 nodes on.
+                  enum:
+                    - Enabled
+                    - Disabled
                 connectionsPerPod:
                   type: integer
                   description: How many connections each interface of a pod may have in its node's connection table, on the kernel's datapath; 0 means no limit, absent a limit only while the table is nearly full.

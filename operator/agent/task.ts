@@ -11,6 +11,7 @@ import type { LocalDatabase } from './local-database.ts';
 import type { SandboxPorts } from './pods/sandbox-ports.ts';
 import type { Readiness } from './readiness.ts';
 import type { NodeKernel } from './tasks/node-kernel.ts';
+import type { WatchChoice } from './watch-choice.ts';
 
 /** What all tasks share. */
 export interface Core {
@@ -27,6 +28,7 @@ export interface Core {
   readonly host: HostState;
   readonly kernel: NodeKernel;
   readonly readiness: Readiness;
+  readonly watches: WatchChoice;
 }
 
 /** The moments at which the agent calls a task, in the order of the list. */

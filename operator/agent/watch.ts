@@ -1,14 +1,11 @@
-/**
- * What the agent watches of the cluster, and how it gets into its store: only what concerns this node, where the API server can
- * select it, so that a cluster's size costs its nodes little.
- */
-import { defaultName } from '../../src/api/index.ts';
+/** How the objects that the agent watches get into its store. `watch-choice.ts` says which ones these are. */
 import { compareVersions, type KubeClient, type KubeObject, Reflector } from '../../src/kube/index.ts';
 import type { Log } from '../../src/log.ts';
-import type { Inputs } from '../../src/model/facts.ts';
+import { type Inputs, keyOf } from '../../src/model/facts.ts';
 import { isOptional, type SourceKind, sources, trimOf } from '../../src/model/sources.ts';
-import type { AgentInputs } from '../../src/node/facts.ts';
+import { type AgentInputs, local } from '../../src/node/facts.ts';
 import type { Line } from '../../src/reconcile/line.ts';
+import { WatchChoice, type Watched } from './watch-choice.ts';
 
 /** How a {@link Watch} is set up. */
 export type ClusterWatchOptions = {
@@ -22,63 +19,44 @@ export type ClusterWatchOptions = {
   readonly onNodeNetworkMissing: () => void;
 };
 
-/** What the agent of a node watches. */
-export const watchesOf = (node: string): readonly (readonly [kind: SourceKind, fieldSelector?: string])[] => [
-  ['NodeNetwork', `metadata.name=${node}`],
-  // The controller's own IPs have the node in their spec, those that users made in their status.
-  ['IP', `spec.node=${node}`],
-  ['IP', `status.node=${node}`],
-  // Those of virtual machines that are moving here.
-  ['IP', `status.migration.node=${node}`],
-  // Floating addresses, which this node translates for its own processes.
-  ['IP', 'status.gateway!=,spec.node=,status.node='],
-  ['Subnet'],
-  ['MirrorSession'],
-  ['FlowExport'],
-  ['BGPPeer'],
-  ['Vpc'],
-  // Pods whose default route leads elsewhere need routes to what they offer.
-  ['VpcPeering'],
-  ['ProviderNetwork'],
-  // Answers of the pods that they select do not come back through this node.
-  ['Egress'],
-  // Their domain names.
-  ['ClusterNetworkPolicy'],
-  ['NodeNames', `metadata.name=${node}`],
-  ['NodeFlows', `metadata.name=${node}`],
-  ['NetworkConfig', `metadata.name=${defaultName}`],
-  // All of them: their addresses are clients that answers of pods do not come back through this node to.
-  ['Node'],
-  ['Namespace'],
-  ['Pod', `spec.nodeName=${node}`],
-  ['Service'],
-  ['EndpointSlice'],
-];
+/** An open watch. */
+interface Open {
+  readonly watched: Watched;
+  readonly reflector: Reflector<KubeObject>;
+}
 
 /** The agent's watches. */
 export class Watch {
+  readonly choice: WatchChoice;
   readonly #options: ClusterWatchOptions;
-  readonly #reflectors: readonly Reflector<KubeObject>[];
+  readonly #open = new Map<string, Open>();
+  readonly #stopping = new Set<Promise<void>>();
+  #complete = false;
+  #hidesSlices = false;
 
   constructor(options: ClusterWatchOptions) {
     this.#options = options;
-    this.#reflectors = watchesOf(options.node).map(([kind, fieldSelector]) => this.#watch(kind, fieldSelector));
+    this.choice = new WatchChoice(options.node, () => this.#adjust());
+    for (const watched of this.choice.watches) this.#add(watched);
   }
 
   /** Begins to watch; resolves when everything has been seen once. */
   async start(signal: AbortSignal): Promise<void> {
     for (const reflector of this.#reflectors) reflector.start();
+    // A first watch ends only after it is complete, and this has its answer by then.
     await Promise.all(this.#reflectors.map((reflector) => reflector.synced(signal)));
   }
 
   /** Ends all watches. */
   async stop(): Promise<void> {
-    await Promise.all(this.#reflectors.map((reflector) => reflector.stop()));
+    this.choice.stop();
+    await Promise.all([...this.#reflectors.map((reflector) => reflector.stop()), ...this.#stopping]);
   }
 
-  /** Whether every watch has been complete once. */
+  /** Whether every watch of the start has been complete once. */
   get complete(): boolean {
-    return this.#reflectors.every(({ complete }) => complete);
+    this.#complete ||= this.#reflectors.every(({ complete }) => complete);
+    return this.#complete;
   }
 
   /** Which watch is broken at the moment, and why. The agent works on with what it has. */
@@ -90,10 +68,38 @@ export class Watch {
     return `cannot watch ${broken.type.plural}: ${reason}`;
   }
 
-  #watch(kind: SourceKind, fieldSelector?: string): Reflector<KubeObject> {
+  get #reflectors(): readonly Reflector<KubeObject>[] {
+    return [...this.#open.values()].map(({ reflector }) => reflector);
+  }
+
+  /** Opens the chosen watches. Others end when all of their kind are complete, so that the store never lacks an object that both show. */
+  #adjust(): void {
+    const { line } = this.#options;
+    const chosen = new Set(this.choice.watches.map(idOf));
+    for (const watched of this.choice.watches) if (!this.#open.has(idOf(watched))) this.#add(watched).start();
+    const all = [...this.#open];
+    const isListing = (kind: SourceKind) =>
+      all.some(([id, { watched, reflector }]) => watched.kind === kind && chosen.has(id) && !reflector.complete);
+    const ending = all.filter(([id, { watched }]) => !chosen.has(id) && !isListing(watched.kind));
+    for (const [id] of ending) this.#open.delete(id);
+    const hidesSlices = ![...this.#open.values()].some(
+      ({ watched, reflector }) => watched.kind === 'EndpointSlice' && !watched.labelSelector && reflector.complete,
+    );
+    if (hidesSlices && !this.#hidesSlices) line.put('HiddenSlices', local, { active: true });
+    if (!hidesSlices && this.#hidesSlices) line.remove('HiddenSlices', local);
+    this.#hidesSlices = hidesSlices;
+    for (const [, { watched, reflector }] of ending) {
+      const stopping = reflector.stop().finally(() => this.#stopping.delete(stopping));
+      this.#stopping.add(stopping);
+      for (const { metadata } of reflector.objects()) this.#changed(watched.kind, keyOf(metadata), true);
+    }
+  }
+
+  #add(watched: Watched): Reflector<KubeObject> {
+    const { kind, ...selection } = watched;
     const { client, log, onBug } = this.#options;
     const reflector: Reflector<KubeObject> = new Reflector<KubeObject>(client, sources[kind].type, {
-      fieldSelector,
+      ...selection,
       log,
       onError: onBug,
       project: trimOf(kind),
@@ -101,8 +107,10 @@ export class Watch {
       onEvent: (event, key) => this.#changed(kind, key, event.type === 'put' || !event.relist),
       onResync: () => {
         if (kind === 'NodeNetwork' && reflector.size === 0) this.#options.onNodeNetworkMissing();
+        if (this.#complete) this.#adjust();
       },
     });
+    this.#open.set(idOf(watched), { watched, reflector });
     return reflector;
   }
 
@@ -120,6 +128,9 @@ export class Watch {
     else this.#options.line.remove(kind, key, seen);
   }
 }
+
+const idOf = ({ kind, namespace, fieldSelector, labelSelector }: Watched): string =>
+  [kind, namespace, fieldSelector, labelSelector].join(' ');
 
 const isNewer = (a: KubeObject, b: KubeObject): boolean =>
   compareVersions(a.metadata.resourceVersion ?? '', b.metadata.resourceVersion ?? '') > 0;

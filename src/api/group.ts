@@ -47,6 +47,15 @@ export const defaultName = 'default';
 /** The label of the Nodes that run a BGP speaker. The controller writes it. */
 export const speakerLabel = `${group}/bgp-speaker`;
 
+/** The label of the Services whose EndpointSlices agents do not watch. The controller writes it. */
+export const balancedLabel = `${group}/balanced-by-ovn`;
+
+/**
+ * The message of the NetworkConfig's condition Accepted with which the controller lets agents narrow their watches. A controller of an earlier
+ * release would leave a field in place, but it overwrites this. It is stored in clusters: never change it.
+ */
+export const narrowedMessage = 'Agents watch only the IPs and EndpointSlices that their nodes need.';
+
 /** The label of Linux nodes that another network plugin serves, whatever its value. Nothing of Subnetes runs there. */
 export const foreignLabel = `${group}/foreign`;
 

@@ -50,6 +50,10 @@ export interface NetworkConfigSpecProps {
    */
   readonly quarantineSeconds?: number;
   /**
+   * Whether agents watch only the IPs and EndpointSlices that their nodes need, for which the controller labels Services; absent means from 100 nodes on.
+   */
+  readonly narrowWatches?: 'Enabled' | 'Disabled';
+  /**
    * How many connections each interface of a pod may have in its node's connection table, on the kernel's datapath; 0 means no limit, absent a limit only while the table is nearly full.
    */
   readonly connectionsPerPod?: number;

@@ -23,5 +23,11 @@ export function rowId(installation: string, { table, owner, key }: RowIdentity):
   const name = Buffer.from([installation, table, owner, key].join('\0'));
   const hex = hash('sha1', Buffer.concat([NAMESPACE, name]));
   const variant = '89ab'[Number.parseInt(hex[16]!, 16) & 3];
-  return [hex.slice(0, 8), hex.slice(8, 12), `5${hex.slice(13, 16)}`, variant + hex.slice(17, 20), hex.slice(20, 32)].join('-');
+  return [
+    hex.slice(0, 8),
+    hex.slice(8, 12),
+    `5${hex.slice(13, 16)}`,
+    variant + hex.slice(17, 20),
+    hex.slice(20, 32),
+  ].join('-');
 }

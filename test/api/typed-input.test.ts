@@ -337,6 +337,7 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
       nodeLocalCidrs: ['169.254.20.10/32'],
       serviceCidrs: ['10.96.0.0/16'],
       quarantineSeconds: 30,
+      narrowWatches: 'Enabled',
       flowHistoryMinutes: 15,
       connectionsPerPod: 50_000,
       clusterServices: [{ namespace: 'kube-system', name: 'kube-dns' }],

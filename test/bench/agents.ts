@@ -1,21 +1,34 @@
 // What the watches of many agents cost a real API server: its memory, and its time and traffic for the changes that are most frequent.
 // Ceiling: the same changes while only the controller watches.
+import { balancedLabel } from '../../src/api/group.ts';
+import { apiVersion, defaultName, kinds } from '../../src/api/index.ts';
 import type { KubeObject } from '../../src/kube/index.ts';
 import { sources } from '../../src/model/sources.ts';
 import { processorSeconds, residentBytes } from '../expect/cpu-time.ts';
-import { BenchCluster } from './cluster.ts';
-import type { Finding } from './measurement.ts';
+import { eventually } from '../packets/traffic.ts';
+import { BenchCluster, concurrency, eachOf, nodeCount, statusesWritten } from './cluster.ts';
+import { type Finding, paired } from './measurement.ts';
 import { rounded, size, sizeList } from './runner.ts';
 import { kubernetesVersions } from './versions.ts';
 import { Watchers } from './watchers.ts';
 
-/** Makes so many changes of one sort, and resolves when they have arrived. */
-type Changes = (count: number) => Promise<void>;
+/** One sort of change. */
+interface Sort {
+  readonly what: string;
+  /** Makes so many changes, and resolves when they have arrived. */
+  readonly make: (count: number) => Promise<void>;
+  /** The share of the usual number of changes. */
+  readonly share?: number;
+  readonly main?: { readonly headline: string; readonly atMost: number };
+}
+
+const rounds = 3;
 
 /** This item. */
 export async function agents(): Promise<readonly Finding[]> {
   const counts = sizeList('AGENTS', [200, 2000]);
-  const changes = size('AGENT_CHANGES', 50);
+  const changes = size('AGENT_CHANGES', 100);
+  const most = Math.max(...counts);
   const common = {
     item: 'agents',
     versions: await kubernetesVersions(),
@@ -26,83 +39,144 @@ export async function agents(): Promise<readonly Finding[]> {
   const { daemons } = cluster.server;
   const seconds = () => daemons.reduce((sum, { program }) => sum + processorSeconds(program), 0);
   const resident = () => daemons.reduce((sum, daemon) => sum + residentBytes(daemon), 0) / 2 ** 20;
-  const millisecondsOf = async (make: Changes): Promise<number> => {
-    watchers.take();
-    const before = seconds();
-    await make(changes);
-    return ((seconds() - before) * 1000) / changes;
+  /** Milliseconds for one change in each round, and what the agents got. */
+  const measure = async ({ make, share = 1 }: Sort) => {
+    const count = Math.ceil(changes * share);
+    const { ended } = watchers;
+    const times: number[] = [];
+    for (let round = 0; round < rounds; round++) {
+      watchers.take();
+      const before = seconds();
+      await make(count);
+      times.push(((seconds() - before) * 1000) / count);
+    }
+    const sent = [...watchers.take()].map(
+      ([kind, { bytes, events }]) =>
+        `${kind} ${rounded(bytes / count / 1024)} KiB in ${rounded(events / count)} events`,
+    );
+    const note = `Sent to all agents together for each: ${sent.join(', ') || 'nothing'}. The API server ended ${watchers.ended - ended} watches.`;
+    await statusesWritten(cluster.server);
+    return { times, note };
   };
   try {
-    const sorts = await sortsOfChanges(cluster, watchers);
-    const alone = new Map<string, number>();
-    for (const [what, make] of sorts) alone.set(what, await millisecondsOf(make));
+    await addNodes(cluster, most);
+    const { slices, pods } = await sortsOfChanges(cluster, watchers);
+    const sorts = [...slices, pods];
+    // A server's first requests cost more.
+    for (const { make } of sorts) await make(changes);
+    await statusesWritten(cluster.server);
+    const alone = new Map<Sort, readonly number[]>();
+    for (const sort of sorts) alone.set(sort, (await measure(sort)).times);
     const memory = { what: 'without agents', value: resident() };
+    const finding = async (beside: string, sort: Sort): Promise<Finding> => {
+      const { times, note } = await measure(sort);
+      const pairs = times.map((time, round) => [time, alone.get(sort)![round]!] as const);
+      const what = `${beside}: CPU time of the servers for ${sort.what}`;
+      return { ...common, what, unit: 'ms', ...paired('without agents', pairs), note };
+    };
     const findings: Finding[] = [];
     for (const count of counts) {
-      // The IPs of the last pods get their status meanwhile.
-      await Promise.all([watchers.grow(count), (await cluster.controller()).quiet()]);
+      await watchers.grow(count);
       const beside = `${count.toLocaleString('en')} agents`;
-      for (const [what, make] of sorts) {
-        const { ended } = watchers;
-        const value = await millisecondsOf(make);
-        const sent = [...watchers.take()].map(
-          ([kind, { bytes, events }]) =>
-            `${kind} ${rounded(bytes / changes / 1024)} KiB in ${rounded(events / changes)} events`,
-        );
-        findings.push({
-          ...common,
-          what: `${beside}: CPU time of the servers for ${what}`,
-          value,
-          unit: 'ms',
-          ceiling: { what: 'without agents', value: alone.get(what)! },
-          note: `Sent to all agents together for each: ${sent.join(', ') || 'nothing'}. The API server ended ${watchers.ended - ended} watches.`,
-        });
+      for (const sort of sorts) {
+        const found = await finding(beside, sort);
+        const { headline, atMost } = sort.main ?? {};
+        const isMain = count === most && atMost !== undefined;
+        findings.push(isMain ? { ...found, headline: `${headline}, ${beside}`, goal: { of: 'ratio', atMost } } : found);
       }
-      findings.push({
-        ...common,
-        what: `${beside}: resident memory of the servers`,
-        value: resident(),
-        unit: 'MiB',
-        ceiling: memory,
-      });
+      const what = `${beside}: resident memory of the servers`;
+      findings.push({ ...common, what, value: resident(), unit: 'MiB', ceiling: memory });
     }
-    return findings;
+    await watchers.watchFloating();
+    return [...findings, await finding(`${most.toLocaleString('en')} agents and an External Subnet`, pods)];
   } finally {
     watchers.stop();
     await cluster.stop();
   }
 }
 
-async function sortsOfChanges(cluster: BenchCluster, watchers: Watchers): Promise<ReadonlyMap<string, Changes>> {
+/** The controller paces the counters of Subnets by the number of nodes. */
+async function addNodes(cluster: BenchCluster, count: number): Promise<void> {
+  const names = Array.from({ length: Math.max(0, count - nodeCount) }, (_, index) => `n${nodeCount + index}`);
+  await eachOf(names, concurrency, (name) =>
+    cluster.admin.create<KubeObject>(sources.Node.type, { apiVersion: 'v1', kind: 'Node', metadata: { name } }),
+  );
+}
+
+async function sortsOfChanges(
+  cluster: BenchCluster,
+  watchers: Watchers,
+): Promise<{ readonly slices: readonly Sort[]; readonly pods: Sort }> {
+  const { admin } = cluster;
   const namespace = await cluster.namespace();
   await cluster.serve(namespace);
-  const slice = { name: 'web', namespace };
-  const endpoints = (round: number) =>
+  const spec = { vpc: defaultName, cidrs: ['10.200.0.0/16'] };
+  await admin.create(kinds.Subnet, { apiVersion, kind: 'Subnet', metadata: { name: 'web' }, spec } as KubeObject);
+  let turn = 0;
+  const endpoints = () =>
     Array.from({ length: 20 }, (_, index) => ({
-      addresses: [`10.200.0.${index + 1}`],
+      addresses: [`10.200.0.${index + 2}`],
       nodeName: `n${index}`,
-      conditions: { ready: index !== round % 20 },
+      conditions: { ready: index !== turn % 20 },
       targetRef: { kind: 'Pod', namespace, name: `web-${index}`, uid: crypto.randomUUID() },
     }));
-  const object = {
-    apiVersion: 'discovery.k8s.io/v1',
-    kind: 'EndpointSlice',
-    metadata: slice,
-    addressType: 'IPv4',
-    endpoints: [],
+  const change = (name: string) => {
+    turn++;
+    return admin.patch(sources.EndpointSlice.type, { namespace, name }, { endpoints: endpoints() });
   };
-  await cluster.admin.create<KubeObject>(sources.EndpointSlice.type, object);
-  const pods: Changes = async (count) => {
-    await Promise.all([cluster.rowsOf(namespace, () => true, count, 120), cluster.createPods(namespace, count)]);
+  const addService = async (name: string, type: string): Promise<string> => {
+    const ports = [{ port: 80 }];
+    const service = await admin.create(sources.Service.type, {
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata: { namespace, name },
+      spec: { type, selector: { app: name }, ports, clusterIP: '' },
+    });
+    await admin.create(sources.EndpointSlice.type, {
+      apiVersion: 'discovery.k8s.io/v1',
+      kind: 'EndpointSlice',
+      metadata: { namespace, name, labels: { 'kubernetes.io/service-name': name } },
+      addressType: 'IPv4',
+      ports,
+      endpoints: endpoints(),
+    });
+    return service.spec.clusterIP;
   };
-  const slices: Changes = async (count) => {
-    for (let round = 1; round <= count; round++) {
-      await cluster.admin.patch(sources.EndpointSlice.type, slice, { endpoints: endpoints(round) });
-      await watchers.heard('EndpointSlice', round * watchers.count);
-    }
+  await addService('outer', 'NodePort');
+  const serviceCidrs = [(await addService('inner', 'ClusterIP')).replace(/\d+$/, '0/24')];
+  await admin.patch(kinds.NetworkConfig, { name: defaultName }, { spec: { serviceCidrs } });
+  // No kube-controller-manager runs here, which would copy the label.
+  const inner = { namespace, name: 'inner' };
+  const labels = await eventually('the controller has labelled the Service', 60, async () => {
+    const { labels } = (await admin.get<KubeObject>(sources.Service.type, inner)).metadata;
+    return labels?.[balancedLabel] === undefined ? undefined : labels;
+  });
+  await admin.patch(sources.EndpointSlice.type, inner, { metadata: { labels } });
+  const slices: readonly Sort[] = [
+    {
+      what: 'a change of an EndpointSlice of 20, of a ClusterIP Service that OVN balances',
+      main: { headline: 'API servers: CPU time for an endpoint change', atMost: 3 },
+      async make(count) {
+        for (let round = 1; round <= count; round++) await change('inner');
+      },
+    },
+    {
+      what: 'the same of a NodePort Service',
+      share: 0.2,
+      async make(count) {
+        for (let round = 1; round <= count; round++) {
+          await change('outer');
+          await watchers.heard('EndpointSlice', round * watchers.count);
+        }
+      },
+    },
+  ];
+  const pods: Sort = {
+    what: 'a new pod, until its row',
+    main: { headline: 'API servers: CPU time for a new pod', atMost: 2 },
+    async make(count) {
+      await Promise.all([cluster.rowsOf(namespace, () => true, count, 120), cluster.createPods(namespace, count)]);
+    },
   };
-  return new Map([
-    ['a change of an EndpointSlice of 20', slices],
-    ['a new pod, until its row', pods],
-  ]);
+  return { slices, pods };
 }

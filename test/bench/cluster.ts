@@ -136,6 +136,13 @@ export class BenchCluster {
     return this.#controller;
   }
 
+  /** Ends the leader in order. A standby is the controller from then on. */
+  async handOverTo(standby: BenchController): Promise<void> {
+    const leader = this.#controller;
+    this.#controller = standby;
+    await leader?.stop();
+  }
+
   async stopController(): Promise<void> {
     await this.#controller?.stop();
     this.#controller = undefined;

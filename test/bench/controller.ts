@@ -9,6 +9,7 @@ import { fileURLToPath } from 'node:url';
 import { controllerMemory } from '../../operator/install/programs.ts';
 import type { BedLedger } from '../bed/bed-ledger.ts';
 import { Daemon } from '../bed/processes.ts';
+import { processorSeconds } from '../expect/cpu-time.ts';
 import type { Vitals } from './probe.ts';
 
 /** Where a controller works. */
@@ -63,6 +64,14 @@ export class BenchController {
   /** Resolves when it leads. */
   async leading(seconds = 120): Promise<this> {
     await this.daemon.waitForLine(/"leading"/, AbortSignal.timeout(seconds * 1000));
+    return this;
+  }
+
+  /** Resolves when it is a standby, and has used next to no CPU time for a second. */
+  async standingBy(): Promise<this> {
+    await this.daemon.waitForLine(/waiting for the lease/, AbortSignal.timeout(300_000));
+    for (let before = -1; processorSeconds(this.daemon.program) - before > 0.05; await delay(1000))
+      before = processorSeconds(this.daemon.program);
     return this;
   }
 

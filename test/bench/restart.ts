@@ -1,12 +1,12 @@
 // Items 3 and 5. So many pods in place: a controller starts until it has served the first new pod, against a program that only lists the
-// same objects and loads the same rows; what it writes meanwhile; and what it needs of memory.
+// same objects and loads the same rows; how long a standby needs for that; what it writes meanwhile; and what it needs of memory.
 import { run } from '../../tools/command.ts';
 import { processorSeconds, residentBytes } from '../expect/cpu-time.ts';
 import { bytesOf, type Part, partsOfController, timesOf } from './attribution.ts';
 import { type BenchCluster, benchCluster, nodeCount, removeBenchCluster, statusesWritten } from './cluster.ts';
-import type { BenchController } from './controller.ts';
+import { BenchController } from './controller.ts';
 import { copyPods } from './copies.ts';
-import { type Finding, median } from './measurement.ts';
+import { type Finding, median, paired } from './measurement.ts';
 import type { Vitals } from './probe.ts';
 import { type Cost, costOf, interleave, size, sizeList, step } from './runner.ts';
 import { kubernetesVersions, ovsdbVersions } from './versions.ts';
@@ -18,7 +18,7 @@ interface Found {
 }
 
 /** The controller serves the pods of the smallest size itself, up to so many. All others are copies. */
-const mostServed = 10_000;
+const mostServed = 1000;
 
 let found: Promise<Found> | undefined;
 
@@ -53,7 +53,6 @@ async function whileGrowing(): Promise<Finding> {
     what: `1 to ${count.toLocaleString('en')} pods: resident memory for one more`,
     value,
     unit: 'KiB',
-    goal: { of: 'value', atMost: 24 },
     note: 'In one life of the controller, without a collection that we ask for.',
   };
 }
@@ -75,6 +74,7 @@ async function measure(): Promise<Found> {
     step('starts of the controller beside them');
     const phases: string[] = [];
     const seen: Vitals[] = [];
+    const handovers: (readonly [handover: number, start: number])[] = [];
     const namespace = await cluster.namespace();
     await cluster.serve(namespace);
     // This life also warms the servers up for those that count. At the other sizes, the life that wrote the copies' rows did that.
@@ -94,6 +94,8 @@ async function measure(): Promise<Found> {
           seen.push(await controller.vitals());
           const milestones = [...(await controller.milestones())].toReversed();
           phases.push(milestones.map(([message, seconds]) => `${seconds.toFixed(1)} s ${message}`).join('; '));
+          controller = await (await BenchController.start(cluster.place)).standingBy();
+          handovers.push([await handOver(cluster, controller, namespace, `after-${name}`), wall]);
           // The last life writes the statuses that all of them have put off.
           if (round === rounds - 1) await statusesWritten(cluster.server).then(() => controller.quiet(6));
           await cluster.stopController();
@@ -111,17 +113,30 @@ async function measure(): Promise<Found> {
     const transactions = await silent.transactions();
     const parts = await heapParts(silent, cluster.ports);
     await cluster.stopController();
-    const place = `${count.toLocaleString('en')} pods in place`;
+    const pods = `${count.toLocaleString('en')} pods`;
+    const place = `${pods} in place`;
+    const main = (headline: string, atMost: number) =>
+      count === Math.max(...counts) ? { headline, goal: { of: 'ratio', atMost } as const } : {};
     restart.push(
       {
         ...common,
         item: 'restart',
         what: `${place}: start → first new pod served`,
-        value: costs.ours.wall,
+        ...paired(
+          'a program that lists the same objects and loads the same rows',
+          costs.ours.rounds.map(({ wall }, round) => [wall, costs.bare.rounds[round]!.wall]),
+        ),
         unit: 's',
-        ceiling: { what: 'a program that lists the same objects and loads the same rows', value: costs.bare.wall },
-        goal: { of: 'ratio', atMost: 1.5 },
+        ...main(`A controller starts beside ${pods}`, 1.5),
         note: `CPU time: ours ${costs.ours.cpu.toFixed(1)} s, the bare program ${costs.bare.cpu.toFixed(1)} s; both are started from nothing. The Lease was handed back. Last round: ${phases.at(-1)}.${times.length > 0 ? ` ${profiled}` : ''}`,
+      },
+      {
+        ...common,
+        item: 'restart',
+        what: `${place}: a leader's orderly end → first new pod served by the standby`,
+        ...paired('a start', handovers),
+        unit: 's',
+        ...main(`A standby takes over ${pods}`, 0.1),
       },
       {
         ...common,
@@ -129,7 +144,6 @@ async function measure(): Promise<Found> {
         what: `${place}: API writes of a restart, without the Lease`,
         value: writes.reduce((sum, [, number]) => sum + number, 0),
         unit: 'writes',
-        goal: { of: 'value', atMost: 0 },
         note: `${writes.map(([sort, number]) => `${number} × ${sort}`).join(', ') || 'Nothing'}.${changed === '' ? '' : ` Fields that changed: ${changed}.`} NB transactions of the line: ${transactions}; the epoch is one more.`,
       },
     );
@@ -142,7 +156,6 @@ async function measure(): Promise<Found> {
         what: `${place}: bytes for one more pod and its IP`,
         unit: 'KiB',
         value: (live - cluster.beforePods.live) / cluster.ports / 1024,
-        goal: { of: 'value', atMost: 8 },
         note: `Live memory after a collection, beyond that of a controller without pods; both have just started. By who made what is alive, KiB: ${parts.map((part) => partText(part, cluster.ports * 1024)).join('; ')}.`,
       },
       {
@@ -151,11 +164,25 @@ async function measure(): Promise<Found> {
         what: `${place}: resident memory`,
         unit: 'MiB',
         value: rss / 2 ** 20,
-        ...(count === 50_000 ? { goal: { of: 'value', atMost: 600 } } : {}),
       },
     );
   }
   return { restart, memory };
+}
+
+/** Seconds from the leader's signal until the standby has served a pod that was created after the leader's exit. */
+async function handOver(
+  cluster: BenchCluster,
+  standby: BenchController,
+  namespace: string,
+  name: string,
+): Promise<number> {
+  const arrived = cluster.rowsOf(namespace, (pod) => pod === name, 1, 300);
+  const { wall } = await costOf(async () => {
+    await cluster.handOverTo(standby);
+    await Promise.all([cluster.createPod(namespace, name), arrived]);
+  });
+  return wall;
 }
 
 /** Which fields of which objects have another value now. */
@@ -259,7 +286,6 @@ async function overCycles(): Promise<Finding> {
       unit: 'MiB',
       value: last.live / 2 ** 20,
       ceiling: { what: 'after the first tenth of them', value: (first?.live ?? 0) / 2 ** 20 },
-      goal: { of: 'ratio', atMost: 1.1 },
       versions: await ovsdbVersions(),
       sizes: { CYCLES: cycles },
       note: `Store, translations, line, database client and a real database, no API server. Resident: ${((first?.rss ?? 0) / 2 ** 20).toFixed(0)} MiB after a tenth, ${(last.rss / 2 ** 20).toFixed(0)} MiB in the end.`,

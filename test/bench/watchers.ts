@@ -1,10 +1,10 @@
-// Stand-ins for the agents of many nodes. Each has an agent's watches on a connection of its own, and only counts what arrives.
+// Stand-ins for the agents of many nodes. Each has the narrow watches of an agent on a connection of its own, and only counts what arrives.
 import assert from 'node:assert/strict';
 import { EventEmitter, once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { type ClientHttp2Session, connect, type IncomingHttpStatusHeader } from 'node:http2';
 import { createSecureContext, type SecureContext } from 'node:tls';
-import { watchesOf } from '../../operator/agent/watch.ts';
+import { WatchChoice, type Watched } from '../../operator/agent/watch-choice.ts';
 import { resourcePath } from '../../src/kube/index.ts';
 import { isOptional, type SourceKind, sources } from '../../src/model/sources.ts';
 import type { ApiServer } from '../bed/api-server.ts';
@@ -55,13 +55,23 @@ export class Watchers {
       const session = connect(this.#server.url, { secureContext: this.#secureContext });
       session.on('error', () => undefined); // its watches end, which is counted
       this.#sessions.push(session);
+      const choice = new WatchChoice(node);
+      choice.need({ floating: false, namespaces: [], hiddenSlices: false });
       // Kinds of other projects are not installed.
       const watches = [
-        ...watchesOf(node).filter(([kind]) => !isOptional(kind)),
-        ...this.#further.map((kind) => [kind] as const),
+        ...choice.watches.filter(({ kind }) => !isOptional(kind)),
+        ...this.#further.map((kind) => ({ kind })),
       ];
-      await Promise.all(watches.map(([kind, fieldSelector = '']) => this.#watch(session, kind, fieldSelector)));
+      await Promise.all(watches.map((watched) => this.#watch(session, watched)));
     });
+  }
+
+  /** Gives each watcher the watch that an External Subnet adds. */
+  async watchFloating(): Promise<void> {
+    const choice = new WatchChoice('');
+    choice.need({ floating: true, namespaces: [], hiddenSlices: false });
+    const watched = choice.watches.findLast(({ kind }) => kind === 'IP')!;
+    await eachOf(this.#sessions, 16, (session) => this.#watch(session, watched));
   }
 
   /** Resolves when so many events of a kind have arrived since {@link take}. */
@@ -82,9 +92,10 @@ export class Watchers {
     for (const session of this.#sessions) session.destroy();
   }
 
-  async #watch(session: ClientHttp2Session, kind: SourceKind, fieldSelector: string): Promise<void> {
+  async #watch(session: ClientHttp2Session, watched: Watched): Promise<void> {
+    const { kind, fieldSelector = '', labelSelector = '' } = watched;
     const fromNow = { sendInitialEvents: 'false', resourceVersion: '0', resourceVersionMatch: 'NotOlderThan' };
-    const query = new URLSearchParams({ watch: 'true', fieldSelector, ...fromNow });
+    const query = new URLSearchParams({ watch: 'true', fieldSelector, labelSelector, ...fromNow });
     const stream = session.request({ ':path': `${resourcePath(sources[kind].type)}?${query}` });
     const [headers] = (await once(stream, 'response')) as [IncomingHttpStatusHeader];
     assert.equal(headers[':status'], 200, `the watch of ${kind}`);
@@ -92,7 +103,7 @@ export class Watchers {
     stream.on('close', () => {
       if (session.destroyed) return;
       this.#ended++;
-      this.#watch(session, kind, fieldSelector).catch((error: unknown) => {
+      this.#watch(session, watched).catch((error: unknown) => {
         this.#failure = error;
       });
     });

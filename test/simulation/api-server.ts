@@ -385,7 +385,15 @@ function selector(query: URLSearchParams, namespace: string | undefined): (objec
     (query.get(name) ?? '')
       .split(',')
       .filter((term) => term !== '')
-      .map((term) => /^(.*?)(!?)==?(.*)$/.exec(term)!.slice(1) as [path: string, not: string, value: string]);
+      // `!key` selects objects without the label.
+      .map(
+        (term) =>
+          (term.startsWith('!') ? [term.slice(1), '!'] : /^(.*?)(!?)==?(.*)$/.exec(term)!.slice(1)) as [
+            path: string,
+            not: string,
+            value: string,
+          ],
+      );
   const [fields, labels] = [terms('fieldSelector'), terms('labelSelector')];
   return (object) =>
     (namespace === undefined || object.metadata.namespace === namespace) &&

@@ -28,7 +28,13 @@ import { AddressChecks, ownerOfAddress } from '../uplinks/address-checks.ts';
 export function pods(core: Core): Task {
   const { options, node, client, store, ports, host, readiness, log } = core;
   const { cniSocket: socket, cniConfDirectory: folder, plugin, nodeRoot } = options;
-  const assignments = new StoreAssignments({ node, store, client, log });
+  const assignments = new StoreAssignments({
+    node,
+    store,
+    client,
+    log,
+    onSlow: ({ namespace }) => core.watches.lookIn(namespace),
+  });
   const checks = addressChecks(core);
   const served = new Served(socket);
   const links = new LinkRepair(() => ports.list().filter((each) => !isMigrationTarget(store.world, each)), log);

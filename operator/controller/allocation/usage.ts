@@ -1,9 +1,17 @@
 /** Puts the counters of used and free addresses into the store, from which the statuses of Subnets are written. */
-import type { Pools } from '../../../src/allocation/pools.ts';
+import type { Pools, SubnetUsage } from '../../../src/allocation/pools.ts';
 import type { StageContext } from '../stage.ts';
 
 /** Milliseconds between two publications. */
 const INTERVAL_MS = 5000;
+/** The same for each node, if that is more: every agent gets each status of a Subnet. */
+const MS_FOR_A_NODE = 30;
+
+/** Whether less than a tenth of the addresses of a Subnet, or of one of its pools, is free. */
+const isScarce = (usage: SubnetUsage): boolean =>
+  [usage, ...(usage.pools ?? [])]
+    .flatMap(({ ipv4, ipv6 }) => [ipv4, ipv6])
+    .some((family) => family !== undefined && BigInt(family.available) * 10n <= BigInt(family.total));
 
 /** The counters of all Subnets. */
 export class UsageCounters {
@@ -12,6 +20,8 @@ export class UsageCounters {
   readonly #unpublished = new Set<string>();
   #timer: NodeJS.Timeout | undefined;
   #publishedAt = Number.NEGATIVE_INFINITY;
+  /** When the counters of all Subnets were published last. */
+  #allPublishedAt = Number.NEGATIVE_INFINITY;
 
   constructor(context: StageContext, pools: Pools) {
     this.#context = context;
@@ -46,13 +56,23 @@ export class UsageCounters {
     const { line, store } = this.#context;
     this.#timer = undefined;
     this.#publishedAt = performance.now();
-    const names = [...this.#unpublished];
-    this.#unpublished.clear();
+    const pauseMs = store.world.all('Node').length * MS_FOR_A_NODE;
+    const isDue = pauseMs <= INTERVAL_MS || this.#publishedAt - this.#allPublishedAt >= pauseMs;
+    if (isDue) this.#allPublishedAt = this.#publishedAt;
+    const names = [...this.#unpublished].filter((name) => isDue || this.#isUrgent(name));
+    for (const name of names) this.#unpublished.delete(name);
     line.submit(() => {
       for (const name of names) {
         if (store.world.get('Subnet', name)) line.putNow('Usage', name, this.#pools.usage(name));
         else line.removeNow('Usage', name);
       }
     });
+  }
+
+  /** Whether the Subnet is new, gone, or was or is nearly full. */
+  #isUrgent(name: string): boolean {
+    const { world } = this.#context.store;
+    const before = world.get('Usage', name);
+    return !before || !world.get('Subnet', name) || isScarce(before) || isScarce(this.#pools.usage(name));
   }
 }

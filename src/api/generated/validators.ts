@@ -26969,6 +26969,7 @@ const schema30 = {
         nodeLocalCidrs: { type: 'array', maxItems: 16, items: { type: 'string', maxLength: 64 } },
         serviceCidrs: { type: 'array', minItems: 1, maxItems: 2, items: { type: 'string', maxLength: 64 } },
         quarantineSeconds: { type: 'integer', minimum: 0, maximum: 86400 },
+        narrowWatches: { type: 'string', enum: ['Enabled', 'Disabled'] },
         connectionsPerPod: { type: 'integer', minimum: 0, maximum: 100000000 },
         clusterServices: {
           type: 'array',
@@ -28415,15 +28416,15 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
             }
           }
         }
-        if (data3.connectionsPerPod !== undefined) {
-          const data30 = data3.connectionsPerPod;
-          if (!(typeof data30 == 'number' && !(data30 % 1) && !isNaN(data30) && isFinite(data30))) {
+        if (data3.narrowWatches !== undefined) {
+          const data30 = data3.narrowWatches;
+          if (typeof data30 !== 'string') {
             const err80 = {
-              instancePath: instancePath + '/spec/connectionsPerPod',
-              schemaPath: '#/properties/spec/properties/connectionsPerPod/type',
+              instancePath: instancePath + '/spec/narrowWatches',
+              schemaPath: '#/properties/spec/properties/narrowWatches/type',
               keyword: 'type',
-              params: { type: 'integer' },
-              message: 'must be integer',
+              params: { type: 'string' },
+              message: 'must be string',
             };
             if (vErrors === null) {
               vErrors = [err80];
@@ -28432,49 +28433,47 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
             }
             errors++;
           }
-          if (typeof data30 == 'number' && isFinite(data30)) {
-            if (data30 > 100000000 || isNaN(data30)) {
-              const err81 = {
+          if (!(data30 === 'Enabled' || data30 === 'Disabled')) {
+            const err81 = {
+              instancePath: instancePath + '/spec/narrowWatches',
+              schemaPath: '#/properties/spec/properties/narrowWatches/enum',
+              keyword: 'enum',
+              params: { allowedValues: schema30.properties.spec.properties.narrowWatches.enum },
+              message: 'must be equal to one of the allowed values',
+            };
+            if (vErrors === null) {
+              vErrors = [err81];
+            } else {
+              vErrors.push(err81);
+            }
+            errors++;
+          }
+        }
+        if (data3.connectionsPerPod !== undefined) {
+          const data31 = data3.connectionsPerPod;
+          if (!(typeof data31 == 'number' && !(data31 % 1) && !isNaN(data31) && isFinite(data31))) {
+            const err82 = {
+              instancePath: instancePath + '/spec/connectionsPerPod',
+              schemaPath: '#/properties/spec/properties/connectionsPerPod/type',
+              keyword: 'type',
+              params: { type: 'integer' },
+              message: 'must be integer',
+            };
+            if (vErrors === null) {
+              vErrors = [err82];
+            } else {
+              vErrors.push(err82);
+            }
+            errors++;
+          }
+          if (typeof data31 == 'number' && isFinite(data31)) {
+            if (data31 > 100000000 || isNaN(data31)) {
+              const err83 = {
                 instancePath: instancePath + '/spec/connectionsPerPod',
                 schemaPath: '#/properties/spec/properties/connectionsPerPod/maximum',
                 keyword: 'maximum',
                 params: { comparison: '<=', limit: 100000000 },
                 message: 'must be <= 100000000',
-              };
-              if (vErrors === null) {
-                vErrors = [err81];
-              } else {
-                vErrors.push(err81);
-              }
-              errors++;
-            }
-            if (data30 < 0 || isNaN(data30)) {
-              const err82 = {
-                instancePath: instancePath + '/spec/connectionsPerPod',
-                schemaPath: '#/properties/spec/properties/connectionsPerPod/minimum',
-                keyword: 'minimum',
-                params: { comparison: '>=', limit: 0 },
-                message: 'must be >= 0',
-              };
-              if (vErrors === null) {
-                vErrors = [err82];
-              } else {
-                vErrors.push(err82);
-              }
-              errors++;
-            }
-          }
-        }
-        if (data3.clusterServices !== undefined) {
-          const data31 = data3.clusterServices;
-          if (Array.isArray(data31)) {
-            if (data31.length > 16) {
-              const err83 = {
-                instancePath: instancePath + '/spec/clusterServices',
-                schemaPath: '#/properties/spec/properties/clusterServices/maxItems',
-                keyword: 'maxItems',
-                params: { limit: 16 },
-                message: 'must NOT have more than 16 items',
               };
               if (vErrors === null) {
                 vErrors = [err83];
@@ -28483,12 +28482,47 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            const len6 = data31.length;
+            if (data31 < 0 || isNaN(data31)) {
+              const err84 = {
+                instancePath: instancePath + '/spec/connectionsPerPod',
+                schemaPath: '#/properties/spec/properties/connectionsPerPod/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 0 },
+                message: 'must be >= 0',
+              };
+              if (vErrors === null) {
+                vErrors = [err84];
+              } else {
+                vErrors.push(err84);
+              }
+              errors++;
+            }
+          }
+        }
+        if (data3.clusterServices !== undefined) {
+          const data32 = data3.clusterServices;
+          if (Array.isArray(data32)) {
+            if (data32.length > 16) {
+              const err85 = {
+                instancePath: instancePath + '/spec/clusterServices',
+                schemaPath: '#/properties/spec/properties/clusterServices/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 16 },
+                message: 'must NOT have more than 16 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err85];
+              } else {
+                vErrors.push(err85);
+              }
+              errors++;
+            }
+            const len6 = data32.length;
             for (let i6 = 0; i6 < len6; i6++) {
-              const data32 = data31[i6];
-              if (data32 && typeof data32 == 'object' && !Array.isArray(data32)) {
-                if (data32.namespace === undefined) {
-                  const err84 = {
+              const data33 = data32[i6];
+              if (data33 && typeof data33 == 'object' && !Array.isArray(data33)) {
+                if (data33.namespace === undefined) {
+                  const err86 = {
                     instancePath: instancePath + '/spec/clusterServices/' + i6,
                     schemaPath: '#/properties/spec/properties/clusterServices/items/required',
                     keyword: 'required',
@@ -28496,14 +28530,14 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'namespace' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err84];
+                    vErrors = [err86];
                   } else {
-                    vErrors.push(err84);
+                    vErrors.push(err86);
                   }
                   errors++;
                 }
-                if (data32.name === undefined) {
-                  const err85 = {
+                if (data33.name === undefined) {
+                  const err87 = {
                     instancePath: instancePath + '/spec/clusterServices/' + i6,
                     schemaPath: '#/properties/spec/properties/clusterServices/items/required',
                     keyword: 'required',
@@ -28511,54 +28545,20 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'name' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err85];
+                    vErrors = [err87];
                   } else {
-                    vErrors.push(err85);
+                    vErrors.push(err87);
                   }
                   errors++;
                 }
-                for (const key4 in data32) {
+                for (const key4 in data33) {
                   if (!(key4 === 'namespace' || key4 === 'name')) {
-                    const err86 = {
+                    const err88 = {
                       instancePath: instancePath + '/spec/clusterServices/' + i6,
                       schemaPath: '#/properties/spec/properties/clusterServices/items/additionalProperties',
                       keyword: 'additionalProperties',
                       params: { additionalProperty: key4 },
                       message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err86];
-                    } else {
-                      vErrors.push(err86);
-                    }
-                    errors++;
-                  }
-                }
-                if (data32.namespace !== undefined) {
-                  const data33 = data32.namespace;
-                  if (typeof data33 === 'string') {
-                    if (data33.length > 63) {
-                      const err87 = {
-                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
-                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err87];
-                      } else {
-                        vErrors.push(err87);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err88 = {
-                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
-                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
                     };
                     if (vErrors === null) {
                       vErrors = [err88];
@@ -28568,13 +28568,13 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data32.name !== undefined) {
-                  const data34 = data32.name;
+                if (data33.namespace !== undefined) {
+                  const data34 = data33.namespace;
                   if (typeof data34 === 'string') {
                     if (data34.length > 63) {
                       const err89 = {
-                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
-                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/maxLength',
+                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
+                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/maxLength',
                         keyword: 'maxLength',
                         params: { limit: 63 },
                         message: 'must NOT have more than 63 characters',
@@ -28588,8 +28588,8 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     }
                   } else {
                     const err90 = {
-                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
-                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/type',
+                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
+                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
@@ -28602,8 +28602,42 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
+                if (data33.name !== undefined) {
+                  const data35 = data33.name;
+                  if (typeof data35 === 'string') {
+                    if (data35.length > 63) {
+                      const err91 = {
+                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
+                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err91];
+                      } else {
+                        vErrors.push(err91);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err92 = {
+                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
+                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err92];
+                    } else {
+                      vErrors.push(err92);
+                    }
+                    errors++;
+                  }
+                }
               } else {
-                const err91 = {
+                const err93 = {
                   instancePath: instancePath + '/spec/clusterServices/' + i6,
                   schemaPath: '#/properties/spec/properties/clusterServices/items/type',
                   keyword: 'type',
@@ -28611,15 +28645,15 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err91];
+                  vErrors = [err93];
                 } else {
-                  vErrors.push(err91);
+                  vErrors.push(err93);
                 }
                 errors++;
               }
             }
           } else {
-            const err92 = {
+            const err94 = {
               instancePath: instancePath + '/spec/clusterServices',
               schemaPath: '#/properties/spec/properties/clusterServices/type',
               keyword: 'type',
@@ -28627,18 +28661,18 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err92];
+              vErrors = [err94];
             } else {
-              vErrors.push(err92);
+              vErrors.push(err94);
             }
             errors++;
           }
         }
         if (data3.dns !== undefined) {
-          const data35 = data3.dns;
-          if (data35 && typeof data35 == 'object' && !Array.isArray(data35)) {
-            if (data35.service === undefined) {
-              const err93 = {
+          const data36 = data3.dns;
+          if (data36 && typeof data36 == 'object' && !Array.isArray(data36)) {
+            if (data36.service === undefined) {
+              const err95 = {
                 instancePath: instancePath + '/spec/dns',
                 schemaPath: '#/properties/spec/properties/dns/required',
                 keyword: 'required',
@@ -28646,14 +28680,14 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'service' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err93];
+                vErrors = [err95];
               } else {
-                vErrors.push(err93);
+                vErrors.push(err95);
               }
               errors++;
             }
-            if (data35.retentionSeconds === undefined) {
-              const err94 = {
+            if (data36.retentionSeconds === undefined) {
+              const err96 = {
                 instancePath: instancePath + '/spec/dns',
                 schemaPath: '#/properties/spec/properties/dns/required',
                 keyword: 'required',
@@ -28661,15 +28695,15 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'retentionSeconds' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err94];
+                vErrors = [err96];
               } else {
-                vErrors.push(err94);
+                vErrors.push(err96);
               }
               errors++;
             }
-            for (const key5 in data35) {
+            for (const key5 in data36) {
               if (!(key5 === 'service' || key5 === 'retentionSeconds')) {
-                const err95 = {
+                const err97 = {
                   instancePath: instancePath + '/spec/dns',
                   schemaPath: '#/properties/spec/properties/dns/additionalProperties',
                   keyword: 'additionalProperties',
@@ -28677,18 +28711,18 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err95];
+                  vErrors = [err97];
                 } else {
-                  vErrors.push(err95);
+                  vErrors.push(err97);
                 }
                 errors++;
               }
             }
-            if (data35.service !== undefined) {
-              const data36 = data35.service;
-              if (data36 && typeof data36 == 'object' && !Array.isArray(data36)) {
-                if (data36.namespace === undefined) {
-                  const err96 = {
+            if (data36.service !== undefined) {
+              const data37 = data36.service;
+              if (data37 && typeof data37 == 'object' && !Array.isArray(data37)) {
+                if (data37.namespace === undefined) {
+                  const err98 = {
                     instancePath: instancePath + '/spec/dns/service',
                     schemaPath: '#/properties/spec/properties/dns/properties/service/required',
                     keyword: 'required',
@@ -28696,14 +28730,14 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'namespace' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err96];
+                    vErrors = [err98];
                   } else {
-                    vErrors.push(err96);
+                    vErrors.push(err98);
                   }
                   errors++;
                 }
-                if (data36.name === undefined) {
-                  const err97 = {
+                if (data37.name === undefined) {
+                  const err99 = {
                     instancePath: instancePath + '/spec/dns/service',
                     schemaPath: '#/properties/spec/properties/dns/properties/service/required',
                     keyword: 'required',
@@ -28711,55 +28745,20 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'name' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err97];
+                    vErrors = [err99];
                   } else {
-                    vErrors.push(err97);
+                    vErrors.push(err99);
                   }
                   errors++;
                 }
-                for (const key6 in data36) {
+                for (const key6 in data37) {
                   if (!(key6 === 'namespace' || key6 === 'name')) {
-                    const err98 = {
+                    const err100 = {
                       instancePath: instancePath + '/spec/dns/service',
                       schemaPath: '#/properties/spec/properties/dns/properties/service/additionalProperties',
                       keyword: 'additionalProperties',
                       params: { additionalProperty: key6 },
                       message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err98];
-                    } else {
-                      vErrors.push(err98);
-                    }
-                    errors++;
-                  }
-                }
-                if (data36.namespace !== undefined) {
-                  const data37 = data36.namespace;
-                  if (typeof data37 === 'string') {
-                    if (data37.length > 63) {
-                      const err99 = {
-                        instancePath: instancePath + '/spec/dns/service/namespace',
-                        schemaPath:
-                          '#/properties/spec/properties/dns/properties/service/properties/namespace/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err99];
-                      } else {
-                        vErrors.push(err99);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err100 = {
-                      instancePath: instancePath + '/spec/dns/service/namespace',
-                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/namespace/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
                     };
                     if (vErrors === null) {
                       vErrors = [err100];
@@ -28769,13 +28768,14 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data36.name !== undefined) {
-                  const data38 = data36.name;
+                if (data37.namespace !== undefined) {
+                  const data38 = data37.namespace;
                   if (typeof data38 === 'string') {
                     if (data38.length > 63) {
                       const err101 = {
-                        instancePath: instancePath + '/spec/dns/service/name',
-                        schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/maxLength',
+                        instancePath: instancePath + '/spec/dns/service/namespace',
+                        schemaPath:
+                          '#/properties/spec/properties/dns/properties/service/properties/namespace/maxLength',
                         keyword: 'maxLength',
                         params: { limit: 63 },
                         message: 'must NOT have more than 63 characters',
@@ -28789,8 +28789,8 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     }
                   } else {
                     const err102 = {
-                      instancePath: instancePath + '/spec/dns/service/name',
-                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/type',
+                      instancePath: instancePath + '/spec/dns/service/namespace',
+                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/namespace/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
@@ -28803,8 +28803,42 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
+                if (data37.name !== undefined) {
+                  const data39 = data37.name;
+                  if (typeof data39 === 'string') {
+                    if (data39.length > 63) {
+                      const err103 = {
+                        instancePath: instancePath + '/spec/dns/service/name',
+                        schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err103];
+                      } else {
+                        vErrors.push(err103);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err104 = {
+                      instancePath: instancePath + '/spec/dns/service/name',
+                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err104];
+                    } else {
+                      vErrors.push(err104);
+                    }
+                    errors++;
+                  }
+                }
               } else {
-                const err103 = {
+                const err105 = {
                   instancePath: instancePath + '/spec/dns/service',
                   schemaPath: '#/properties/spec/properties/dns/properties/service/type',
                   keyword: 'type',
@@ -28812,17 +28846,17 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err103];
+                  vErrors = [err105];
                 } else {
-                  vErrors.push(err103);
+                  vErrors.push(err105);
                 }
                 errors++;
               }
             }
-            if (data35.retentionSeconds !== undefined) {
-              const data39 = data35.retentionSeconds;
-              if (!(typeof data39 == 'number' && !(data39 % 1) && !isNaN(data39) && isFinite(data39))) {
-                const err104 = {
+            if (data36.retentionSeconds !== undefined) {
+              const data40 = data36.retentionSeconds;
+              if (!(typeof data40 == 'number' && !(data40 % 1) && !isNaN(data40) && isFinite(data40))) {
+                const err106 = {
                   instancePath: instancePath + '/spec/dns/retentionSeconds',
                   schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/type',
                   keyword: 'type',
@@ -28830,15 +28864,15 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err104];
+                  vErrors = [err106];
                 } else {
-                  vErrors.push(err104);
+                  vErrors.push(err106);
                 }
                 errors++;
               }
-              if (typeof data39 == 'number' && isFinite(data39)) {
-                if (data39 > 604800 || isNaN(data39)) {
-                  const err105 = {
+              if (typeof data40 == 'number' && isFinite(data40)) {
+                if (data40 > 604800 || isNaN(data40)) {
+                  const err107 = {
                     instancePath: instancePath + '/spec/dns/retentionSeconds',
                     schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/maximum',
                     keyword: 'maximum',
@@ -28846,14 +28880,14 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 604800',
                   };
                   if (vErrors === null) {
-                    vErrors = [err105];
+                    vErrors = [err107];
                   } else {
-                    vErrors.push(err105);
+                    vErrors.push(err107);
                   }
                   errors++;
                 }
-                if (data39 < 60 || isNaN(data39)) {
-                  const err106 = {
+                if (data40 < 60 || isNaN(data40)) {
+                  const err108 = {
                     instancePath: instancePath + '/spec/dns/retentionSeconds',
                     schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/minimum',
                     keyword: 'minimum',
@@ -28861,16 +28895,16 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 60',
                   };
                   if (vErrors === null) {
-                    vErrors = [err106];
+                    vErrors = [err108];
                   } else {
-                    vErrors.push(err106);
+                    vErrors.push(err108);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err107 = {
+            const err109 = {
               instancePath: instancePath + '/spec/dns',
               schemaPath: '#/properties/spec/properties/dns/type',
               keyword: 'type',
@@ -28878,17 +28912,17 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err107];
+              vErrors = [err109];
             } else {
-              vErrors.push(err107);
+              vErrors.push(err109);
             }
             errors++;
           }
         }
         if (data3.flowHistoryMinutes !== undefined) {
-          const data40 = data3.flowHistoryMinutes;
-          if (!(typeof data40 == 'number' && !(data40 % 1) && !isNaN(data40) && isFinite(data40))) {
-            const err108 = {
+          const data41 = data3.flowHistoryMinutes;
+          if (!(typeof data41 == 'number' && !(data41 % 1) && !isNaN(data41) && isFinite(data41))) {
+            const err110 = {
               instancePath: instancePath + '/spec/flowHistoryMinutes',
               schemaPath: '#/properties/spec/properties/flowHistoryMinutes/type',
               keyword: 'type',
@@ -28896,55 +28930,20 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be integer',
             };
             if (vErrors === null) {
-              vErrors = [err108];
+              vErrors = [err110];
             } else {
-              vErrors.push(err108);
+              vErrors.push(err110);
             }
             errors++;
           }
-          if (typeof data40 == 'number' && isFinite(data40)) {
-            if (data40 > 60 || isNaN(data40)) {
-              const err109 = {
+          if (typeof data41 == 'number' && isFinite(data41)) {
+            if (data41 > 60 || isNaN(data41)) {
+              const err111 = {
                 instancePath: instancePath + '/spec/flowHistoryMinutes',
                 schemaPath: '#/properties/spec/properties/flowHistoryMinutes/maximum',
                 keyword: 'maximum',
                 params: { comparison: '<=', limit: 60 },
                 message: 'must be <= 60',
-              };
-              if (vErrors === null) {
-                vErrors = [err109];
-              } else {
-                vErrors.push(err109);
-              }
-              errors++;
-            }
-            if (data40 < 1 || isNaN(data40)) {
-              const err110 = {
-                instancePath: instancePath + '/spec/flowHistoryMinutes',
-                schemaPath: '#/properties/spec/properties/flowHistoryMinutes/minimum',
-                keyword: 'minimum',
-                params: { comparison: '>=', limit: 1 },
-                message: 'must be >= 1',
-              };
-              if (vErrors === null) {
-                vErrors = [err110];
-              } else {
-                vErrors.push(err110);
-              }
-              errors++;
-            }
-          }
-        }
-        if (data3.bfd !== undefined) {
-          const data41 = data3.bfd;
-          if (data41 && typeof data41 == 'object' && !Array.isArray(data41)) {
-            if (data41.minRxMilliseconds === undefined) {
-              const err111 = {
-                instancePath: instancePath + '/spec/bfd',
-                schemaPath: '#/properties/spec/properties/bfd/required',
-                keyword: 'required',
-                params: { missingProperty: 'minRxMilliseconds' },
-                message: "must have required property '" + 'minRxMilliseconds' + "'",
               };
               if (vErrors === null) {
                 vErrors = [err111];
@@ -28953,13 +28952,13 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data41.minTxMilliseconds === undefined) {
+            if (data41 < 1 || isNaN(data41)) {
               const err112 = {
-                instancePath: instancePath + '/spec/bfd',
-                schemaPath: '#/properties/spec/properties/bfd/required',
-                keyword: 'required',
-                params: { missingProperty: 'minTxMilliseconds' },
-                message: "must have required property '" + 'minTxMilliseconds' + "'",
+                instancePath: instancePath + '/spec/flowHistoryMinutes',
+                schemaPath: '#/properties/spec/properties/flowHistoryMinutes/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 1 },
+                message: 'must be >= 1',
               };
               if (vErrors === null) {
                 vErrors = [err112];
@@ -28968,13 +28967,18 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data41.multiplier === undefined) {
+          }
+        }
+        if (data3.bfd !== undefined) {
+          const data42 = data3.bfd;
+          if (data42 && typeof data42 == 'object' && !Array.isArray(data42)) {
+            if (data42.minRxMilliseconds === undefined) {
               const err113 = {
                 instancePath: instancePath + '/spec/bfd',
                 schemaPath: '#/properties/spec/properties/bfd/required',
                 keyword: 'required',
-                params: { missingProperty: 'multiplier' },
-                message: "must have required property '" + 'multiplier' + "'",
+                params: { missingProperty: 'minRxMilliseconds' },
+                message: "must have required property '" + 'minRxMilliseconds' + "'",
               };
               if (vErrors === null) {
                 vErrors = [err113];
@@ -28983,9 +28987,39 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            for (const key7 in data41) {
+            if (data42.minTxMilliseconds === undefined) {
+              const err114 = {
+                instancePath: instancePath + '/spec/bfd',
+                schemaPath: '#/properties/spec/properties/bfd/required',
+                keyword: 'required',
+                params: { missingProperty: 'minTxMilliseconds' },
+                message: "must have required property '" + 'minTxMilliseconds' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err114];
+              } else {
+                vErrors.push(err114);
+              }
+              errors++;
+            }
+            if (data42.multiplier === undefined) {
+              const err115 = {
+                instancePath: instancePath + '/spec/bfd',
+                schemaPath: '#/properties/spec/properties/bfd/required',
+                keyword: 'required',
+                params: { missingProperty: 'multiplier' },
+                message: "must have required property '" + 'multiplier' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err115];
+              } else {
+                vErrors.push(err115);
+              }
+              errors++;
+            }
+            for (const key7 in data42) {
               if (!(key7 === 'minRxMilliseconds' || key7 === 'minTxMilliseconds' || key7 === 'multiplier')) {
-                const err114 = {
+                const err116 = {
                   instancePath: instancePath + '/spec/bfd',
                   schemaPath: '#/properties/spec/properties/bfd/additionalProperties',
                   keyword: 'additionalProperties',
@@ -28993,17 +29027,17 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err114];
+                  vErrors = [err116];
                 } else {
-                  vErrors.push(err114);
+                  vErrors.push(err116);
                 }
                 errors++;
               }
             }
-            if (data41.minRxMilliseconds !== undefined) {
-              const data42 = data41.minRxMilliseconds;
-              if (!(typeof data42 == 'number' && !(data42 % 1) && !isNaN(data42) && isFinite(data42))) {
-                const err115 = {
+            if (data42.minRxMilliseconds !== undefined) {
+              const data43 = data42.minRxMilliseconds;
+              if (!(typeof data43 == 'number' && !(data43 % 1) && !isNaN(data43) && isFinite(data43))) {
+                const err117 = {
                   instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
                   schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/type',
                   keyword: 'type',
@@ -29011,15 +29045,15 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err115];
+                  vErrors = [err117];
                 } else {
-                  vErrors.push(err115);
+                  vErrors.push(err117);
                 }
                 errors++;
               }
-              if (typeof data42 == 'number' && isFinite(data42)) {
-                if (data42 > 60000 || isNaN(data42)) {
-                  const err116 = {
+              if (typeof data43 == 'number' && isFinite(data43)) {
+                if (data43 > 60000 || isNaN(data43)) {
+                  const err118 = {
                     instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
                     schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/maximum',
                     keyword: 'maximum',
@@ -29027,54 +29061,19 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 60000',
                   };
                   if (vErrors === null) {
-                    vErrors = [err116];
+                    vErrors = [err118];
                   } else {
-                    vErrors.push(err116);
+                    vErrors.push(err118);
                   }
                   errors++;
                 }
-                if (data42 < 100 || isNaN(data42)) {
-                  const err117 = {
+                if (data43 < 100 || isNaN(data43)) {
+                  const err119 = {
                     instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
                     schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/minimum',
                     keyword: 'minimum',
                     params: { comparison: '>=', limit: 100 },
                     message: 'must be >= 100',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err117];
-                  } else {
-                    vErrors.push(err117);
-                  }
-                  errors++;
-                }
-              }
-            }
-            if (data41.minTxMilliseconds !== undefined) {
-              const data43 = data41.minTxMilliseconds;
-              if (!(typeof data43 == 'number' && !(data43 % 1) && !isNaN(data43) && isFinite(data43))) {
-                const err118 = {
-                  instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                  schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/type',
-                  keyword: 'type',
-                  params: { type: 'integer' },
-                  message: 'must be integer',
-                };
-                if (vErrors === null) {
-                  vErrors = [err118];
-                } else {
-                  vErrors.push(err118);
-                }
-                errors++;
-              }
-              if (typeof data43 == 'number' && isFinite(data43)) {
-                if (data43 > 60000 || isNaN(data43)) {
-                  const err119 = {
-                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/maximum',
-                    keyword: 'maximum',
-                    params: { comparison: '<=', limit: 60000 },
-                    message: 'must be <= 60000',
                   };
                   if (vErrors === null) {
                     vErrors = [err119];
@@ -29083,48 +29082,48 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data43 < 100 || isNaN(data43)) {
-                  const err120 = {
-                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/minimum',
-                    keyword: 'minimum',
-                    params: { comparison: '>=', limit: 100 },
-                    message: 'must be >= 100',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err120];
-                  } else {
-                    vErrors.push(err120);
-                  }
-                  errors++;
-                }
               }
             }
-            if (data41.multiplier !== undefined) {
-              const data44 = data41.multiplier;
+            if (data42.minTxMilliseconds !== undefined) {
+              const data44 = data42.minTxMilliseconds;
               if (!(typeof data44 == 'number' && !(data44 % 1) && !isNaN(data44) && isFinite(data44))) {
-                const err121 = {
-                  instancePath: instancePath + '/spec/bfd/multiplier',
-                  schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/type',
+                const err120 = {
+                  instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                  schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/type',
                   keyword: 'type',
                   params: { type: 'integer' },
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err121];
+                  vErrors = [err120];
                 } else {
-                  vErrors.push(err121);
+                  vErrors.push(err120);
                 }
                 errors++;
               }
               if (typeof data44 == 'number' && isFinite(data44)) {
-                if (data44 > 20 || isNaN(data44)) {
-                  const err122 = {
-                    instancePath: instancePath + '/spec/bfd/multiplier',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/maximum',
+                if (data44 > 60000 || isNaN(data44)) {
+                  const err121 = {
+                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/maximum',
                     keyword: 'maximum',
-                    params: { comparison: '<=', limit: 20 },
-                    message: 'must be <= 20',
+                    params: { comparison: '<=', limit: 60000 },
+                    message: 'must be <= 60000',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err121];
+                  } else {
+                    vErrors.push(err121);
+                  }
+                  errors++;
+                }
+                if (data44 < 100 || isNaN(data44)) {
+                  const err122 = {
+                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 100 },
+                    message: 'must be >= 100',
                   };
                   if (vErrors === null) {
                     vErrors = [err122];
@@ -29133,8 +29132,43 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data44 < 2 || isNaN(data44)) {
-                  const err123 = {
+              }
+            }
+            if (data42.multiplier !== undefined) {
+              const data45 = data42.multiplier;
+              if (!(typeof data45 == 'number' && !(data45 % 1) && !isNaN(data45) && isFinite(data45))) {
+                const err123 = {
+                  instancePath: instancePath + '/spec/bfd/multiplier',
+                  schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err123];
+                } else {
+                  vErrors.push(err123);
+                }
+                errors++;
+              }
+              if (typeof data45 == 'number' && isFinite(data45)) {
+                if (data45 > 20 || isNaN(data45)) {
+                  const err124 = {
+                    instancePath: instancePath + '/spec/bfd/multiplier',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 20 },
+                    message: 'must be <= 20',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err124];
+                  } else {
+                    vErrors.push(err124);
+                  }
+                  errors++;
+                }
+                if (data45 < 2 || isNaN(data45)) {
+                  const err125 = {
                     instancePath: instancePath + '/spec/bfd/multiplier',
                     schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/minimum',
                     keyword: 'minimum',
@@ -29142,16 +29176,16 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 2',
                   };
                   if (vErrors === null) {
-                    vErrors = [err123];
+                    vErrors = [err125];
                   } else {
-                    vErrors.push(err123);
+                    vErrors.push(err125);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err124 = {
+            const err126 = {
               instancePath: instancePath + '/spec/bfd',
               schemaPath: '#/properties/spec/properties/bfd/type',
               keyword: 'type',
@@ -29159,18 +29193,18 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err124];
+              vErrors = [err126];
             } else {
-              vErrors.push(err124);
+              vErrors.push(err126);
             }
             errors++;
           }
         }
         if (data3.mirroring !== undefined) {
-          const data45 = data3.mirroring;
-          if (data45 && typeof data45 == 'object' && !Array.isArray(data45)) {
-            if (data45.nodeInterfaces === undefined) {
-              const err125 = {
+          const data46 = data3.mirroring;
+          if (data46 && typeof data46 == 'object' && !Array.isArray(data46)) {
+            if (data46.nodeInterfaces === undefined) {
+              const err127 = {
                 instancePath: instancePath + '/spec/mirroring',
                 schemaPath: '#/properties/spec/properties/mirroring/required',
                 keyword: 'required',
@@ -29178,55 +29212,20 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'nodeInterfaces' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err125];
+                vErrors = [err127];
               } else {
-                vErrors.push(err125);
+                vErrors.push(err127);
               }
               errors++;
             }
-            for (const key8 in data45) {
+            for (const key8 in data46) {
               if (!(key8 === 'nodeInterfaces' || key8 === 'collectors' || key8 === 'namespaceSelector')) {
-                const err126 = {
+                const err128 = {
                   instancePath: instancePath + '/spec/mirroring',
                   schemaPath: '#/properties/spec/properties/mirroring/additionalProperties',
                   keyword: 'additionalProperties',
                   params: { additionalProperty: key8 },
                   message: 'must NOT have additional properties',
-                };
-                if (vErrors === null) {
-                  vErrors = [err126];
-                } else {
-                  vErrors.push(err126);
-                }
-                errors++;
-              }
-            }
-            if (data45.nodeInterfaces !== undefined) {
-              const data46 = data45.nodeInterfaces;
-              if (typeof data46 !== 'string') {
-                const err127 = {
-                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
-                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
-                };
-                if (vErrors === null) {
-                  vErrors = [err127];
-                } else {
-                  vErrors.push(err127);
-                }
-                errors++;
-              }
-              if (!(data46 === 'Allowed' || data46 === 'Denied')) {
-                const err128 = {
-                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
-                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/enum',
-                  keyword: 'enum',
-                  params: {
-                    allowedValues: schema30.properties.spec.properties.mirroring.properties.nodeInterfaces.enum,
-                  },
-                  message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
                   vErrors = [err128];
@@ -29236,11 +29235,46 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data45.collectors !== undefined) {
-              const data47 = data45.collectors;
-              if (Array.isArray(data47)) {
-                if (data47.length > 32) {
-                  const err129 = {
+            if (data46.nodeInterfaces !== undefined) {
+              const data47 = data46.nodeInterfaces;
+              if (typeof data47 !== 'string') {
+                const err129 = {
+                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
+                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err129];
+                } else {
+                  vErrors.push(err129);
+                }
+                errors++;
+              }
+              if (!(data47 === 'Allowed' || data47 === 'Denied')) {
+                const err130 = {
+                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
+                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/enum',
+                  keyword: 'enum',
+                  params: {
+                    allowedValues: schema30.properties.spec.properties.mirroring.properties.nodeInterfaces.enum,
+                  },
+                  message: 'must be equal to one of the allowed values',
+                };
+                if (vErrors === null) {
+                  vErrors = [err130];
+                } else {
+                  vErrors.push(err130);
+                }
+                errors++;
+              }
+            }
+            if (data46.collectors !== undefined) {
+              const data48 = data46.collectors;
+              if (Array.isArray(data48)) {
+                if (data48.length > 32) {
+                  const err131 = {
                     instancePath: instancePath + '/spec/mirroring/collectors',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/maxItems',
                     keyword: 'maxItems',
@@ -29248,18 +29282,18 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 32 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err129];
+                    vErrors = [err131];
                   } else {
-                    vErrors.push(err129);
+                    vErrors.push(err131);
                   }
                   errors++;
                 }
-                const len7 = data47.length;
+                const len7 = data48.length;
                 for (let i7 = 0; i7 < len7; i7++) {
-                  const data48 = data47[i7];
-                  if (typeof data48 === 'string') {
-                    if (data48.length > 64) {
-                      const err130 = {
+                  const data49 = data48[i7];
+                  if (typeof data49 === 'string') {
+                    if (data49.length > 64) {
+                      const err132 = {
                         instancePath: instancePath + '/spec/mirroring/collectors/' + i7,
                         schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/items/maxLength',
                         keyword: 'maxLength',
@@ -29267,14 +29301,14 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 64 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err130];
+                        vErrors = [err132];
                       } else {
-                        vErrors.push(err130);
+                        vErrors.push(err132);
                       }
                       errors++;
                     }
                   } else {
-                    const err131 = {
+                    const err133 = {
                       instancePath: instancePath + '/spec/mirroring/collectors/' + i7,
                       schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/items/type',
                       keyword: 'type',
@@ -29282,25 +29316,25 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err131];
+                      vErrors = [err133];
                     } else {
-                      vErrors.push(err131);
+                      vErrors.push(err133);
                     }
                     errors++;
                   }
                 }
-                let i8 = data47.length;
+                let i8 = data48.length;
                 let j0;
                 if (i8 > 1) {
                   const indices0 = {};
                   for (; i8--; ) {
-                    const item0 = data47[i8];
+                    const item0 = data48[i8];
                     if (typeof item0 !== 'string') {
                       continue;
                     }
                     if (typeof indices0[item0] == 'number') {
                       j0 = indices0[item0];
-                      const err132 = {
+                      const err134 = {
                         instancePath: instancePath + '/spec/mirroring/collectors',
                         schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/uniqueItems',
                         keyword: 'uniqueItems',
@@ -29308,9 +29342,9 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have duplicate items (items ## ' + j0 + ' and ' + i8 + ' are identical)',
                       };
                       if (vErrors === null) {
-                        vErrors = [err132];
+                        vErrors = [err134];
                       } else {
-                        vErrors.push(err132);
+                        vErrors.push(err134);
                       }
                       errors++;
                       break;
@@ -29319,7 +29353,7 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                 }
               } else {
-                const err133 = {
+                const err135 = {
                   instancePath: instancePath + '/spec/mirroring/collectors',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/type',
                   keyword: 'type',
@@ -29327,19 +29361,19 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err133];
+                  vErrors = [err135];
                 } else {
-                  vErrors.push(err133);
+                  vErrors.push(err135);
                 }
                 errors++;
               }
             }
-            if (data45.namespaceSelector !== undefined) {
-              const data49 = data45.namespaceSelector;
-              if (data49 && typeof data49 == 'object' && !Array.isArray(data49)) {
-                for (const key9 in data49) {
+            if (data46.namespaceSelector !== undefined) {
+              const data50 = data46.namespaceSelector;
+              if (data50 && typeof data50 == 'object' && !Array.isArray(data50)) {
+                for (const key9 in data50) {
                   if (!(key9 === 'matchLabels' || key9 === 'matchExpressions')) {
-                    const err134 = {
+                    const err136 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/additionalProperties',
@@ -29348,18 +29382,18 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
-                      vErrors = [err134];
+                      vErrors = [err136];
                     } else {
-                      vErrors.push(err134);
+                      vErrors.push(err136);
                     }
                     errors++;
                   }
                 }
-                if (data49.matchLabels !== undefined) {
-                  const data50 = data49.matchLabels;
-                  if (data50 && typeof data50 == 'object' && !Array.isArray(data50)) {
-                    if (Object.keys(data50).length > 32) {
-                      const err135 = {
+                if (data50.matchLabels !== undefined) {
+                  const data51 = data50.matchLabels;
+                  if (data51 && typeof data51 == 'object' && !Array.isArray(data51)) {
+                    if (Object.keys(data51).length > 32) {
+                      const err137 = {
                         instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchLabels',
                         schemaPath:
                           '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/maxProperties',
@@ -29368,17 +29402,17 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 32 properties',
                       };
                       if (vErrors === null) {
-                        vErrors = [err135];
+                        vErrors = [err137];
                       } else {
-                        vErrors.push(err135);
+                        vErrors.push(err137);
                       }
                       errors++;
                     }
-                    for (const key10 in data50) {
-                      const data51 = data50[key10];
-                      if (typeof data51 === 'string') {
-                        if (data51.length > 63) {
-                          const err136 = {
+                    for (const key10 in data51) {
+                      const data52 = data51[key10];
+                      if (typeof data52 === 'string') {
+                        if (data52.length > 63) {
+                          const err138 = {
                             instancePath:
                               instancePath +
                               '/spec/mirroring/namespaceSelector/matchLabels/' +
@@ -29390,14 +29424,14 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 63 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err136];
+                            vErrors = [err138];
                           } else {
-                            vErrors.push(err136);
+                            vErrors.push(err138);
                           }
                           errors++;
                         }
                       } else {
-                        const err137 = {
+                        const err139 = {
                           instancePath:
                             instancePath +
                             '/spec/mirroring/namespaceSelector/matchLabels/' +
@@ -29409,15 +29443,15 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be string',
                         };
                         if (vErrors === null) {
-                          vErrors = [err137];
+                          vErrors = [err139];
                         } else {
-                          vErrors.push(err137);
+                          vErrors.push(err139);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err138 = {
+                    const err140 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchLabels',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/type',
@@ -29426,18 +29460,18 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err138];
+                      vErrors = [err140];
                     } else {
-                      vErrors.push(err138);
+                      vErrors.push(err140);
                     }
                     errors++;
                   }
                 }
-                if (data49.matchExpressions !== undefined) {
-                  const data52 = data49.matchExpressions;
-                  if (Array.isArray(data52)) {
-                    if (data52.length > 16) {
-                      const err139 = {
+                if (data50.matchExpressions !== undefined) {
+                  const data53 = data50.matchExpressions;
+                  if (Array.isArray(data53)) {
+                    if (data53.length > 16) {
+                      const err141 = {
                         instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions',
                         schemaPath:
                           '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/maxItems',
@@ -29446,18 +29480,18 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 16 items',
                       };
                       if (vErrors === null) {
-                        vErrors = [err139];
+                        vErrors = [err141];
                       } else {
-                        vErrors.push(err139);
+                        vErrors.push(err141);
                       }
                       errors++;
                     }
-                    const len8 = data52.length;
+                    const len8 = data53.length;
                     for (let i9 = 0; i9 < len8; i9++) {
-                      const data53 = data52[i9];
-                      if (data53 && typeof data53 == 'object' && !Array.isArray(data53)) {
-                        if (data53.key === undefined) {
-                          const err140 = {
+                      const data54 = data53[i9];
+                      if (data54 && typeof data54 == 'object' && !Array.isArray(data54)) {
+                        if (data54.key === undefined) {
+                          const err142 = {
                             instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                             schemaPath:
                               '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/required',
@@ -29466,14 +29500,14 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                             message: "must have required property '" + 'key' + "'",
                           };
                           if (vErrors === null) {
-                            vErrors = [err140];
+                            vErrors = [err142];
                           } else {
-                            vErrors.push(err140);
+                            vErrors.push(err142);
                           }
                           errors++;
                         }
-                        if (data53.operator === undefined) {
-                          const err141 = {
+                        if (data54.operator === undefined) {
+                          const err143 = {
                             instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                             schemaPath:
                               '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/required',
@@ -29482,59 +29516,21 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                             message: "must have required property '" + 'operator' + "'",
                           };
                           if (vErrors === null) {
-                            vErrors = [err141];
+                            vErrors = [err143];
                           } else {
-                            vErrors.push(err141);
+                            vErrors.push(err143);
                           }
                           errors++;
                         }
-                        for (const key11 in data53) {
+                        for (const key11 in data54) {
                           if (!(key11 === 'key' || key11 === 'operator' || key11 === 'values')) {
-                            const err142 = {
+                            const err144 = {
                               instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                               schemaPath:
                                 '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/additionalProperties',
                               keyword: 'additionalProperties',
                               params: { additionalProperty: key11 },
                               message: 'must NOT have additional properties',
-                            };
-                            if (vErrors === null) {
-                              vErrors = [err142];
-                            } else {
-                              vErrors.push(err142);
-                            }
-                            errors++;
-                          }
-                        }
-                        if (data53.key !== undefined) {
-                          const data54 = data53.key;
-                          if (typeof data54 === 'string') {
-                            if (data54.length > 317) {
-                              const err143 = {
-                                instancePath:
-                                  instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
-                                schemaPath:
-                                  '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/maxLength',
-                                keyword: 'maxLength',
-                                params: { limit: 317 },
-                                message: 'must NOT have more than 317 characters',
-                              };
-                              if (vErrors === null) {
-                                vErrors = [err143];
-                              } else {
-                                vErrors.push(err143);
-                              }
-                              errors++;
-                            }
-                          } else {
-                            const err144 = {
-                              instancePath:
-                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
-                              schemaPath:
-                                '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/type',
-                              keyword: 'type',
-                              params: { type: 'string' },
-                              message: 'must be string',
                             };
                             if (vErrors === null) {
                               vErrors = [err144];
@@ -29544,10 +29540,48 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                             errors++;
                           }
                         }
-                        if (data53.operator !== undefined) {
-                          const data55 = data53.operator;
-                          if (typeof data55 !== 'string') {
-                            const err145 = {
+                        if (data54.key !== undefined) {
+                          const data55 = data54.key;
+                          if (typeof data55 === 'string') {
+                            if (data55.length > 317) {
+                              const err145 = {
+                                instancePath:
+                                  instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
+                                schemaPath:
+                                  '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/maxLength',
+                                keyword: 'maxLength',
+                                params: { limit: 317 },
+                                message: 'must NOT have more than 317 characters',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err145];
+                              } else {
+                                vErrors.push(err145);
+                              }
+                              errors++;
+                            }
+                          } else {
+                            const err146 = {
+                              instancePath:
+                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
+                              schemaPath:
+                                '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err146];
+                            } else {
+                              vErrors.push(err146);
+                            }
+                            errors++;
+                          }
+                        }
+                        if (data54.operator !== undefined) {
+                          const data56 = data54.operator;
+                          if (typeof data56 !== 'string') {
+                            const err147 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/operator',
                               schemaPath:
@@ -29557,16 +29591,16 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err145];
+                              vErrors = [err147];
                             } else {
-                              vErrors.push(err145);
+                              vErrors.push(err147);
                             }
                             errors++;
                           }
                           if (
-                            !(data55 === 'In' || data55 === 'NotIn' || data55 === 'Exists' || data55 === 'DoesNotExist')
+                            !(data56 === 'In' || data56 === 'NotIn' || data56 === 'Exists' || data56 === 'DoesNotExist')
                           ) {
-                            const err146 = {
+                            const err148 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/operator',
                               schemaPath:
@@ -29580,18 +29614,18 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be equal to one of the allowed values',
                             };
                             if (vErrors === null) {
-                              vErrors = [err146];
+                              vErrors = [err148];
                             } else {
-                              vErrors.push(err146);
+                              vErrors.push(err148);
                             }
                             errors++;
                           }
                         }
-                        if (data53.values !== undefined) {
-                          const data56 = data53.values;
-                          if (Array.isArray(data56)) {
-                            if (data56.length > 32) {
-                              const err147 = {
+                        if (data54.values !== undefined) {
+                          const data57 = data54.values;
+                          if (Array.isArray(data57)) {
+                            if (data57.length > 32) {
+                              const err149 = {
                                 instancePath:
                                   instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/values',
                                 schemaPath:
@@ -29601,18 +29635,18 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 32 items',
                               };
                               if (vErrors === null) {
-                                vErrors = [err147];
+                                vErrors = [err149];
                               } else {
-                                vErrors.push(err147);
+                                vErrors.push(err149);
                               }
                               errors++;
                             }
-                            const len9 = data56.length;
+                            const len9 = data57.length;
                             for (let i10 = 0; i10 < len9; i10++) {
-                              const data57 = data56[i10];
-                              if (typeof data57 === 'string') {
-                                if (data57.length > 63) {
-                                  const err148 = {
+                              const data58 = data57[i10];
+                              if (typeof data58 === 'string') {
+                                if (data58.length > 63) {
+                                  const err150 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/mirroring/namespaceSelector/matchExpressions/' +
@@ -29626,14 +29660,14 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 63 characters',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err148];
+                                    vErrors = [err150];
                                   } else {
-                                    vErrors.push(err148);
+                                    vErrors.push(err150);
                                   }
                                   errors++;
                                 }
                               } else {
-                                const err149 = {
+                                const err151 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/mirroring/namespaceSelector/matchExpressions/' +
@@ -29647,15 +29681,15 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err149];
+                                  vErrors = [err151];
                                 } else {
-                                  vErrors.push(err149);
+                                  vErrors.push(err151);
                                 }
                                 errors++;
                               }
                             }
                           } else {
-                            const err150 = {
+                            const err152 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/values',
                               schemaPath:
@@ -29665,15 +29699,15 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be array',
                             };
                             if (vErrors === null) {
-                              vErrors = [err150];
+                              vErrors = [err152];
                             } else {
-                              vErrors.push(err150);
+                              vErrors.push(err152);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err151 = {
+                        const err153 = {
                           instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                           schemaPath:
                             '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/type',
@@ -29682,15 +29716,15 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be object',
                         };
                         if (vErrors === null) {
-                          vErrors = [err151];
+                          vErrors = [err153];
                         } else {
-                          vErrors.push(err151);
+                          vErrors.push(err153);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err152 = {
+                    const err154 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/type',
@@ -29699,56 +29733,20 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be array',
                     };
                     if (vErrors === null) {
-                      vErrors = [err152];
+                      vErrors = [err154];
                     } else {
-                      vErrors.push(err152);
+                      vErrors.push(err154);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err153 = {
+                const err155 = {
                   instancePath: instancePath + '/spec/mirroring/namespaceSelector',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/namespaceSelector/type',
                   keyword: 'type',
                   params: { type: 'object' },
                   message: 'must be object',
-                };
-                if (vErrors === null) {
-                  vErrors = [err153];
-                } else {
-                  vErrors.push(err153);
-                }
-                errors++;
-              }
-            }
-          } else {
-            const err154 = {
-              instancePath: instancePath + '/spec/mirroring',
-              schemaPath: '#/properties/spec/properties/mirroring/type',
-              keyword: 'type',
-              params: { type: 'object' },
-              message: 'must be object',
-            };
-            if (vErrors === null) {
-              vErrors = [err154];
-            } else {
-              vErrors.push(err154);
-            }
-            errors++;
-          }
-        }
-        if (data3.database !== undefined) {
-          const data58 = data3.database;
-          if (data58 && typeof data58 == 'object' && !Array.isArray(data58)) {
-            for (const key12 in data58) {
-              if (!(key12 === 'northbound' || key12 === 'southbound' || key12 === 'tlsSecret')) {
-                const err155 = {
-                  instancePath: instancePath + '/spec/database',
-                  schemaPath: '#/properties/spec/properties/database/additionalProperties',
-                  keyword: 'additionalProperties',
-                  params: { additionalProperty: key12 },
-                  message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
                   vErrors = [err155];
@@ -29758,11 +29756,47 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data58.northbound !== undefined) {
-              const data59 = data58.northbound;
-              if (Array.isArray(data59)) {
-                if (data59.length > 5) {
-                  const err156 = {
+          } else {
+            const err156 = {
+              instancePath: instancePath + '/spec/mirroring',
+              schemaPath: '#/properties/spec/properties/mirroring/type',
+              keyword: 'type',
+              params: { type: 'object' },
+              message: 'must be object',
+            };
+            if (vErrors === null) {
+              vErrors = [err156];
+            } else {
+              vErrors.push(err156);
+            }
+            errors++;
+          }
+        }
+        if (data3.database !== undefined) {
+          const data59 = data3.database;
+          if (data59 && typeof data59 == 'object' && !Array.isArray(data59)) {
+            for (const key12 in data59) {
+              if (!(key12 === 'northbound' || key12 === 'southbound' || key12 === 'tlsSecret')) {
+                const err157 = {
+                  instancePath: instancePath + '/spec/database',
+                  schemaPath: '#/properties/spec/properties/database/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key12 },
+                  message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err157];
+                } else {
+                  vErrors.push(err157);
+                }
+                errors++;
+              }
+            }
+            if (data59.northbound !== undefined) {
+              const data60 = data59.northbound;
+              if (Array.isArray(data60)) {
+                if (data60.length > 5) {
+                  const err158 = {
                     instancePath: instancePath + '/spec/database/northbound',
                     schemaPath: '#/properties/spec/properties/database/properties/northbound/maxItems',
                     keyword: 'maxItems',
@@ -29770,14 +29804,14 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 5 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err156];
+                    vErrors = [err158];
                   } else {
-                    vErrors.push(err156);
+                    vErrors.push(err158);
                   }
                   errors++;
                 }
-                if (data59.length < 1) {
-                  const err157 = {
+                if (data60.length < 1) {
+                  const err159 = {
                     instancePath: instancePath + '/spec/database/northbound',
                     schemaPath: '#/properties/spec/properties/database/properties/northbound/minItems',
                     keyword: 'minItems',
@@ -29785,18 +29819,18 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err157];
+                    vErrors = [err159];
                   } else {
-                    vErrors.push(err157);
+                    vErrors.push(err159);
                   }
                   errors++;
                 }
-                const len10 = data59.length;
+                const len10 = data60.length;
                 for (let i11 = 0; i11 < len10; i11++) {
-                  const data60 = data59[i11];
-                  if (typeof data60 === 'string') {
-                    if (data60.length > 253) {
-                      const err158 = {
+                  const data61 = data60[i11];
+                  if (typeof data61 === 'string') {
+                    if (data61.length > 253) {
+                      const err160 = {
                         instancePath: instancePath + '/spec/database/northbound/' + i11,
                         schemaPath: '#/properties/spec/properties/database/properties/northbound/items/maxLength',
                         keyword: 'maxLength',
@@ -29804,14 +29838,14 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 253 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err158];
+                        vErrors = [err160];
                       } else {
-                        vErrors.push(err158);
+                        vErrors.push(err160);
                       }
                       errors++;
                     }
                   } else {
-                    const err159 = {
+                    const err161 = {
                       instancePath: instancePath + '/spec/database/northbound/' + i11,
                       schemaPath: '#/properties/spec/properties/database/properties/northbound/items/type',
                       keyword: 'type',
@@ -29819,15 +29853,15 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err159];
+                      vErrors = [err161];
                     } else {
-                      vErrors.push(err159);
+                      vErrors.push(err161);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err160 = {
+                const err162 = {
                   instancePath: instancePath + '/spec/database/northbound',
                   schemaPath: '#/properties/spec/properties/database/properties/northbound/type',
                   keyword: 'type',
@@ -29835,18 +29869,18 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err160];
+                  vErrors = [err162];
                 } else {
-                  vErrors.push(err160);
+                  vErrors.push(err162);
                 }
                 errors++;
               }
             }
-            if (data58.southbound !== undefined) {
-              const data61 = data58.southbound;
-              if (Array.isArray(data61)) {
-                if (data61.length > 5) {
-                  const err161 = {
+            if (data59.southbound !== undefined) {
+              const data62 = data59.southbound;
+              if (Array.isArray(data62)) {
+                if (data62.length > 5) {
+                  const err163 = {
                     instancePath: instancePath + '/spec/database/southbound',
                     schemaPath: '#/properties/spec/properties/database/properties/southbound/maxItems',
                     keyword: 'maxItems',
@@ -29854,14 +29888,14 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 5 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err161];
+                    vErrors = [err163];
                   } else {
-                    vErrors.push(err161);
+                    vErrors.push(err163);
                   }
                   errors++;
                 }
-                if (data61.length < 1) {
-                  const err162 = {
+                if (data62.length < 1) {
+                  const err164 = {
                     instancePath: instancePath + '/spec/database/southbound',
                     schemaPath: '#/properties/spec/properties/database/properties/southbound/minItems',
                     keyword: 'minItems',
@@ -29869,18 +29903,18 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err162];
+                    vErrors = [err164];
                   } else {
-                    vErrors.push(err162);
+                    vErrors.push(err164);
                   }
                   errors++;
                 }
-                const len11 = data61.length;
+                const len11 = data62.length;
                 for (let i12 = 0; i12 < len11; i12++) {
-                  const data62 = data61[i12];
-                  if (typeof data62 === 'string') {
-                    if (data62.length > 253) {
-                      const err163 = {
+                  const data63 = data62[i12];
+                  if (typeof data63 === 'string') {
+                    if (data63.length > 253) {
+                      const err165 = {
                         instancePath: instancePath + '/spec/database/southbound/' + i12,
                         schemaPath: '#/properties/spec/properties/database/properties/southbound/items/maxLength',
                         keyword: 'maxLength',
@@ -29888,14 +29922,14 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 253 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err163];
+                        vErrors = [err165];
                       } else {
-                        vErrors.push(err163);
+                        vErrors.push(err165);
                       }
                       errors++;
                     }
                   } else {
-                    const err164 = {
+                    const err166 = {
                       instancePath: instancePath + '/spec/database/southbound/' + i12,
                       schemaPath: '#/properties/spec/properties/database/properties/southbound/items/type',
                       keyword: 'type',
@@ -29903,54 +29937,20 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err164];
+                      vErrors = [err166];
                     } else {
-                      vErrors.push(err164);
+                      vErrors.push(err166);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err165 = {
+                const err167 = {
                   instancePath: instancePath + '/spec/database/southbound',
                   schemaPath: '#/properties/spec/properties/database/properties/southbound/type',
                   keyword: 'type',
                   params: { type: 'array' },
                   message: 'must be array',
-                };
-                if (vErrors === null) {
-                  vErrors = [err165];
-                } else {
-                  vErrors.push(err165);
-                }
-                errors++;
-              }
-            }
-            if (data58.tlsSecret !== undefined) {
-              const data63 = data58.tlsSecret;
-              if (typeof data63 === 'string') {
-                if (data63.length > 253) {
-                  const err166 = {
-                    instancePath: instancePath + '/spec/database/tlsSecret',
-                    schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/maxLength',
-                    keyword: 'maxLength',
-                    params: { limit: 253 },
-                    message: 'must NOT have more than 253 characters',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err166];
-                  } else {
-                    vErrors.push(err166);
-                  }
-                  errors++;
-                }
-              } else {
-                const err167 = {
-                  instancePath: instancePath + '/spec/database/tlsSecret',
-                  schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
                 };
                 if (vErrors === null) {
                   vErrors = [err167];
@@ -29960,8 +29960,42 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
+            if (data59.tlsSecret !== undefined) {
+              const data64 = data59.tlsSecret;
+              if (typeof data64 === 'string') {
+                if (data64.length > 253) {
+                  const err168 = {
+                    instancePath: instancePath + '/spec/database/tlsSecret',
+                    schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 253 },
+                    message: 'must NOT have more than 253 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err168];
+                  } else {
+                    vErrors.push(err168);
+                  }
+                  errors++;
+                }
+              } else {
+                const err169 = {
+                  instancePath: instancePath + '/spec/database/tlsSecret',
+                  schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err169];
+                } else {
+                  vErrors.push(err169);
+                }
+                errors++;
+              }
+            }
           } else {
-            const err168 = {
+            const err170 = {
               instancePath: instancePath + '/spec/database',
               schemaPath: '#/properties/spec/properties/database/type',
               keyword: 'type',
@@ -29969,15 +30003,15 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err168];
+              vErrors = [err170];
             } else {
-              vErrors.push(err168);
+              vErrors.push(err170);
             }
             errors++;
           }
         }
       } else {
-        const err169 = {
+        const err171 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -29985,17 +30019,17 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err169];
+          vErrors = [err171];
         } else {
-          vErrors.push(err169);
+          vErrors.push(err171);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data64 = data.status;
-      if (!(data64 && typeof data64 == 'object' && !Array.isArray(data64))) {
-        const err170 = {
+      const data65 = data.status;
+      if (!(data65 && typeof data65 == 'object' && !Array.isArray(data65))) {
+        const err172 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -30003,15 +30037,15 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err170];
+          vErrors = [err172];
         } else {
-          vErrors.push(err170);
+          vErrors.push(err172);
         }
         errors++;
       }
     }
   } else {
-    const err171 = {
+    const err173 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -30019,9 +30053,9 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err171];
+      vErrors = [err173];
     } else {
-      vErrors.push(err171);
+      vErrors.push(err173);
     }
     errors++;
   }

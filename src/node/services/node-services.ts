@@ -5,11 +5,12 @@
  * Where OVN can, a node sends to the Service's own address and leaves the choice of an endpoint to OVN. Endpoints that come and go then
  * change nothing on the nodes.
  */
-import type { Inputs } from '../../model/facts.ts';
+
 import { byAge, compare } from '../../model/precedence.ts';
 import type { Derivation } from '../../store/store.ts';
 import { isForwarded } from '../../topology/services/services.ts';
 import { nodeAttachments } from '../attachments/node-attachments.ts';
+import type { AgentInputs } from '../facts.ts';
 import { hostPorts } from './host-ports.ts';
 import { addressesOfNodes, type HealthCheck, serviceOnNode } from './service-on-node.ts';
 import type { Forward, SourceGuard } from './ways.ts';
@@ -36,7 +37,7 @@ export interface NodeServices {
 }
 
 /** What a node does; `undefined` while its attachments are not known. */
-export const nodeServices: Derivation<Inputs, NodeServices | undefined> = {
+export const nodeServices: Derivation<AgentInputs, NodeServices | undefined> = {
   name: 'nodeServices',
   compute(world, node) {
     const attachments = world.derive(nodeAttachments, node);

@@ -2,6 +2,7 @@
 
 import { defaultName } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
+import { slicesOfService } from '../../model/indexes.ts';
 import type { ServiceFacts } from '../../model/kubernetes.ts';
 import { keyOf } from '../../model/meta.ts';
 import { compare } from '../../model/precedence.ts';
@@ -10,6 +11,7 @@ import { parseAddress } from '../../net/address.ts';
 import { contains, formatCidr, isInRanges, outermost, parseCidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { routedClaims } from '../../topology/claims/held.ts';
+import { isLabelled } from '../../topology/services/balanced-by-ovn.ts';
 import { dnsService } from '../../topology/services/dns-service.ts';
 import { isOffered } from '../../topology/services/offers-in-status.ts';
 import { outerAddressesAt } from '../../topology/services/outer-ports.ts';
@@ -24,6 +26,7 @@ import {
   serviceRoutes,
 } from '../../topology/services/services.ts';
 import { type NodeAttachment, nodeAttachments } from '../attachments/node-attachments.ts';
+import { type AgentInputs, local as thisNode } from '../facts.ts';
 import {
   canonical,
   type Forward,
@@ -59,7 +62,7 @@ interface ServiceOnNode {
 }
 
 /** What a node does for one Service (`namespace/name`). */
-export const serviceOnNode: Derivation<Inputs, ServiceOnNode, [node: string, service: string]> = {
+export const serviceOnNode: Derivation<AgentInputs, ServiceOnNode, [node: string, service: string]> = {
   name: 'serviceOnNode',
   compute(world, node, key) {
     const service = world.get('Service', key);
@@ -81,7 +84,7 @@ function passedOn(world: World<Inputs>, forward: Forward): Forward {
 }
 
 function forwardsOf(
-  world: World<Inputs>,
+  world: World<AgentInputs>,
   node: string,
   service: ServiceFacts,
   route: ServiceRoute,
@@ -97,7 +100,8 @@ function forwardsOf(
   ];
   if (cluster.length === 0) {
     const refused = { inside: 'reject', outside: 'reject' } as const;
-    return [{ ...common, address: clusterIP, port }, ...doors].map((door) => ({ ...door, ...refused }));
+    const own = isLeftToOvn(world, node, service, clusterIP) ? [] : [{ ...common, address: clusterIP, port }];
+    return [...own, ...doors].map((door) => ({ ...door, ...refused }));
   }
   // The node reaches its address by the physical network, as hosts outside do.
   const onGateway = isOnGateway(world, service);
@@ -125,6 +129,16 @@ function forwardsOf(
       ? localDoors(world, { node, protocol, doors, inside, local: near, affine, onGateway })
       : doors.map((door) => ({ ...door, inside, outside: inside }))),
   ];
+}
+
+/**
+ * Whether a Service may have endpoints that this agent does not get. The Service and its slices get and lose their label at different moments,
+ * but Kubernetes gives each Service with a selector at least one slice. OVN refuses connections too, if there is no endpoint.
+ */
+function isLeftToOvn(world: World<AgentInputs>, node: string, service: ServiceFacts, clusterIP: string): boolean {
+  if (!world.get('HiddenSlices', thisNode)) return false;
+  const lacksSlices = service.hasSelector && world.count(slicesOfService, keyOf(service.meta)) === 0;
+  return (isLabelled(service) || lacksSlices) && isChosenByOvn(world, node, clusterIP, []);
 }
 
 type Door = Omit<Forward, 'inside' | 'pods' | 'outside'>;
@@ -184,7 +198,7 @@ function isInReach(world: World<Inputs>, service: ServiceFacts, { address, pod }
 }
 
 /** Whether OVN can choose the endpoint for connections of a node to a Service's own address. Those outside of the Vpc it would send back. */
-function isChosenByOvn(
+export function isChosenByOvn(
   world: World<Inputs>,
   node: string,
   clusterIP: string,

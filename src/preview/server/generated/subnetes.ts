@@ -906,6 +906,7 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
       nodeLocalCidrs: { type: 'array', items: { type: 'string' } },
       serviceCidrs: { type: 'array', items: { type: 'string' } },
       quarantineSeconds: { type: 'integer' },
+      narrowWatches: { type: 'string', enum: ['Enabled', 'Disabled'] },
       connectionsPerPod: { type: 'integer' },
       clusterServices: {
         type: 'array',

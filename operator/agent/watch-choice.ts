@@ -1,0 +1,137 @@
+/** Which watches an agent has at the moment: only what concerns its node, where the API server can select it. */
+import { balancedLabel } from '../../src/api/group.ts';
+import { defaultName } from '../../src/api/index.ts';
+import type { Selection } from '../../src/kube/index.ts';
+import type { SourceKind } from '../../src/model/sources.ts';
+import type { WatchNeeds } from '../../src/node/watch-needs.ts';
+
+/** One watch. */
+export interface Watched extends Selection {
+  readonly kind: SourceKind;
+}
+
+/** What the agent of a node always watches. */
+const alwaysWatched = (node: string): readonly Watched[] => [
+  { kind: 'NodeNetwork', fieldSelector: `metadata.name=${node}` },
+  // The controller's own IPs have the node in their spec.
+  { kind: 'IP', fieldSelector: `spec.node=${node}` },
+  { kind: 'Subnet' },
+  { kind: 'MirrorSession' },
+  { kind: 'FlowExport' },
+  { kind: 'BGPPeer' },
+  { kind: 'Vpc' },
+  // Pods whose default route leads elsewhere need routes to what they offer.
+  { kind: 'VpcPeering' },
+  { kind: 'ProviderNetwork' },
+  // Answers of the pods that they select do not come back through this node.
+  { kind: 'Egress' },
+  // Their domain names.
+  { kind: 'ClusterNetworkPolicy' },
+  { kind: 'NodeNames', fieldSelector: `metadata.name=${node}` },
+  { kind: 'NodeFlows', fieldSelector: `metadata.name=${node}` },
+  { kind: 'NetworkConfig', fieldSelector: `metadata.name=${defaultName}` },
+  // All of them: their addresses are clients that answers of pods do not come back through this node to.
+  { kind: 'Node' },
+  { kind: 'Namespace' },
+  { kind: 'Pod', fieldSelector: `spec.nodeName=${node}` },
+  { kind: 'Service' },
+];
+
+/** IPs that users made have the node in their status. */
+const boundIPs = (node: string): Watched => ({ kind: 'IP', fieldSelector: `status.node=${node}` });
+/** Those of virtual machines that are moving here. */
+const movingIPs = (node: string): Watched => ({ kind: 'IP', fieldSelector: `status.migration.node=${node}` });
+/** Floating addresses, which this node translates for its own processes. */
+const floatingIPs: Watched = { kind: 'IP', fieldSelector: 'status.gateway!=,spec.node=,status.node=' };
+
+const allSlices: Watched = { kind: 'EndpointSlice' };
+const neededSlices: Watched = { kind: 'EndpointSlice', labelSelector: `!${balancedLabel}` };
+
+/** Milliseconds before the agent acts on a need that the controller usually ends, and for which a watch outlives its need. */
+const TIMES = { podMs: 500, slicesMs: 5000, lingerMs: 60_000 } as const;
+
+/** The watches of one agent over time. At its start, and in a small cluster, it has all of them. */
+export class WatchChoice {
+  readonly #node: string;
+  readonly #onChange: (watches: readonly Watched[]) => void;
+  #needs: WatchNeeds | undefined;
+  /** Since when each need exists that must last before it counts. */
+  #since = new Map<string, number>();
+  /** The watches of namespaces, with the end of their time; `undefined` while they are needed. */
+  readonly #lingering = new Map<string, { readonly watched: Watched; until: number | undefined }>();
+  #timer: NodeJS.Timeout | undefined;
+  #watches: readonly Watched[];
+  #stopped = false;
+
+  constructor(node: string, onChange: (watches: readonly Watched[]) => void = () => {}) {
+    this.#node = node;
+    this.#onChange = onChange;
+    this.#watches = this.#all();
+  }
+
+  /** The watches to have now. */
+  get watches(): readonly Watched[] {
+    return this.#watches;
+  }
+
+  /** Takes the needs that follow from the store; `undefined` asks for all watches. */
+  need(needs: WatchNeeds | undefined): void {
+    this.#needs = needs;
+    this.#choose();
+  }
+
+  /** A CNI request waits for an IP in this namespace. The store does not show which interfaces a pod will ask for. */
+  lookIn(namespace: string): void {
+    if (!this.#needs) return;
+    this.#keep(namespace, false);
+    this.#choose();
+  }
+
+  stop(): void {
+    this.#stopped = true;
+    clearTimeout(this.#timer);
+  }
+
+  #all(): readonly Watched[] {
+    const node = this.#node;
+    return [...alwaysWatched(node), boundIPs(node), movingIPs(node), floatingIPs, allSlices];
+  }
+
+  #keep(namespace: string, isMachine: boolean): void {
+    for (const each of [boundIPs(this.#node), ...(isMachine ? [movingIPs(this.#node)] : [])])
+      this.#lingering.set(`${namespace} ${each.fieldSelector}`, { watched: { ...each, namespace }, until: undefined });
+  }
+
+  #choose(): void {
+    if (this.#stopped) return;
+    clearTimeout(this.#timer);
+    this.#watches = this.#needs ? this.#narrow(this.#needs) : this.#all();
+    this.#onChange(this.#watches);
+  }
+
+  #narrow({ floating, namespaces, hiddenSlices }: WatchNeeds): readonly Watched[] {
+    const now = performance.now();
+    const deadlines: number[] = [];
+    const before = this.#since;
+    this.#since = new Map();
+    const hasLasted = (need: string, ms: number): boolean => {
+      const since = before.get(need) ?? now;
+      this.#since.set(need, since);
+      if (now < since + ms) deadlines.push(since + ms);
+      return now >= since + ms;
+    };
+    for (const each of this.#lingering.values()) each.until ??= now + TIMES.lingerMs;
+    for (const { object, namespace, isMachine, isLikely } of namespaces)
+      if (isLikely || hasLasted(object, TIMES.podMs)) this.#keep(namespace, isMachine);
+    for (const [id, { until }] of this.#lingering)
+      if (until !== undefined && until <= now) this.#lingering.delete(id);
+      else if (until !== undefined) deadlines.push(until);
+    const slices =
+      hiddenSlices && (this.#watches.includes(allSlices) || hasLasted('slices', TIMES.slicesMs))
+        ? allSlices
+        : neededSlices;
+    if (deadlines.length > 0) this.#timer = setTimeout(() => this.#choose(), Math.min(...deadlines) - now).unref();
+    const ofNamespaces = [...this.#lingering.values()].map(({ watched }) => watched);
+    return [...alwaysWatched(this.#node), ...(floating ? [floatingIPs] : []), ...ofNamespaces, slices];
+  }
+}

@@ -1,0 +1,78 @@
+/**
+ * What an agent must watch beside what it always does. The API server compares each change with every watch of its kind and namespace, so in a
+ * large cluster an agent has only the watches that can show it something.
+ */
+
+import { ipOfPod } from '../model/pod-ip.ts';
+import type { Derivation, World } from '../store/store.ts';
+import { configOf } from '../topology/addressing/join-network.ts';
+import { interfacesOfPod } from '../topology/attachments/attachments.ts';
+import { isLabelled, isPlain } from '../topology/services/balanced-by-ovn.ts';
+import type { AgentInputs } from './facts.ts';
+import { isChosenByOvn } from './services/service-on-node.ts';
+
+/** A reason to watch the IPs of a namespace that are bound to this node by their status. */
+export interface NamespaceNeed {
+  /** The key of a pod or IP. */
+  readonly object: string;
+  readonly namespace: string;
+  /** Whether it is about a virtual machine, which may be moving here. */
+  readonly isMachine: boolean;
+  /** False for an ordinary pod without an IP: the controller is probably about to create one. */
+  readonly isLikely: boolean;
+}
+
+/** The needs of one node. */
+export interface WatchNeeds {
+  /** Whether Gateways may have floating addresses. */
+  readonly floating: boolean;
+  readonly namespaces: readonly NamespaceNeed[];
+  /** Whether this node needs the endpoints of a Service that has the label: it has no route to it, or the controller is late. */
+  readonly hiddenSlices: boolean;
+}
+
+/** The needs of a node; `undefined` unless the controller lets agents narrow their watches. */
+export function watchNeeds(world: World<AgentInputs>, node: string): WatchNeeds | undefined {
+  if (!configOf(world)?.narrowed) return undefined;
+  return {
+    floating: world.all('Subnet').some((name) => world.get('Subnet', name)?.spec.type === 'External'),
+    namespaces: [
+      ...world.all('Pod').flatMap((key) => needOfPod(world, key) ?? []),
+      ...world.all('IP').flatMap((key) => needOfIP(world, node, key) ?? []),
+    ],
+    hiddenSlices: world.derive(missesAnySlices, node),
+  };
+}
+
+/** A pod with an interface whose IP the controller has not made for it. */
+function needOfPod(world: World<AgentInputs>, key: string): NamespaceNeed | undefined {
+  const pod = world.get('Pod', key);
+  if (!pod || pod.hostNetwork || pod.terminal) return undefined;
+  const isMade = (name?: string) => world.get('IP', ipOfPod(world, pod.meta, name) ?? '')?.made === true;
+  if (isMade() && interfacesOfPod(world, pod)?.every((name) => isMade(name))) return undefined;
+  const isMachine = pod.virtualMachine !== undefined;
+  const isLikely = isMachine || pod.statefulSet !== undefined || ipOfPod(world, pod.meta) !== undefined;
+  return { object: `Pod/${key}`, namespace: pod.meta.namespace, isMachine, isLikely };
+}
+
+/** An IP that only such a watch shows. It may outlive its pod, or be that of an interface on request. */
+function needOfIP(world: World<AgentInputs>, node: string, key: string): NamespaceNeed | undefined {
+  const ip = world.get('IP', key);
+  if (!ip || ip.made || (ip.bound?.node !== node && ip.movingTo === undefined)) return undefined;
+  const isMachine = ip.spec.target?.kind === 'VirtualMachine';
+  return { object: `IP/${key}`, namespace: ip.meta.namespace, isMachine, isLikely: true };
+}
+
+const missesAnySlices: Derivation<AgentInputs, boolean> = {
+  name: 'missesAnySlices',
+  compute: (world, node) => world.all('Service').some((key) => world.derive(missesSlices, node, key)),
+};
+
+const missesSlices: Derivation<AgentInputs, boolean, [node: string, service: string]> = {
+  name: 'missesSlices',
+  compute(world, node, key) {
+    const service = world.get('Service', key);
+    if (!service || !isLabelled(service)) return false;
+    return !isPlain(world, service) || !service.clusterIPs.every((address) => isChosenByOvn(world, node, address, []));
+  },
+};

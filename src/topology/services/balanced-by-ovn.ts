@@ -1,0 +1,69 @@
+/**
+ * The Services whose endpoints no node needs, because OVN chooses among them. In a large cluster the controller labels them, Kubernetes copies
+ * the label to their EndpointSlices, and agents watch only the other slices.
+ */
+import { balancedLabel } from '../../api/group.ts';
+import { defaultName } from '../../api/index.ts';
+import type { Inputs } from '../../model/facts.ts';
+import type { ServiceFacts } from '../../model/kubernetes.ts';
+import { keyOf } from '../../model/meta.ts';
+import { labelOf } from '../../model/selector.ts';
+import { isInRanges, parseCidr } from '../../net/cidr.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { configOf } from '../addressing/join-network.ts';
+import { dnsService } from './dns-service.ts';
+import { attachedVpcOf, endpointsOfService, isForwarded, serviceRoutes } from './services.ts';
+
+/** Numbers of nodes at which agents begin to narrow their watches, and below which they stop. Each switch makes all agents list again. */
+const LARGE = { from: 100, below: 50 } as const;
+
+/** For the controller: whether agents are to narrow their watches. */
+export const narrowsWatches: Derivation<Inputs, boolean> = {
+  name: 'narrowsWatches',
+  compute(world) {
+    const config = configOf(world);
+    if (config?.spec.narrowWatches) return config.spec.narrowWatches === 'Enabled';
+    return config !== undefined && world.all('Node').length >= (config.narrowed ? LARGE.below : LARGE.from);
+  },
+};
+
+/** Whether a Service has the label. */
+export const isLabelled = ({ labels }: ServiceFacts): boolean => labelOf(labels, balancedLabel) !== undefined;
+
+/** Services that nodes lead to from other Vpcs. */
+const sharedServices: Derivation<Inputs, ReadonlySet<string>> = {
+  name: 'sharedServices',
+  compute(world) {
+    const lists = [
+      configOf(world)?.spec.clusterServices,
+      ...world.all('Vpc').map((vpc) => world.get('Vpc', vpc)?.spec.clusterServices),
+    ];
+    return new Set([dnsService(world), ...lists.flatMap((list) => list ?? []).map(keyOf)]);
+  },
+};
+
+/**
+ * Whether a node has nothing to do for a Service but to route its ClusterIP, provided that its endpoints are in Vpc default. Kubernetes copies
+ * labels only for a Service with a selector, and agents end the UDP flows to endpoints that are gone.
+ */
+export const isPlain = (world: World<Inputs>, service: ServiceFacts): boolean =>
+  service.type === 'ClusterIP' &&
+  isForwarded(service) &&
+  service.hasSelector &&
+  !service.nodeReach &&
+  service.externalIPs.length + service.ingress.length === 0 &&
+  service.ports.every(({ protocol }) => protocol !== 'UDP') &&
+  !world.derive(sharedServices, '').has(keyOf(service.meta));
+
+/** For the controller: whether a Service is to have the label. */
+export function needsLabel(world: World<Inputs>, key: string): boolean {
+  const service = world.derive(narrowsWatches, '') ? world.get('Service', key) : undefined;
+  if (!service || !isPlain(world, service)) return false;
+  const ranges = (configOf(world)?.spec.serviceCidrs ?? []).flatMap((text) => parseCidr(text) ?? []);
+  return (
+    service.clusterIPs.every((address) => isInRanges(ranges, address)) &&
+    // A node refuses connections to a port without endpoints itself.
+    world.derive(serviceRoutes, key).every(({ cluster }) => cluster.length > 0) &&
+    world.derive(endpointsOfService, key).every(({ address }) => attachedVpcOf(world, address) === defaultName)
+  );
+}
