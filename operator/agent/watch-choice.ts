@@ -48,12 +48,13 @@ const allSlices: Watched = { kind: 'EndpointSlice' };
 const neededSlices: Watched = { kind: 'EndpointSlice', labelSelector: `!${balancedLabel}` };
 
 /** Milliseconds before the agent acts on a need that the controller usually ends, and for which a watch outlives its need. */
-const TIMES = { podMs: 500, slicesMs: 5000, lingerMs: 60_000 } as const;
+const TIMES = { podMs: 500, slicesMs: 5000, lingerMs: 60_000 };
 
 /** The watches of one agent over time. At its start, and in a small cluster, it has all of them. */
 export class WatchChoice {
   readonly #node: string;
   readonly #onChange: (watches: readonly Watched[]) => void;
+  readonly #times: typeof TIMES;
   #needs: WatchNeeds | undefined;
   /** Since when each need exists that must last before it counts. */
   #since = new Map<string, number>();
@@ -63,7 +64,8 @@ export class WatchChoice {
   #watches: readonly Watched[];
   #stopped = false;
 
-  constructor(node: string, onChange: (watches: readonly Watched[]) => void = () => {}) {
+  constructor(node: string, onChange: (watches: readonly Watched[]) => void = () => {}, times = TIMES) {
+    this.#times = times;
     this.#node = node;
     this.#onChange = onChange;
     this.#watches = this.#all();
@@ -120,14 +122,14 @@ export class WatchChoice {
       if (now < since + ms) deadlines.push(since + ms);
       return now >= since + ms;
     };
-    for (const each of this.#lingering.values()) each.until ??= now + TIMES.lingerMs;
+    for (const each of this.#lingering.values()) each.until ??= now + this.#times.lingerMs;
     for (const { object, namespace, isMachine, isLikely } of namespaces)
-      if (isLikely || hasLasted(object, TIMES.podMs)) this.#keep(namespace, isMachine);
+      if (isLikely || hasLasted(object, this.#times.podMs)) this.#keep(namespace, isMachine);
     for (const [id, { until }] of this.#lingering)
       if (until !== undefined && until <= now) this.#lingering.delete(id);
       else if (until !== undefined) deadlines.push(until);
     const slices =
-      hiddenSlices && (this.#watches.includes(allSlices) || hasLasted('slices', TIMES.slicesMs))
+      hiddenSlices && (this.#watches.includes(allSlices) || hasLasted('slices', this.#times.slicesMs))
         ? allSlices
         : neededSlices;
     if (deadlines.length > 0) this.#timer = setTimeout(() => this.#choose(), Math.min(...deadlines) - now).unref();

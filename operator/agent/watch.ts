@@ -1,7 +1,7 @@
 /** How the objects that the agent watches get into its store. `watch-choice.ts` says which ones these are. */
-import { compareVersions, type KubeClient, type KubeObject, Reflector } from '../../src/kube/index.ts';
+import { compareVersions, type KubeClient, type KubeObject, objectKey, Reflector } from '../../src/kube/index.ts';
 import type { Log } from '../../src/log.ts';
-import { type Inputs, keyOf } from '../../src/model/facts.ts';
+import type { Inputs } from '../../src/model/facts.ts';
 import { isOptional, type SourceKind, sources, trimOf } from '../../src/model/sources.ts';
 import { type AgentInputs, local } from '../../src/node/facts.ts';
 import type { Line } from '../../src/reconcile/line.ts';
@@ -91,7 +91,7 @@ export class Watch {
     for (const [, { watched, reflector }] of ending) {
       const stopping = reflector.stop().finally(() => this.#stopping.delete(stopping));
       this.#stopping.add(stopping);
-      for (const { metadata } of reflector.objects()) this.#changed(watched.kind, keyOf(metadata), true);
+      for (const { metadata } of reflector.objects()) this.#changed(watched.kind, objectKey(metadata), true);
     }
   }
 

@@ -31,7 +31,7 @@ export const balancedLabels = (context: StageContext): Stage =>
 /** Kubernetes takes the label off too, but not once the Service has lost its selector. */
 function isWronglyHidden(world: World<Inputs>, key: string): boolean {
   const slice = world.get('EndpointSlice', key);
-  if (!slice?.isHidden) return false;
+  if (slice?.hidden !== 'labelled') return false;
   const service = world.get('Service', slice.service);
   return service !== undefined && !isLabelled(service);
 }

@@ -38,6 +38,7 @@ export {
   type ObjectMeta,
   type ObjectRef,
   type OwnerReference,
+  objectKey,
   type ResourceType,
   resourcePath,
 } from './resource.ts';

@@ -85,6 +85,19 @@ describe('a leader that seeks a successor', () => {
     assert.deepEqual(lease?.metadata.annotations ?? {}, {});
   });
 
+  it('passes its note to the next leader, and to no later one', async () => {
+    const [first, second, third] = [candidate(), candidate(), candidate()];
+    await first.acquire(patience());
+    await first.release('IP=7');
+    const left = lease?.metadata.annotations;
+    assert.deepEqual(await second.acquire(patience()), { transitions: 2, note: 'IP=7' });
+    assert.deepEqual(lease?.metadata.annotations, {});
+    await second.release();
+    // As an earlier release leaves it.
+    lease = { ...lease!, metadata: { ...lease!.metadata, annotations: left! } };
+    assert.deepEqual(await third.acquire(patience()), { transitions: 3 });
+  });
+
   it('stays the leader when its trouble ends before a successor is found', async () => {
     const [leader, standby] = [candidate(), candidate(() => true)];
     await leader.acquire(patience());

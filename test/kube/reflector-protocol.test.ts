@@ -191,6 +191,23 @@ describe('the reflector at a scripted server', () => {
     await reflector.barrier(patience());
   });
 
+  it('catches up with another copy without a request if it has the same events, and by a list otherwise', async () => {
+    const { server, reflector, recording } = await reflect({
+      watch: (number, response) => {
+        if (number === 1) response.write(complete(5) + added('a', 7) + bookmark(9) + added('b', 11) + bookmark(20));
+        else response.write(added('a', 7) + added('b', 11) + added('c', 30) + complete(1000));
+      },
+    });
+    await recording.until((lines) => lines.includes('put b'));
+    assert.equal(reflector.newest, '11');
+    await reflector.catchUp('11', patience());
+    assert.equal(server.requests.length, 1);
+    await reflector.catchUp('30', patience());
+    assert.deepEqual(recording.lines, ['put a', 'put b', 'put c']);
+    reflector.putAnswer(object('d', 1005));
+    assert.equal(reflector.newest, '1005');
+  });
+
   it('lists again after 410, in an event and in an answer, and flags only deletions that it did not see', async () => {
     const { recording } = await reflect({
       watch: (number, response) => {

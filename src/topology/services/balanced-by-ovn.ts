@@ -5,6 +5,7 @@
 import { balancedLabel } from '../../api/group.ts';
 import { defaultName } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
+import { slicesOfService } from '../../model/indexes.ts';
 import type { ServiceFacts } from '../../model/kubernetes.ts';
 import { keyOf } from '../../model/meta.ts';
 import { labelOf } from '../../model/selector.ts';
@@ -58,7 +59,10 @@ export const isPlain = (world: World<Inputs>, service: ServiceFacts): boolean =>
 /** For the controller: whether a Service is to have the label. */
 export function needsLabel(world: World<Inputs>, key: string): boolean {
   const service = world.derive(narrowsWatches, '') ? world.get('Service', key) : undefined;
-  if (!service || !isPlain(world, service)) return false;
+  if (!service) return false;
+  // A Service has lost its selector, and its Endpoints object has kept the label. With it on the Service, agents watch all slices.
+  if (!isPlain(world, service))
+    return world.list(slicesOfService, key).some((slice) => world.get('EndpointSlice', slice)?.hidden === 'mirrored');
   const ranges = (configOf(world)?.spec.serviceCidrs ?? []).flatMap((text) => parseCidr(text) ?? []);
   return (
     service.clusterIPs.every((address) => isInRanges(ranges, address)) &&
