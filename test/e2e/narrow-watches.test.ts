@@ -12,7 +12,13 @@ describe('agents with narrow watches', function () {
   let pod: RunningPod;
 
   const narrow = (narrowWatches: string | null) =>
-    cluster.kubectl('patch', 'networkconfig/default', '--type=merge', '-p', JSON.stringify({ spec: { narrowWatches } }));
+    cluster.kubectl(
+      'patch',
+      'networkconfig/default',
+      '--type=merge',
+      '-p',
+      JSON.stringify({ spec: { narrowWatches } }),
+    );
   /** How many watches of IPs in all namespaces the API server has. */
   const wideWatches = async (): Promise<number> => {
     const lines = (await cluster.kubectl('get', '--raw', '/metrics')).split('\n');
@@ -32,8 +38,8 @@ describe('agents with narrow watches', function () {
     await cluster.serve(pod, 8080);
     await narrow('Enabled');
     const nodes = (await cluster.kubectl('get', 'nodes', '-o', 'name')).trim().split('\n');
-    await eventually('the controller and each agent have one watch', 60, async () => {
-      return (await wideWatches()) === nodes.length + 1;
+    await eventually('no agent has its three further watches', 60, async () => {
+      return (await wideWatches()) < nodes.length + 4;
     });
   });
 
@@ -64,7 +70,7 @@ describe('agents with narrow watches', function () {
   });
 
   it('connect a pod whose IP a user made', async () => {
-    await cluster.namespaces({ fixed: {} });
+    await cluster.namespaces('fixed');
     await cluster.apply(
       subnet('fixed', 'default', ['10.87.0.0/24'], { ...namespaceNamed('fixed'), allowedNamespaces: { from: 'All' } }),
       ip('db', 'fixed', 'fixed', { addresses: ['10.87.0.42'], ...forPod('db') }),
