@@ -85,6 +85,21 @@ export const namedPortsOfNamespace =
   indexName<[namespace: string, protocol: string, name: string]>('NamedPort by name');
 /** Services of type LoadBalancer, and those that have an address as such still, all under one value. */
 export const balancedServices = indexName('Service by type LoadBalancer');
+/** The same by one of {@link serviceShards}, and by the addresses in their status. */
+export const balancedShards = indexName('Service of type LoadBalancer by shard');
+export const servicesByIngress = indexName('Service by ingress');
+/** The names of the shards. */
+export const serviceShards: readonly string[] = Array.from({ length: 64 }, (_, index) => String(index));
+
+function shardOf(key: string): string {
+  let hash = 0;
+  for (let index = 0; index < key.length; index++) hash = (hash * 31 + key.charCodeAt(index)) % 65_521;
+  return serviceShards[hash % serviceShards.length]!;
+}
+
+const isBalanced = ({ type, pooled, ingress }: Inputs['Service']): boolean =>
+  type === 'LoadBalancer' || pooled || ingress.length > 0;
+
 /** Services by their `externalIPs`, and by the addresses that a load balancer hands to the nodes. */
 export const servicesByOuterAddress = indexName('Service by outer address');
 
@@ -297,9 +312,14 @@ export const indexes: readonly Index<Inputs>[] = [
   {
     name: balancedServices,
     kind: 'Service',
-    values: ({ type, pooled, ingress }: Inputs['Service']) =>
-      type === 'LoadBalancer' || pooled || ingress.length > 0 ? [''] : [],
+    values: (service: Inputs['Service']) => (isBalanced(service) ? [''] : []),
   },
+  {
+    name: balancedShards,
+    kind: 'Service',
+    values: (service: Inputs['Service'], key: string) => (isBalanced(service) ? [shardOf(key)] : []),
+  },
+  { name: servicesByIngress, kind: 'Service', values: ({ ingress }: Inputs['Service']) => ingress },
 ];
 
 /** The index value of an IP's target. */

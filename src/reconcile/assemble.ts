@@ -5,7 +5,7 @@
 import type { Atom, Uuid } from '../ovsdb/index.ts';
 import { equal } from '../store/equal.ts';
 import { getOrCreate } from '../store/get-or-create.ts';
-import { holds, minus, plus, type SmallSet } from '../store/small-set.ts';
+import { each, holds, minus, plus, type SmallSet } from '../store/small-set.ts';
 import type { Contribution, Output, Owner, Row } from './output.ts';
 import { nothing } from './output.ts';
 
@@ -35,6 +35,8 @@ export class Assembly {
   readonly #rows = new Map<Uuid, DesiredRow>();
   readonly #outputs = new Map<Owner, Output>();
   readonly #contributions = new Map<Uuid, Map<string, Elements>>();
+  /** By their element, the contributions of what is no row of the same owner. */
+  readonly #borrowed = new Map<Atom, SmallSet<Contribution>>();
 
   /** Replaces what an owner wants. */
   apply(owner: Owner, output: Output): void {
@@ -49,6 +51,9 @@ export class Assembly {
     for (const contribution of output.contributions) this.#contribute(owner, contribution);
     for (const contribution of before.contributions)
       if (!kept.has(identity(contribution))) this.#withdraw(owner, contribution);
+    for (const contribution of before.contributions) this.#noteBorrowed(contribution, minus);
+    for (const contribution of output.contributions)
+      if (!wanted.has(contribution.element as Uuid)) this.#noteBorrowed(contribution, plus);
   }
 
   /** What an owner wants now. */
@@ -76,14 +81,11 @@ export class Assembly {
     return this.#contributions.get(uuid)?.keys() ?? [];
   }
 
-  /** Where any owner contributes one of these elements to a wanted row. It reads all contributions. */
-  *contributionsOf(elements: ReadonlySet<Atom>): Iterable<Contribution> {
-    for (const [row, columns] of this.#contributions) {
-      const table = this.#rows.get(row)?.row.table;
-      if (table === undefined) continue;
-      for (const [column, wanted] of columns)
-        for (const element of wanted.keys()) if (elements.has(element)) yield { table, row, column, element };
-    }
+  /** Where any owner contributes a wanted row to another one. */
+  contributionsOf(uuid: Uuid): readonly Contribution[] {
+    const own = this.#outputs.get(this.#rows.get(uuid)?.owner ?? '')?.contributions ?? [];
+    const all = [...own.filter(({ element }) => element === uuid), ...each(this.#borrowed.get(uuid))];
+    return [...new Map(all.filter(({ row }) => this.#rows.has(row)).map((one) => [identity(one), one])).values()];
   }
 
   /** Every wanted row, for a comparison with the whole database. */
@@ -94,6 +96,12 @@ export class Assembly {
   /** Asks `diff` to look at a row again. */
   touch(table: string, uuid: Uuid): Touch {
     return getOrCreate(this.touched, uuid, () => ({ table, uuid, whole: false, elements: new Map() }));
+  }
+
+  #noteBorrowed(contribution: Contribution, change: typeof plus<Contribution>): void {
+    const all = change(this.#borrowed.get(contribution.element), contribution);
+    if (all === undefined) this.#borrowed.delete(contribution.element);
+    else this.#borrowed.set(contribution.element, all);
   }
 
   #putRow(owner: Owner, row: Row): void {

@@ -363,9 +363,8 @@ function* danglingReferences(
   const children = Object.keys(rules.references ?? {})
     .flatMap((column) => [...((parent[column] as ReadonlySet<Uuid> | undefined) ?? [])])
     .filter((child) => assembly.row(child)?.row.parent === parent._uuid);
-  if (children.length === 0) return;
   // Also those of other owners: a floating address puts its target's port into a group.
-  for (const { table, row, column, element } of assembly.contributionsOf(new Set(children))) {
+  for (const { table, row, column, element } of children.flatMap((child) => assembly.contributionsOf(child))) {
     if (row === parent._uuid || !holds(replica.get(table, row)?.[column], element)) continue;
     yield { kind: 'remove', owner, table, uuid: row, column, element };
   }

@@ -1,12 +1,13 @@
 /** Which node announces which prefix. */
 
 import type { Inputs } from '../../model/facts.ts';
-import { balancedServices, gatewaysOfSubnet, ipsByGateway, ipsOfSubnet } from '../../model/indexes.ts';
+import { gatewaysOfSubnet, ipsByGateway, ipsOfSubnet } from '../../model/indexes.ts';
 import { labelOf } from '../../model/selector.ts';
 import { parseAddress } from '../../net/address.ts';
 import { type Cidr, formatCidr, networkOfOne, overlaps, parseCidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { gatewayWay } from '../egress/gateways.ts';
+import { ofBalancedServices } from '../services/balanced-shards.ts';
 import { endpointsOfService, isForwarded } from '../services/services.ts';
 import { decidedAnnouncements, type Entry, entriesInForce, entriesOf } from './announcements.ts';
 import { nodesOfPeer } from './peers.ts';
@@ -55,6 +56,8 @@ const offersOfService: Derivation<Inputs, readonly Offer[]> = {
   },
 };
 
+const offersOfServices = ofBalancedServices('bgpOffersOfShard', (world, key) => world.derive(offersOfService, key));
+
 /** An agent knows the IPs of its own node only. */
 const offersOfIP: Derivation<Inputs, readonly Offer[]> = {
   name: 'bgpOffersOfIP',
@@ -71,11 +74,7 @@ export function offersOf(world: World<Inputs>, entry: Entry): readonly Offer[] {
   const { subnet, networks, hostRoutes, nextHops, from } = entry;
   if (from === 'Gateways') return [];
   const isInside = ({ network }: Offer): boolean => networks.some((each) => overlaps(each, network));
-  if (subnet === undefined)
-    return world
-      .list(balancedServices, '')
-      .flatMap((key) => world.derive(offersOfService, key))
-      .filter(isInside);
+  if (subnet === undefined) return offersOfServices(world).filter(isInside);
   const hasNextHop = ({ family }: Cidr) => nextHops?.some((text) => parseAddress(text)?.family === family) ?? true;
   const ips = hostRoutes && !nextHops ? world.list(ipsOfSubnet, subnet) : [];
   return [

@@ -1,6 +1,7 @@
 /** Load balancers' addresses that only some sources may reach (`Service.spec.loadBalancerSourceRanges`). */
 import type { Inputs } from '../../model/facts.ts';
-import { balancedServices } from '../../model/indexes.ts';
+import { compare } from '../../model/precedence.ts';
+import { ofBalancedServices } from './balanced-shards.ts';
 import type { Protocol } from '../../model/kubernetes.ts';
 import { type Family, familyOf } from '../../net/address.ts';
 import type { Derivation } from '../../store/store.ts';
@@ -17,11 +18,7 @@ export interface GuardedService {
   readonly ports: readonly { readonly protocol: Protocol; readonly port: number }[];
 }
 
-/** The Services of a Vpc that have source ranges, sorted. */
-export const guardedServices: Derivation<Inputs, readonly GuardedService[]> = {
-  name: 'guardedServices',
-  compute: (world, vpc) =>
-    world.list(balancedServices, '').flatMap((key) => {
+const guardedIn = ofBalancedServices('guardedServicesOfShard', (world, key, vpc: string) => {
       const service = world.get('Service', key);
       if (!service || service.sourceRanges.length === 0 || service.ingressIPs.length === 0) return [];
       const routes = world.derive(serviceInVpcs, key).find((each) => each.vpc === vpc)?.routes ?? [];
@@ -33,5 +30,10 @@ export const guardedServices: Derivation<Inputs, readonly GuardedService[]> = {
         if (addresses.length === 0 || ports.length === 0) return [];
         return [{ service: key, family, sources: service.sourceRanges, addresses, ports }];
       });
-    }),
+});
+
+/** The Services of a Vpc that have source ranges, sorted. */
+export const guardedServices: Derivation<Inputs, readonly GuardedService[]> = {
+  name: 'guardedServices',
+  compute: (world, vpc) => guardedIn(world, vpc).toSorted((a, b) => compare(a.service, b.service)),
 };
