@@ -5,6 +5,7 @@ import { areLeaseTimes, loadConnection } from '../../src/kube/index.ts';
 import { createLog, createMetrics, HealthServer, onShutdown, readFlags } from '../process/index.ts';
 import { Controller } from './controller.ts';
 import { controllerFlags } from './flags.ts';
+import { growHeapUntil } from './growing-heap.ts';
 
 const { values } = readFlags('controller', controllerFlags);
 
@@ -83,6 +84,7 @@ const shutdown = onShutdown({
   },
   log,
 });
+growHeapUntil(() => controller.unready() === undefined);
 await health.start();
 controller.run().catch((error: unknown) => {
   // It also rejects after a signal.

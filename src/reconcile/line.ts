@@ -211,11 +211,12 @@ export class Line<Inputs extends LineInputs> {
   compareWhileStandby(): void {
     this.warmWhileStandby();
     this.#standby?.beginComparing();
+    this.#drainSoon();
   }
 
-  /** Whether a standby computes translations and decisions that it may not apply yet. */
+  /** Whether a standby has a complete store, and computes decisions that it may not apply yet. */
   get warming(): boolean {
-    return this.#standby !== undefined;
+    return this.#standby?.compares === true;
   }
 
   /** Ends the standby. Afterwards only owners whose present rows were found in the database have a state. */

@@ -34,6 +34,11 @@ export class Standby<Inputs> {
     this.#options = options;
   }
 
+  /** Whether {@link beginComparing} was called. */
+  get compares(): boolean {
+    return this.#compares;
+  }
+
   /** Begins to compare with the replica. The store must be complete, or most rows would be compared again and again. */
   beginComparing(): void {
     this.#compares = true;
