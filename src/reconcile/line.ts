@@ -20,7 +20,7 @@ import { DriftBackoff } from './drift-backoff.ts';
 import { waitingFor } from './explanations.ts';
 import type { LineOptions } from './line-options.ts';
 import { NorthdProgress } from './northd-progress.ts';
-import { extraOwner, nothing, type Output, type Owner } from './output.ts';
+import { extraOwner, nothing, type Output, type Owner, splitOwner } from './output.ts';
 import { OwnerStates } from './owner-states.ts';
 import { type Ownership, stampIndex } from './ownership.ts';
 import { units, withoutBlocked } from './plan.ts';
@@ -202,15 +202,17 @@ export class Line<Inputs extends LineInputs> {
         this.#want(owner, translation?.output ?? nothing, translation?.extra);
         if (!translation) this.#unconfirmed.delete(owner);
       },
-      compare: () => this.#compareOnly(),
     });
     this.#drainSoon();
   }
 
-  /** As {@link warmWhileStandby}, and notes which rows the leader has written. The store must be complete. */
-  compareWhileStandby(): void {
+  /**
+   * As {@link warmWhileStandby}, and notes which rows the leader has written. The store must be complete.
+   * @param except kinds whose state goes into decisions. They get none, as after a restart, because a standby may have missed a step of the leader.
+   */
+  compareWhileStandby(except: readonly string[]): void {
     this.warmWhileStandby();
-    this.#standby?.beginComparing();
+    this.#standby?.beginComparing(() => this.#compareOnly(except));
     this.#drainSoon();
   }
 
@@ -231,14 +233,15 @@ export class Line<Inputs extends LineInputs> {
     this.#drain();
   }
 
-  #compareOnly(): void {
+  #compareOnly(except: readonly string[]): void {
     const { database, ownership, installation } = this.#options;
     if (!database.connected) return;
     if (!this.#compared) touchAll(this.#assembly, ownership, database);
     this.#compared = true;
     const before = this.#unconfirmed.size;
     const difference = diff(this.#assembly, this.#replica, ownership, installation, () => false);
-    this.#confirm(difference, [...difference.orphaned, ...difference.foreignChildren]);
+    const left = [...this.#unconfirmed].filter((owner) => except.includes(splitOwner(owner).kind));
+    this.#confirm(difference, [...left, ...difference.orphaned, ...difference.foreignChildren]);
     if (this.#assembly.touched.size === 0) this.#deletionGuard.settled();
     if (this.#unconfirmed.size < before) this.#drain();
   }

@@ -15,8 +15,6 @@ export interface StandbyOptions<Inputs> {
   readonly sliceMs: number;
   /** Replaces what an owner wants; `undefined`: that is not known. */
   want(owner: Owner, translation: Translation | undefined): void;
-  /** Notes which owners have their rows. */
-  compare(): void;
 }
 
 /** The preparation of one line. */
@@ -25,7 +23,8 @@ export class Standby<Inputs> {
   /** Owners that keep the rows which they have. Only a leader can know these, because another process still changes them. */
   readonly #unresolved = new Set<Owner>();
   #translatesSoon = false;
-  #compares = false;
+  /** Notes which owners have their rows. */
+  #comparison: (() => void) | undefined;
   #timer: NodeJS.Timeout | undefined;
   #pauseMs = 0;
   #ended = false;
@@ -36,12 +35,12 @@ export class Standby<Inputs> {
 
   /** Whether {@link beginComparing} was called. */
   get compares(): boolean {
-    return this.#compares;
+    return this.#comparison !== undefined;
   }
 
   /** Begins to compare with the replica. The store must be complete, or most rows would be compared again and again. */
-  beginComparing(): void {
-    this.#compares = true;
+  beginComparing(comparison: () => void): void {
+    this.#comparison = comparison;
     this.changed();
   }
 
@@ -53,7 +52,7 @@ export class Standby<Inputs> {
       this.#translatesSoon = false;
       if (this.#ended) return;
       if (!this.#translate()) this.changed();
-      else if (this.#compares) this.#timer ??= setTimeout(() => this.#compare(), this.#pauseMs).unref();
+      else if (this.compares) this.#timer ??= setTimeout(() => this.#compare(), this.#pauseMs).unref();
     });
   }
 
@@ -96,7 +95,7 @@ export class Standby<Inputs> {
       return;
     }
     const started = performance.now();
-    this.#options.compare();
+    this.#comparison?.();
     this.#pauseMs = Math.min(PAUSE.mostMs, Math.max(PAUSE.leastMs, PAUSE.factor * (performance.now() - started)));
   }
 }

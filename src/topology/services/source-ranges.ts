@@ -1,10 +1,10 @@
 /** Load balancers' addresses that only some sources may reach (`Service.spec.loadBalancerSourceRanges`). */
 import type { Inputs } from '../../model/facts.ts';
-import { compare } from '../../model/precedence.ts';
-import { ofBalancedServices } from './balanced-shards.ts';
 import type { Protocol } from '../../model/kubernetes.ts';
+import { compare } from '../../model/precedence.ts';
 import { type Family, familyOf } from '../../net/address.ts';
 import type { Derivation } from '../../store/store.ts';
+import { ofBalancedServices } from './balanced-shards.ts';
 import { serviceInVpcs } from './service-vpcs.ts';
 
 /** The addresses and ports of one Service in one family. */
@@ -19,17 +19,15 @@ export interface GuardedService {
 }
 
 const guardedIn = ofBalancedServices('guardedServicesOfShard', (world, key, vpc: string) => {
-      const service = world.get('Service', key);
-      if (!service || service.sourceRanges.length === 0 || service.ingressIPs.length === 0) return [];
-      const routes = world.derive(serviceInVpcs, key).find((each) => each.vpc === vpc)?.routes ?? [];
-      return (['ipv4', 'ipv6'] as const).flatMap((family): readonly GuardedService[] => {
-        const addresses = service.ingressIPs.filter((address) => familyOf(address) === family);
-        const ports = routes
-          .filter((route) => route.family === family)
-          .map(({ protocol, port }) => ({ protocol, port }));
-        if (addresses.length === 0 || ports.length === 0) return [];
-        return [{ service: key, family, sources: service.sourceRanges, addresses, ports }];
-      });
+  const service = world.get('Service', key);
+  if (!service || service.sourceRanges.length === 0 || service.ingressIPs.length === 0) return [];
+  const routes = world.derive(serviceInVpcs, key).find((each) => each.vpc === vpc)?.routes ?? [];
+  return (['ipv4', 'ipv6'] as const).flatMap((family): readonly GuardedService[] => {
+    const addresses = service.ingressIPs.filter((address) => familyOf(address) === family);
+    const ports = routes.filter((route) => route.family === family).map(({ protocol, port }) => ({ protocol, port }));
+    if (addresses.length === 0 || ports.length === 0) return [];
+    return [{ service: key, family, sources: service.sourceRanges, addresses, ports }];
+  });
 });
 
 /** The Services of a Vpc that have source ranges, sorted. */
