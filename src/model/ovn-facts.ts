@@ -38,6 +38,8 @@ export type NorthboundFeature = 'acl-samples' | 'acl-tiers' | 'evpn' | 'nat-matc
 export interface GatewayPortFacts {
   /** Name of the chassis that has claimed it; `undefined` while none has. */
   readonly chassis: string | undefined;
+  /** Of a link to another cluster: present once that has not changed for some seconds. */
+  readonly isSteady?: true;
 }
 
 /** A port of type virtual as the southbound database shows it, by its name. */

@@ -151,7 +151,7 @@ describe('a border node', () => {
   });
 
   /** The order after n1 was first, when `claimant` has the port and the two agents report this. */
-  function orderWith(claimant: string, first: string, second: string): readonly string[] {
+  function orderWith(claimant: string, first: string, second: string, isSteady = true): readonly string[] {
     const before = linked().apply(node('n2', '172.30.0.12'), agent('n2', 'Ready', border()));
     const reports = History.of(agent('n1', 'Ready', first), agent('n2', 'Ready', second)).now.objects;
     const objects = [...before.now.objects].map(([id, each]) =>
@@ -159,14 +159,14 @@ describe('a border node', () => {
     );
     const store = storeOf(objects as Parameters<typeof storeOf>[0]);
     store.put('Database', 'southbound', { connected: true, schema: '1' });
-    store.put('GatewayPort', 'peering/across/border/outside', { chassis: claimant });
+    store.put('GatewayPort', 'peering/across/border/outside', { chassis: claimant, ...(isSteady ? { isSteady } : {}) });
     return store.world.derive(carriers, 'across').map(({ name }) => name);
   }
 
-  it('that has taken over stays first, unless its sessions are new', () => {
+  it('that has taken over stays first, unless its claim is new', () => {
     assert.deepEqual(orderWith('n1', border(), border()), ['n1', 'n2']);
     assert.deepEqual(orderWith('n2', border(), border()), ['n2', 'n1']);
-    assert.deepEqual(orderWith('n2', border(), border(undefined, '')), ['n1', 'n2']);
+    assert.deepEqual(orderWith('n2', border(), border(), false), ['n1', 'n2']);
   });
 
   it('that has had no session for a while gives way to one that has', () => {

@@ -62,7 +62,7 @@ const works = ({ state }: Carrier): boolean => state?.settled === true && state.
 
 /**
  * The border nodes in the order in which they take over. A node that has taken over stays first, because one that returns draws the packets
- * before its ovn-controller is ready for them (docs/decisions/clusters.md). Only settled reports change the order: it decides the claim, so
+ * before its ovn-controller is ready for them (docs/decisions/clusters.md). Only steady claims and settled reports change the order: it decides the claim, so
  * following each claim at once could move the link back and forth.
  */
 export const carriers: Derivation<Inputs, readonly Carrier[]> = {
@@ -77,9 +77,9 @@ export const carriers: Derivation<Inputs, readonly Carrier[]> = {
     const hasRelief = nodes.some((node) => works(node) && !node.isCordoned);
     const isRelieved = (node: Carrier): boolean =>
       hasRelief && (node.isCordoned || !node.state || (node.state.settled === true && !works(node)));
-    const active = claimant(world, name);
+    const active = world.get('GatewayPort', borderPortName(name))?.isSteady ? claimant(world, name) : undefined;
     const order = [
-      ...nodes.filter((node) => node.name === active && works(node)),
+      ...nodes.filter((node) => node.name === active),
       ...(world.get('VpcPeering', name)?.tunnel?.nodes ?? []),
       ...nodes,
     ].map((node) => node.name);
