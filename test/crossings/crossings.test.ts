@@ -143,7 +143,10 @@ class Paths {
       'to a pod of another cluster': () => to(at('stranger')),
       'to an imported Service': () => to(at('imported')),
       'from a pod of another cluster': () => ask(tunnels, at('stranger'), pod),
-      'from another cluster with a foreign source': () => ask(tunnels, this.#address('IP/peer/p'), pod),
+      // The border router decides, before any feature of the pod.
+      ...(this.#index === 0
+        ? { 'from another cluster with a foreign source': () => ask(tunnels, this.#address('IP/peer/p'), pod) }
+        : {}),
       'to a ClusterIP': () => to(at('peerService')),
       'to its node': () => to(at('node')),
       'to a node-local address': () => to(at('nodeLocal')),

@@ -1,11 +1,13 @@
 // A border node fails and returns, beside a Gateway on the same nodes. The two clusters have different versions of OVN.
 import assert from 'node:assert/strict';
+import { fileURLToPath } from 'node:url';
 import { apiVersion } from '../../src/api/index.ts';
+import { run } from '../../tools/command.ts';
 import type { RunningPod } from '../bed/cluster.ts';
 import { type Side, TwoClusters } from '../bed/two-clusters.ts';
 import { namespaceNamed, subnet, vpc } from '../expect/objects.ts';
 import { Conversation, serveEcho } from '../packets/conversation.ts';
-import { assertReaches, eventually, pingSeries } from '../packets/traffic.ts';
+import { assertReaches, eventually, fetchTcp, ping, pingSeries } from '../packets/traffic.ts';
 
 const [near, far] = [['10.1.0.0/24'], ['10.2.0.0/24']];
 const router = '192.0.2.1';
@@ -163,6 +165,56 @@ describe('a border node', function () {
     assert.deepEqual(await state(), before);
     await east.reach(west);
     await east.says('RemoteCluster', 'west', 'Ready');
+  });
+
+  it('stays as it is when its agent restarts', async () => {
+    const [first = ''] = await order();
+    const state = async () => [
+      await east.cluster.kubectl('get', 'vclus,vpeer', '-o', 'jsonpath={.items[*].metadata.resourceVersion}'),
+      await east.cluster.kubectl('get', 'vnode', first, '-o', 'jsonpath={.status.border}'),
+      (await east.cluster.bed.node(first).vsctl('--bare', '--columns=_uuid', 'list', 'Interface')).split(/\s+/).sort(),
+    ];
+    const before = await state();
+    await during('its agent restarts', 8, () => east.cluster.restartAgent(first));
+    assert.deepEqual(await state(), before);
+  });
+
+  it('sends nothing of its pods to the port of the link', async () => {
+    const [node = ''] = await order();
+    const pod = await east.cluster.runPod('plain', { node });
+    const { underlay: netns } = east.cluster.bed;
+    const ports = [6082, 6083];
+    for (const port of ports)
+      await run('nft', [`add rule ip wan forward udp dport ${port} udp length 11 counter`], { netns });
+    const script = ports
+      .map((port) => `printf abc | socat - UDP-SENDTO:${west.externalAddress('n1')}:${port}`)
+      .join('; ');
+    const counters = await eventually('a datagram to another port passes', 60, async () => {
+      await pod.from('sh', ['-c', script]);
+      const { stdout } = await run('nft', ['list chain ip wan forward'], { netns });
+      return /6083 .* packets [1-9]/.test(stdout) && stdout;
+    });
+    assert.match(counters, /6082 .* packets 0 /);
+  });
+
+  it('carries the example', async () => {
+    const program = fileURLToPath(new URL('../../examples/remote-peering/main.ts', import.meta.url));
+    for (const { name, cluster } of both.sides)
+      await cluster.bed.kube.kubectl(
+        ['apply', '-f', '-'],
+        (await run(process.execPath, ['--import', 'tsx', program, name])).stdout,
+      );
+    const [client, server] = await Promise.all([
+      east.cluster.pod('storefront-0', 'storefront'),
+      west.cluster.pod('stock-0', 'stock'),
+    ]);
+    await west.cluster.serve(server, 8080);
+    await eventually(
+      'the storefront is let in',
+      60,
+      async () => (await fetchTcp(client.from, server.ipv4 ?? '', 8080)) === 'stock-0\n',
+    );
+    assert.equal(await ping(client.from, server.ipv4 ?? '', { count: 5 }), 0);
   });
 
   it('hands the link to another node when it is cordoned', async () => {
