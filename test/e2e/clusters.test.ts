@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import type { RunningPod } from '../bed/cluster.ts';
 import { type Side, TwoClusters } from '../bed/two-clusters.ts';
 import { namespaceNamed, subnet, vpc } from '../expect/objects.ts';
-import { serveEcho } from '../packets/conversation.ts';
 import { assertReaches, assertSilent, eventually, fetchTcp, ping } from '../packets/traffic.ts';
+import { assertUploads } from '../packets/upload.ts';
 
 const near = ['10.1.0.0/24', 'fd00:1::/64'];
 const far = ['10.2.0.0/24', 'fd00:2::/64'];
@@ -111,10 +111,14 @@ describe('Vpcs of two clusters', function () {
           await ping(from.from, address, { size: 1380, wait: 1 });
           return /mtu 1350/.test((await from.from('ip', ['route', 'get', address])).stdout);
         });
-    const echo = await serveEcho(west.cluster.bed.manifest, pods.grey.netns, 8081);
-    const script = `head -c 1000000 /dev/zero | socat -t 60 - TCP:${pods.grey.ipv4}:8081 | wc -c`;
-    assert.equal((await pods.blue.from('sh', ['-c', script])).stdout.trim(), '1000000');
-    await echo.kill();
+    // Each peering has its own rows.
+    await eventually(
+      'the other peering has the MTU too',
+      60,
+      async () => (await east.get('VpcPeering', 'blue-grey')).status?.tunnel?.mtu === 1350,
+    );
+    await east.cluster.bed.flowsInForce();
+    await assertUploads(pods.blue, pods.grey, west.cluster.bed.manifest);
   });
 
   it('say LinkDown in both clusters while the port is blocked', async () => {

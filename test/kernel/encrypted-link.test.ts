@@ -6,8 +6,8 @@ import type { RunningPod } from '../bed/cluster.ts';
 import { Daemon } from '../bed/processes.ts';
 import { type Side, TwoClusters } from '../bed/two-clusters.ts';
 import { namespaceNamed, subnet, vpc } from '../expect/objects.ts';
-import { serveEcho } from '../packets/conversation.ts';
 import { assertReaches, assertSilent, eventually } from '../packets/traffic.ts';
+import { assertUploads } from '../packets/upload.ts';
 import { marker, Wire } from '../packets/wire.ts';
 
 const [near, far] = [
@@ -89,9 +89,8 @@ describe('the link of a cluster that enforces encryption', function () {
     await allSay('Ready');
     await passes();
     await wire.take();
-    await serveEcho(west.cluster.bed.manifest, green.netns, 8081);
-    const script = `head -c 1000000 /dev/zero | socat -t 60 - TCP:${green.ipv4}:8081 | wc -c`;
-    assert.equal((await red.from('sh', ['-c', script])).stdout.trim(), '1000000');
+    await assertUploads(red, green, west.cluster.bed.manifest);
+    await assertUploads(green, red, east.cluster.bed.manifest);
     await passes();
     assert.equal((await wire.take()).marked, 0);
     assert.equal((await east.get('RemoteCluster', 'west')).status?.link, 'Encrypted');
