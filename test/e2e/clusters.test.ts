@@ -83,11 +83,14 @@ describe('Vpcs of two clusters', function () {
       for (const address of to.addresses) await assertReaches(from.from, address, `${to.name} from ${from.name}`, 60);
       await hears(from, to);
     }
-    assert.match(await east.cluster.kubectl('get', 'vclus'), /west +https:\S+ +\["n1"\] +Clear +True +Ready/);
-    assert.match(
-      await east.cluster.kubectl('get', 'vpeer', '-o', 'wide'),
-      /red-green +red +green +west +True +Ready +\S+ +n1/,
-    );
+    const columns = {
+      vclus: /west +https:\S+ +\["n1"\] +Clear +True +Ready/,
+      vpeer: /red-green +red +green +west +True +Ready +\S+ +n1/,
+    };
+    for (const [kind, row] of Object.entries(columns))
+      await eventually(`kubectl shows ${row}`, 60, async () =>
+        row.test(await east.cluster.kubectl('get', kind, '-o', 'wide')),
+      );
   });
 
   it('reach no Subnet that is not offered, whatever the other side writes', async () => {

@@ -6,7 +6,7 @@ import type { Inputs, VpcPeeringFacts } from '../../model/facts.ts';
 import { compare, precedes } from '../../model/precedence.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { type Family, parseAddress } from '../../net/address.ts';
-import { type Cidr, contains } from '../../net/cidr.ts';
+import { type Cidr, contains, outermost } from '../../net/cidr.ts';
 import { DisjointRanges } from '../../net/disjoint-ranges.ts';
 import { equal } from '../../store/equal.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
@@ -139,7 +139,10 @@ function decideRemote(
     peer,
     link,
     ends: { vpc: linkAddress(link, 'vpc'), border: linkAddress(link, 'peer') },
-    cidrs: offered(world, vpc, cidrs).flatMap(({ range, physical }) => (physical === undefined ? [range] : [])),
+    // A Subnet that is refused can stay in force beside another one with its range.
+    cidrs: outermost(
+      offered(world, vpc, cidrs).flatMap(({ range, physical }) => (physical === undefined ? [range] : [])),
+    ),
     peerCidrs: direction.reached.map(({ range }) => range),
     leftOut,
   };
