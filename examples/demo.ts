@@ -6,7 +6,6 @@
 
 import { mkdir, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { apiVersion } from '../src/api/group.ts';
 import { Bed } from '../test/bed/bed.ts';
 import { Cluster } from '../test/bed/cluster.ts';
@@ -36,7 +35,6 @@ import { entering, startVisitor } from './demo/ways-in.ts';
 import { killUnderTraffic, leaving, revive, startCampus } from './demo/ways-out.ts';
 import { workloadImage } from './workload.ts';
 
-const examples = fileURLToPath(new URL('.', import.meta.url));
 const label = 'demo';
 const screen = new Screen();
 
@@ -122,8 +120,11 @@ async function applyExamples(): Promise<void> {
   await cluster.wait(`crd/${clusterNetworkPolicyCrdName}`, 'condition=Established');
   screen.step('the definition of ClusterNetworkPolicy is installed: it is not in Kubernetes itself');
   // To validate, kubectl parses the OpenAPI document again for each object. The tests validate the examples.
-  const applied = await cluster.kubectl('apply', '-R', '-f', examples, '--validate=false');
-  screen.command('kubectl apply -R -f examples/ --validate=false   # the flag only saves time');
+  const files = (await allExamples()).flatMap(({ yaml }) => ['-f', yaml]);
+  const applied = await cluster.kubectl('apply', ...files, '--validate=false');
+  screen.command(
+    "kubectl apply $(printf -- '-f %s ' examples/*/main.yaml) --validate=false   # the flag only saves time",
+  );
   screen.step(`${lines(applied).length} objects of ${(await allExamples()).length} examples applied`);
   await cluster.apply(plainPod('hello-1', 'n1'), plainPod('hello-2', 'n2'), ...clusterDns(bed.images.agnhost));
   screen.step('and pods default/hello-1 and hello-2, with nothing written for them: NetworkConfig default is enough');
