@@ -220,9 +220,9 @@ spec:
                     - rule: "!has(self.vni) || !has(self.agent) || self.agent != 'OVNKubernetes'"
                       fieldPath: .vni
                       message: "is always 4097 with the agent OVNKubernetes: remove vni"
-                    - rule: "!(self.port in [6081, 4790, 14789, 51880, 51881])"
+                    - rule: "!(self.port in [6081, 6082, 4790, 14789, 51880, 51881, 51882])"
                       fieldPath: .port
-                      message: "is a port of Geneve, mirrors, EVPN or encryption: write another one, for example 4789 or 8472"
+                      message: "is a port of Geneve, mirrors, EVPN, encryption or links between clusters: write another one, for example 4789 or 8472"
                     - rule: self.subnet == oldSelf.subnet
                       fieldPath: .subnet
                       message: "can't be changed, because pods have addresses from the nodes' ranges in it: remove hybridOverlay, and add it again"

@@ -2,6 +2,7 @@
 
 import { isLinkDevice, isRoutedDevice } from '../../src/kernel/marks.ts';
 import type { Log } from '../../src/log.ts';
+import { hybridDevice } from '../../src/net/hybrid.ts';
 import type { HostFacts } from '../../src/node/facts.ts';
 import { equal } from '../../src/store/equal.ts';
 import { isHostInterfaceName } from './host/host-interface-name.ts';
@@ -59,7 +60,11 @@ export class HostState {
   async read(): Promise<void> {
     const attachments = new Set(this.#options.attachments());
     const isOwn = (name = '') =>
-      !isHostInterfaceName(name) && !isLinkDevice(name) && !isRoutedDevice(name) && !attachments.has(name);
+      !isHostInterfaceName(name) &&
+      !isLinkDevice(name) &&
+      !isRoutedDevice(name) &&
+      name !== hybridDevice &&
+      !attachments.has(name);
     const { links, routes } = await readNetwork();
     this.set({
       addresses: [...links]

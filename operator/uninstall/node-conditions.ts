@@ -3,6 +3,7 @@
 import { speakerLabel } from '../../src/api/group.ts';
 import { type KubeClient, KubeError, type KubeObject } from '../../src/kube/index.ts';
 import type { Log } from '../../src/log.ts';
+import { writtenAnnotations } from '../../src/model/hybrid-annotations.ts';
 import { sources } from '../../src/model/sources.ts';
 import { agentReasons } from '../controller/agent-presence.ts';
 
@@ -10,22 +11,26 @@ type Node = KubeObject & {
   readonly status?: { readonly conditions?: readonly { readonly type: string; readonly reason?: string }[] };
 };
 
-/** Removes the condition where the controller has set it, and the label of BGP speakers. */
+/** Removes the condition where the controller has set it, the label of BGP speakers, and our annotations of the hybrid overlay. */
 export async function removeNodeConditions(client: KubeClient, log: Log, signal: AbortSignal): Promise<void> {
   for (;;) {
     const { items } = await client.list<Node>(sources.Node.type, { signal });
     const marked = items.filter(
-      ({ metadata, status }) => status?.conditions?.some(isOurs) || metadata.labels?.[speakerLabel] !== undefined,
+      ({ metadata, status }) =>
+        status?.conditions?.some(isOurs) ||
+        metadata.labels?.[speakerLabel] !== undefined ||
+        writtenAnnotations(metadata.annotations).length > 0,
     );
     if (marked.length === 0) return;
     for (const { metadata, status } of marked) {
       const conditions = status?.conditions?.filter((condition) => !isOurs(condition));
+      const annotations = Object.fromEntries(writtenAnnotations(metadata.annotations).map((name) => [name, null]));
       const options = { subresource: 'status', resourceVersion: metadata.resourceVersion, signal };
       try {
         await client.patch(
           sources.Node.type,
           { name: metadata.name },
-          { metadata: { labels: { [speakerLabel]: null } }, status: { conditions } },
+          { metadata: { labels: { [speakerLabel]: null }, annotations }, status: { conditions } },
           options,
         );
         log.info('removed our condition and label from a Node', { node: metadata.name });

@@ -12,10 +12,12 @@ import type { Store } from '../store/store.ts';
 import { addressesOf } from '../topology/addressing/ip.ts';
 import { subnetRefusal } from '../topology/addressing/ip-findings.ts';
 import { partsFor, partsForIP } from '../topology/addressing/subnet-pools.ts';
+import { unpooled } from '../topology/addressing/subnet-ranges.ts';
 import { candidates } from '../topology/addressing/subnet-selection.ts';
 import { type SubnetNetwork, subnetNetwork } from '../topology/addressing/subnets.ts';
 import { addressesInPod, interfaceWithAddress } from '../topology/attachments/attachments.ts';
 import { uplinkFinding } from '../topology/egress/physical-uplinks.ts';
+import { addressRoom } from '../topology/hybrid/ranges.ts';
 import { Claims } from './claims.ts';
 import type { GatewayAddressNeed } from './need.ts';
 import type { Place } from './new-ip.ts';
@@ -119,9 +121,14 @@ export class Decisions {
       (ip.bound && this.#uplinkRefusal(network.name, ip.bound.node)) ??
       (pod
         ? this.#reserveForPod(key, pod, network, subnet, ip.spec.interface)
-        : this.pools.reserve(key, ip.meta.namespace, network, subnet, addressesOf(ip, network), {
-            parts: partsForIP(world, ip),
-          }));
+        : this.pools.reserve(
+            key,
+            ip.meta.namespace,
+            network,
+            subnet,
+            addressesOf(ip, network),
+            this.#wishes(network.name, partsForIP(world, ip), ip.bound?.node),
+          ));
     return 'reason' in result ? { network, addresses: [], refusal: result } : { network, addresses: result };
   }
 
@@ -135,8 +142,10 @@ export class Decisions {
       const network = this.network(name);
       const subnet = world.get('Subnet', name);
       const { namespace } = ip.meta;
-      const parts = partsFor(world, name, namespace, pod.labels);
-      return name !== ip.spec.subnet && network && subnet && this.pools.hasRoom(network, subnet, namespace, parts);
+      const { parts, room } = this.#wishes(name, partsFor(world, name, namespace, pod.labels), pod.node);
+      return (
+        name !== ip.spec.subnet && network && subnet && this.pools.hasRoom(network, subnet, namespace, parts, room)
+      );
     });
   }
 
@@ -158,6 +167,12 @@ export class Decisions {
       : undefined;
   }
 
+  /** Where in a Subnet an address may be. */
+  #wishes(subnet: string, parts: readonly string[], node: string | undefined) {
+    const known = node !== undefined && this.#knowsNode(node) ? node : undefined;
+    return { parts, room: addressRoom(this.#store.world, subnet, known, !parts.includes(unpooled)) };
+  }
+
   #uplinkRefusal(subnet: string, node: string): Refusal | undefined {
     if (!this.#knowsNode(node) || !this.#knowsUplinks(subnet)) return undefined;
     return this.#store.world.derive(uplinkFinding, subnet, node);
@@ -175,7 +190,7 @@ export class Decisions {
     const isProbed = networkInterface === mainInterface && probePorts !== undefined;
     const own = addressesInPod(world, pod);
     const result = this.pools.reserve(key, meta.namespace, network, subnet, [], {
-      parts: partsFor(world, network.name, meta.namespace, pod.labels),
+      ...this.#wishes(network.name, partsFor(world, network.name, meta.namespace, pod.labels), node),
       avoids: (address: Address) =>
         own.has(formatAddress(address)) || (isProbed && this.#byNode.has(world, node, address)),
     });

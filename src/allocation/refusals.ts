@@ -2,6 +2,7 @@
 import { type Family, familyName } from '../net/address.ts';
 import { unpooled } from '../topology/addressing/subnet-ranges.ts';
 import { mostPorts as portLimits, type SubnetNetwork } from '../topology/addressing/subnets.ts';
+import type { AddressRoom } from '../topology/hybrid/ranges.ts';
 
 /** What can't be given, and why. */
 export interface Refusal {
@@ -67,5 +68,14 @@ export function exhausted(
       ? 'Widen its spec.cidrs, remove addresses from spec.excludes, or'
       : `Widen its spec.cidrs or add a Subnet in Vpc ${vpc} for namespace ${namespace}, as kubectl describe vsub ${name} says, or`;
   const message = `Subnet ${name} has no free ${which} address${outside} ${full(unpooled)}. ${more} ${release}`;
+  return { reason: 'SubnetExhausted', message };
+}
+
+/** The Subnet has free addresses, but only in ranges of other nodes of the hybrid overlay. */
+export function roomExhausted({ name }: SubnetNetwork, { node }: AddressRoom): Refusal {
+  const release = `free one: kubectl get ips -A --field-selector spec.subnet=${name}`;
+  const message = node
+    ? `Subnet ${name} has no free address in ${node.cidr}, the podCIDR of node ${node.name}, from which the hybrid overlay needs it. Run the pod on another node, or ${release}`
+    : `Subnet ${name} has free IPv4 addresses only in ranges of other nodes of the hybrid overlay. Widen its spec.cidrs, or ${release}`;
   return { reason: 'SubnetExhausted', message };
 }

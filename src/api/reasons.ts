@@ -151,7 +151,7 @@ export const reasonEntries = [
     kinds: ['IP', 'Gateway'],
     endedBy: 'person',
     meaning:
-      'The address is the network, the broadcast or the router address of the Subnet, or belongs to a pool that does not select the pod.',
+      'The address is the network, the broadcast or the router address of the Subnet, or belongs to a pool that does not select the pod or to the hybrid overlay.',
     cure: 'Choose another address.',
   },
   {
@@ -257,10 +257,20 @@ export const reasonEntries = [
     reason: 'NotAttached',
     type: 'Accepted',
     status: 'False',
-    kinds: ['Subnet'],
+    kinds: ['Subnet', 'NetworkConfig'],
     endedBy: 'person',
-    meaning: 'egress.mode is Distributed, which needs a nodeAttachment in the Vpc.',
-    cure: 'Add nodeAttachment to the Vpc, or choose another egress.mode.',
+    meaning:
+      'egress.mode Distributed and the hybrid overlay need a nodeAttachment in the Vpc; the latter also an IPv4 range.',
+    cure: 'Add nodeAttachment to the Vpc, or choose another egress.mode or hybridOverlay.subnet.',
+  },
+  {
+    reason: 'VXLANPortTaken',
+    type: 'Accepted',
+    status: 'False',
+    kinds: ['NetworkConfig', 'NodeNetwork'],
+    endedBy: 'person',
+    meaning: 'The hybrid overlay cannot share UDP port 4789 with EVPN or VXLAN tunnels. Whichever came first keeps it.',
+    cure: 'Give the hybrid overlay and the foreign nodes another port, or remove one of the two.',
   },
   {
     reason: 'InterfaceInUse',
@@ -1107,6 +1117,23 @@ export const reasonEntries = [
     endedBy: 'time',
     meaning: 'Encryption is being switched on or off, and some traffic between nodes may be clear.',
     cure: 'If it lasts, check the nodes that the message names, and that UDP 51880 and 51881 are open between them.',
+  },
+  {
+    reason: 'ForeignDevice',
+    type: 'Ready',
+    status: 'False',
+    kinds: ['NodeNetwork'],
+    endedBy: 'person',
+    meaning: "Another program's VXLAN device has the port and the VNI of the hybrid overlay.",
+    cure: 'Restart a node that has left another network plugin, or choose another hybridOverlay.port.',
+  },
+  {
+    reason: 'PeersOmitted',
+    type: 'Ready',
+    status: 'True',
+    kinds: ['NetworkConfig'],
+    meaning: 'The hybrid overlay leaves out some nodes or endpoints, or ignores their latest change. The others work.',
+    cure: 'Follow the messages in status.hybridOverlay.omitted.',
   },
   {
     reason: 'PairsDown',

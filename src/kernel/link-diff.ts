@@ -2,6 +2,7 @@
 
 import { formatCidr, parseCidr } from '../net/cidr.ts';
 import { isEvpnDevice } from '../net/evpn.ts';
+import { hybridDevice } from '../net/hybrid.ts';
 import {
   agentProtocol,
   borderDevice,
@@ -76,6 +77,7 @@ export function diffLinks(wanted: readonly (Link | Route)[], seen: SeenNetwork):
             isUplinkDevice(name) ||
             isEvpnDevice(name) ||
             name === borderDevice ||
+            name === hybridDevice ||
             generationOfDevice(name) !== undefined) &&
           !names.has(name),
       )

@@ -273,6 +273,27 @@ export interface EvpnBridge {
   readonly in?: never;
 }
 
+/** A VXLAN device that learns nothing. It needs a {@link Link}, too. */
+export interface Vxlan {
+  readonly kind: 'Vxlan';
+  readonly name: string;
+  readonly vni: number;
+  readonly port: number;
+  /** The node's address from which it sends. */
+  readonly address: string;
+  /** Its MAC address from the start, as of a {@link Veth}. */
+  readonly mac: string;
+  readonly in?: never;
+}
+
+/** All peers of such a device. Packets for a next hop go to its MAC address, in VXLAN to its address. */
+export interface VxlanPeers {
+  readonly kind: 'VxlanPeers';
+  readonly device: string;
+  readonly peers: readonly { readonly nextHop: string; readonly mac: string; readonly address: string }[];
+  readonly in?: never;
+}
+
 /** Any of them. */
 export type KernelObject =
   | Firewall
@@ -297,6 +318,8 @@ export type KernelObject =
   | TunnelRoutes
   | RouteMtu
   | EvpnBridge
+  | Vxlan
+  | VxlanPeers
   | Redirect;
 
 /** What all features want. */
@@ -396,6 +419,9 @@ export function nameOf(object: KernelObject): string {
       return `the ${object.family} routing rule ${object.priority}${object.from ? ` for ${object.from}` : ''}`;
     case 'WireGuard':
       return `the WireGuard device ${object.name}`;
+    case 'Vxlan':
+      return `the VXLAN device ${object.name}`;
+    case 'VxlanPeers':
     case 'WireGuardPeers':
       return `the peers of ${object.device}`;
     case 'TunnelRoutes':

@@ -29,6 +29,8 @@ export const attachmentsOfService = indexName('NetworkAttachment by Service');
 export const sessionsByClaim = indexName('MirrorSession by claim');
 /** Pods by namespace. */
 export const podsOfNamespace = indexName('Pod by namespace');
+/** Running pods for which a kubelet reports an IPv4 address, by node. */
+export const addressedPodsOfNode = indexName('Pod with an address by node');
 /** Pods by the virtual machine that they run, `namespace/name`. */
 export const podsOfMachine = indexName('Pod by virtual machine');
 /** IPs by the Subnet that they name. */
@@ -157,6 +159,11 @@ export const indexes: readonly Index<Inputs>[] = [
     values: ({ meta, spec }: Inputs['MirrorSession']) => [mirrorClaim(meta.uid, spec.sink)],
   },
   { name: podsOfNamespace, kind: 'Pod', values: ({ meta }: Inputs['Pod']) => [meta.namespace] },
+  {
+    name: addressedPodsOfNode,
+    kind: 'Pod',
+    values: ({ ipv4, terminal, node }: Inputs['Pod']) => (ipv4 && !terminal ? [node] : []),
+  },
   {
     name: podsOfMachine,
     kind: 'Pod',

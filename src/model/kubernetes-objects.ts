@@ -64,12 +64,16 @@ export interface CoreObject {
     readonly containers?: readonly Container[];
     readonly initContainers?: readonly Container[];
     readonly unschedulable?: boolean;
+    readonly podCIDR?: string;
+    readonly podCIDRs?: readonly string[];
     readonly taints?: readonly { readonly key: string }[];
     readonly replicas?: number;
     readonly ordinals?: object;
   };
   readonly status?: {
     readonly phase?: string;
+    readonly podIP?: string;
+    readonly podIPs?: readonly { readonly ip: string }[];
     readonly daemonEndpoints?: object;
     readonly addresses?: readonly { readonly type: string; readonly address: string }[];
     readonly conditions?: readonly { readonly type: string; readonly status: string }[];
@@ -161,3 +165,17 @@ export interface NetworkPolicyObject {
 
 /** A port of a NetworkPolicy rule as the API has it. */
 export type PortObject = Partial<PolicyPort>;
+
+const isIPv4 = (text: string | undefined): boolean => text?.includes(':') === false;
+
+/** The IPv4 range of a Node. */
+export const podCidrOf = ({ spec }: CoreObject): string | undefined =>
+  [spec?.podCIDR, ...(spec?.podCIDRs ?? [])].find(isIPv4);
+
+/** The IPv4 address that a kubelet reports for a pod with a network of its own. */
+export const podIPv4Of = ({ spec, status }: CoreObject): string | undefined =>
+  spec?.hostNetwork
+    ? undefined
+    : isIPv4(status?.podIP)
+      ? status?.podIP
+      : status?.podIPs?.find(({ ip }) => isIPv4(ip))?.ip;

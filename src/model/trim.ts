@@ -1,6 +1,7 @@
 /** Removes the unused fields of pods, namespaces, nodes and StatefulSets as they arrive, to save memory. */
 import type { KubeObject } from '../kube/resource.ts';
-import { type Container, type CoreObject, isDevice } from './kubernetes-objects.ts';
+import { hybridAnnotationsOf } from './hybrid-annotations.ts';
+import { type Container, type CoreObject, isDevice, podCidrOf, podIPv4Of } from './kubernetes-objects.ts';
 import { orphanFinalizer } from './stateful-sets.ts';
 
 /** Owners of pods for which addresses are kept. */
@@ -12,6 +13,7 @@ const mirrorMark = 'kubernetes.io/config.mirror';
 export function trimmed(object: KubeObject): KubeObject {
   const { apiVersion, kind, spec, status } = object as KubeObject & CoreObject;
   const containers = (list: readonly Container[] | undefined) => list?.map(readFields);
+  const [podCIDR, podIP] = [podCidrOf(object as CoreObject), podIPv4Of(object as CoreObject)];
   const small = {
     apiVersion,
     kind,
@@ -21,6 +23,7 @@ export function trimmed(object: KubeObject): KubeObject {
       hostNetwork: spec?.hostNetwork,
       taints: spec?.taints,
       ...(spec?.unschedulable ? { unschedulable: true } : {}),
+      ...(podCIDR ? { podCIDR } : {}),
       replicas: spec?.replicas,
       ordinals: spec?.ordinals,
       containers: containers(spec?.containers),
@@ -31,6 +34,7 @@ export function trimmed(object: KubeObject): KubeObject {
       addresses: status?.addresses,
       daemonEndpoints: status?.daemonEndpoints,
       conditions: status?.conditions?.filter(({ type }) => type === 'Ready'),
+      ...(podIP ? { podIP } : {}),
     },
   };
   return small;
@@ -40,6 +44,7 @@ function slight(metadata: KubeObject['metadata']): KubeObject['metadata'] {
   const { name, namespace, uid, resourceVersion, generation, creationTimestamp, deletionTimestamp, labels } = metadata;
   // For a static pod the runtime knows another uid than the API server; this mark of the kubelet's joins them.
   const mirror = metadata.annotations?.[mirrorMark];
+  const annotations = mirror === undefined ? hybridAnnotationsOf(metadata.annotations) : { [mirrorMark]: mirror };
   const owners = metadata.ownerReferences?.filter(({ kind, controller }) => controller || keepers.has(kind)) ?? [];
   return {
     name,
@@ -50,7 +55,7 @@ function slight(metadata: KubeObject['metadata']): KubeObject['metadata'] {
     creationTimestamp,
     deletionTimestamp,
     labels,
-    ...(mirror === undefined ? {} : { annotations: { [mirrorMark]: mirror } }),
+    ...(annotations ? { annotations } : {}),
     ...(owners.length === 0 ? {} : { ownerReferences: owners }),
     ...(metadata.finalizers?.includes(orphanFinalizer) ? { finalizers: [orphanFinalizer] } : {}),
   };

@@ -15,6 +15,8 @@ import { type AgentInputs, leftovers, local } from './facts.ts';
 import { conntrackKernel, untrackedTunnelsKernel } from './firewall/conntrack.ts';
 import { firewallKernel, kubeProxyKernel } from './firewall/firewall.ts';
 import { tunnelsKernel } from './host/tunnels.ts';
+import { hybridOwner } from './hybrid/device.ts';
+import { hybridKernel } from './hybrid/kernel.ts';
 import { nodeLinksKernel } from './node-links/kernel.ts';
 import { fallbackKernel, probesKernel } from './node-links/probe-steering.ts';
 import { ceilingsKernel, ceilingsNote } from './pods/ceilings.ts';
@@ -52,6 +54,7 @@ export const kernelFeatures: readonly KernelFeature[] = [
   { name: 'attachments', kernel: attachmentsKernel },
   { name: 'node-links', kernel: nodeLinksKernel },
   { name: 'fallback-route', kernel: fallbackKernel },
+  { name: hybridOwner, kernel: hybridKernel },
   { name: 'firewall', kernel: firewallKernel, reportsItself: true },
   { name: 'kube-proxy', kernel: kubeProxyKernel },
   // Pods work without these two: the log and the metric of failures show them.

@@ -1,11 +1,15 @@
 /** What applying some manifests would do: to objects, to rows of OVN_Northbound, and to the network of running pods. */
 
+import type { HybridOverlayOmission } from '../api/index.ts';
+import { isForeign } from '../model/own-nodes.ts';
 import { isWithin } from '../net/cidr.ts';
 import type { Uuid } from '../ovsdb/index.ts';
 import { equal } from '../store/equal.ts';
 import { candidates } from '../topology/addressing/subnet-selection.ts';
+import { hybridPeers } from '../topology/hybrid/peers.ts';
 import { type PrefixChange, prefixChanges } from './bgp.ts';
 import { type Action, type Comparison, compare, type PlanOptions, ready } from './comparison.ts';
+import { anyNode } from './complete.ts';
 import type { ManifestObject } from './documents.ts';
 import { interfaceChanges } from './interface-changes.ts';
 import { peerChanges } from './peer-changes.ts';
@@ -72,7 +76,8 @@ export function plan(
 }
 
 /** The differences between the two worlds. */
-export function planOf({ before, after, actions, refused, notes }: Comparison, tick?: Tick): Plan {
+export function planOf({ before, after, actions, refused, notes: own }: Comparison, tick?: Tick): Plan {
+  const notes = [...own, ...newOmissions(before, after)];
   const unchanged = refused.map(({ refusal: { path, message }, ...change }) => ({
     ...change,
     problem: { reason: 'InvalidField', message: `refused, nothing changes: ${path} ${message}` },
@@ -85,6 +90,17 @@ export function planOf({ before, after, actions, refused, notes }: Comparison, t
     ...(prefixes.length > 0 ? { prefixes } : {}),
     ...(notes.length > 0 ? { notes } : {}),
   };
+}
+
+/** Whom the hybrid overlay would leave out. The NetworkConfig stays Ready then. */
+function newOmissions(before: Simulation, after: Simulation): readonly string[] {
+  const [was, is] = [before, after].map(({ world }) => world.derive(hybridPeers, '')?.omitted ?? []);
+  const isNew = ({ name, reason }: HybridOverlayOmission) =>
+    !was!.some((each) => each.name === name && each.reason === reason);
+  return is!
+    .filter((each) => each.name !== anyNode && isNew(each))
+    .slice(0, 10)
+    .map(({ message }) => message);
 }
 
 function objectChanges(
@@ -177,7 +193,8 @@ function withoutAddress({ world, refusals }: Simulation, key: string): readonly 
   const pod = world.get('Pod', key)!;
   const refusal = refusals.get(key);
   if (refusal) return [lose(`get no address: ${refusal.message}`)];
-  if (pod.hostNetwork || pod.terminal || candidates(world, pod).length > 0) return [];
+  if (pod.hostNetwork || pod.terminal || world.derive(isForeign, pod.node) || candidates(world, pod).length > 0)
+    return [];
   return [lose(`get no address: no Subnet serves namespace ${pod.meta.namespace}`)];
 }
 
@@ -215,7 +232,7 @@ function effects(was: PodNetwork | undefined, is: PodNetwork | undefined): reado
           : lose(`no longer ${verb} what ${list(removed)} allowed`),
       );
   }
-  changes.push(...clusterPolicyEffects(was, is));
+  changes.push(...clusterPolicyEffects(was, is), ...hybridEffects(was, is));
   if (was.withoutNames === undefined && is.withoutNames !== undefined)
     changes.push(lose(`no longer resolve names: ${is.withoutNames}`));
   if (was.withoutNames !== undefined && is.withoutNames === undefined) changes.push(gain('can resolve names'));
@@ -230,6 +247,26 @@ function effects(was: PodNetwork | undefined, is: PodNetwork | undefined): reado
   const unlimited = without(was.limits, is.limits);
   if (unlimited.length > 0) changes.push(gain(`are no longer limited by QoSPolicy ${list(unlimited)}`));
   return changes;
+}
+
+/** The ranges behind the hybrid overlay that pods gain and lose. */
+function hybridEffects(was: PodNetwork, is: PodNetwork): readonly Effect[] {
+  const [before = [], after = []] = [was.hybrid?.ranges, is.hybrid?.ranges];
+  const named = (left: readonly string[], right: readonly string[]): string | undefined => {
+    const all = left.filter((each) => !right.includes(each));
+    return all.length === 0
+      ? undefined
+      : `${all.slice(0, 5).join(', ')}${all.length > 5 ? ` and ${all.length - 5} more` : ''}`;
+  };
+  const [lost, found] = [named(before, after), named(after, before)];
+  const oneWay =
+    is.hybrid?.way === 'masqueraded'
+      ? ', but are not reached from there until they are recreated in the podCIDR of a node'
+      : '';
+  return [
+    ...(lost ? [lose(`can no longer reach ${lost} through the hybrid overlay`)] : []),
+    ...(found ? [gain(`can reach ${found} through the hybrid overlay${oneWay}`)] : []),
+  ];
 }
 
 /** What an administrator's policies change. Those that deny nothing take nothing away. */

@@ -19,6 +19,7 @@ import { peersOf } from '../topology/peerings/peerings.ts';
 import { isolatedBy, setsOfPod } from '../topology/policies/pod-set-members.ts';
 import { governingPolicies } from '../topology/qos/qos.ts';
 import { agreedPeeringsOf } from '../topology/services/remote-peerings.ts';
+import { type HybridReach, hybridReach } from './hybrid.ts';
 import { withoutNames } from './name-resolution.ts';
 
 /** The network of one pod. */
@@ -30,6 +31,8 @@ export interface PodNetwork {
   readonly addresses: readonly string[];
   /** Ranges of its Vpc, and of Vpcs that a VpcPeering connects, to which it can open connections, as far as Subnets decide. */
   readonly reaches: readonly string[];
+  /** Absent unless its Vpc has a hybrid overlay with peers. */
+  readonly hybrid?: HybridReach;
   /** How it leaves the Vpc: `Distributed`, `None`, or what it leaves through; its floating address and its Egresses first. */
   readonly egress: string;
   /** The same as data. */
@@ -80,12 +83,14 @@ export function podNetwork(world: World<Inputs>, key: string): PodNetwork | unde
   const addresses = addressesOf(ip, network);
   const egressPaths = world.derive(egressOfInterface, keyOf(ip.meta));
   const unresolved = withoutNames(world, key, vpc, addresses.map(formatAddress)[0] ?? '');
+  const hybrid = hybridReach(world, vpc, pod.node, addresses.map(formatAddress));
   return {
     vpc,
     subnet,
     ...addresses.map((address) => poolOf(network, address)).find(({ pool }) => pool !== undefined),
     addresses: addresses.map(formatAddress),
     reaches: reachable(world, vpc, subnet),
+    ...(hybrid ? { hybrid } : {}),
     egress: egressPaths.map(pathText).join(', else '),
     egressPaths,
     policies: policiesOf(world, key),

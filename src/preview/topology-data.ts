@@ -1,6 +1,7 @@
 /** What the topology page reads, and what `subnetes topology -o json` prints. */
 
 import type { Gateway, Subnet } from '../api/index.ts';
+import type { HybridState } from '../model/hybrid-facts.ts';
 import type { EgressPath } from '../topology/egress/egress-paths.ts';
 import type { PeerEntry } from './bgp.ts';
 import type { ClusterEntry } from './clusters.ts';
@@ -28,6 +29,8 @@ export interface Entry {
 export interface NodeEntry extends Entry {
   readonly addresses: readonly string[];
   readonly ready: boolean;
+  /** Present if Subnetes does not run there. */
+  readonly foreign?: true;
 }
 
 export interface ProviderNetworkEntry extends Entry {
@@ -150,6 +153,8 @@ export interface Topology {
   readonly others: readonly OtherEntry[];
   /** Absent without a BGPPeer. */
   readonly bgpPeers?: readonly BGPPeerEntry[];
+  /** Absent without one. */
+  readonly hybridOverlay?: HybridState;
 }
 
 /** An object that a plan creates, changes or deletes. */

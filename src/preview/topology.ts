@@ -16,7 +16,9 @@ import {
 } from '../api/index.ts';
 import { allKinds } from '../kinds/index.ts';
 import { type Inputs, keyOf } from '../model/facts.ts';
+import { hybridState } from '../model/hybrid-overlay.ts';
 import { ipsByTarget, targetKey } from '../model/indexes.ts';
+import { isForeign } from '../model/own-nodes.ts';
 import { ipOfPod } from '../model/pod-ip.ts';
 import { formatAddress } from '../net/address.ts';
 import { formatCidr, parseCidr } from '../net/cidr.ts';
@@ -71,6 +73,7 @@ export function topology(cluster: Cluster, name: string, at: Date): Topology {
     [...cluster.objects.values()].filter((object): object is T => object.kind === kind);
   const used = new Map(addressReport(cluster.world).ranges.map((range) => [`${range.subnet} ${range.range}`, range]));
   const peers = cluster.world.all('BGPPeer').map((peer) => bgpPeerEntry(cluster.world, peer));
+  const hybridOverlay = cluster.world.derive(hybridState, '');
   return {
     schema: 1,
     cluster: name,
@@ -78,7 +81,8 @@ export function topology(cluster: Cluster, name: string, at: Date): Topology {
     nodes: cluster.world.all('Node').map((node) => {
       const facts = cluster.world.get('Node', node);
       const network = cluster.objects.get(`NodeNetwork/${node}`);
-      return { name: node, addresses: facts?.addresses ?? [], ready: facts?.ready === true, ...problemOf(network) };
+      const rest = cluster.world.derive(isForeign, node) ? { foreign: true as const } : problemOf(network);
+      return { name: node, addresses: facts?.addresses ?? [], ready: facts?.ready === true, ...rest };
     }),
     providerNetworks: all('ProviderNetwork').map((object) => ({
       name: object.metadata.name,
@@ -115,6 +119,7 @@ export function topology(cluster: Cluster, name: string, at: Date): Topology {
       .map((object) => ({ ...floatingEntry(cluster.world, object), ...problemOf(object) })),
     others: others(cluster),
     ...(peers.length > 0 ? { bgpPeers: peers } : {}),
+    ...(hybridOverlay ? { hybridOverlay } : {}),
   };
 }
 
@@ -275,6 +280,7 @@ function others(cluster: Cluster): readonly OtherEntry[] {
 const risks: ReadonlySet<string> = new Set([
   ...['Exhausted', 'ReducedRedundancy', 'Contested', 'NodesFailing', 'Shadowed', 'PartlyReachable', 'PairsDown'],
   'SessionsDown',
+  'PeersOmitted',
 ]);
 
 function problemIn(object: StoredObject | undefined, partial = false): { readonly problem?: Problem } {

@@ -2,6 +2,7 @@
 
 import { type Condition, findCondition, kinds, reasonEntries, withoutConditions } from '../api/index.ts';
 import { ipsByTarget, podsOfNamespace, targetKey } from '../model/indexes.ts';
+import { isForeign } from '../model/own-nodes.ts';
 import { importOfService } from '../model/service-exports.ts';
 import { candidates, notServed } from '../topology/addressing/subnet-selection.ts';
 import { additionalIpsOfPod } from '../topology/attachments/attachments.ts';
@@ -10,6 +11,7 @@ import { endpointsOfService, routesTo } from '../topology/services/services.ts';
 import { announcersOf, type PeerEntry } from './bgp.ts';
 import { type ClusterEntry, clusterBehind } from './clusters.ts';
 import { idOf, type StoredObject } from './complete.ts';
+import { disconnection } from './hybrid.ts';
 import { type PodNetwork, podNetwork } from './pod-network.ts';
 import { serviceMistake } from './service-mistakes.ts';
 import type { Simulation } from './simulation.ts';
@@ -34,6 +36,8 @@ export interface Explanation {
   readonly cluster?: ClusterEntry;
   /** What the condition of an object that is Ready says. */
   readonly note?: string;
+  /** The foreign node of a pod. */
+  readonly foreignNode?: string;
 }
 
 type Cluster = Pick<Simulation, 'world' | 'objects'> & {
@@ -66,8 +70,10 @@ export function why(
   const network = id.startsWith('Pod/') ? podNetwork(cluster.world, id.slice('Pod/'.length)) : undefined;
   const bgp = announcersOf(world, id);
   const other = clusterBehind(objects, id);
+  const pod = id.startsWith('Pod/') ? world.get('Pod', id.slice('Pod/'.length)) : undefined;
   return {
     causes,
+    ...(pod && world.derive(isForeign, pod.node) ? { foreignNode: pod.node } : {}),
     ...(network ? { network } : {}),
     ...(bgp.length > 0 ? { bgp } : {}),
     ...(other ? { cluster: other } : {}),
@@ -77,6 +83,10 @@ export function why(
 function causeAt(cluster: Cluster, id: string): Cause | undefined {
   if (id.startsWith('Pod/')) return podCause(cluster, id);
   if (id.startsWith('Service/')) return serviceCause(cluster, id);
+  // Who may not read the NetworkConfig can't know.
+  const isKnown = id.startsWith('Node/') && !cluster.hidden.has('NetworkConfig');
+  const apart = isKnown ? disconnection(cluster, id.slice('Node/'.length)) : undefined;
+  if (apart) return { object: id, ...apart };
   const object = cluster.objects.get(id);
   if (!object) {
     const [kind = '', ...name] = id.split('/');
@@ -162,7 +172,7 @@ function podCause({ world, objects, hidden }: Cluster, id: string): Cause | unde
   const conditionOf = (object: string, type: string) =>
     findCondition(objects.get(object)?.status?.conditions as readonly Condition[] | undefined, type);
   const ips = world.list(ipsByTarget, targetKey('Pod', namespace, name));
-  if (ips.length > 0) {
+  if (ips.length > 0 || world.derive(isForeign, pod.node)) {
     const ready = conditionOf(id, 'Ready');
     if (!ready || ready.status === 'True') return undefined;
     // The port is up, so the IP is Ready all the same.
@@ -202,6 +212,7 @@ function dependencies({ world }: Cluster, id: string): readonly string[] {
     case 'Pod': {
       const pod = world.get('Pod', key);
       if (!pod || pod.hostNetwork) return [];
+      if (world.derive(isForeign, pod.node)) return [`Node/${pod.node}`];
       return [
         ...some('IP', world.list(ipsByTarget, targetKey('Pod', pod.meta.namespace, pod.meta.name))),
         ...some('IP', additionalIpsOfPod(world, pod)),

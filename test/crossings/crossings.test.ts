@@ -13,6 +13,7 @@ import { gatewayTransitPortName, physicalPortName, switchPortName } from '../../
 import { readOvnTrace } from '../../src/preview/trace/ovn-trace.ts';
 import { routedLinks } from '../../src/topology/egress/provider-networks.ts';
 import { campus, History } from '../topology/history.ts';
+import { foreignPod, ownNode, windowsNode } from '../topology/hybrid-world.ts';
 import { border, mirror, west } from '../topology/remote-objects.ts';
 import {
   clusterPolicies,
@@ -30,7 +31,7 @@ import {
   waysToOthers,
   waysToPod,
 } from './surroundings.ts';
-import { expected, features, type Outcome, type Path, pairs, placeOf, vpcSettings } from './table.ts';
+import { expected, features, type Outcome, type Path, pairs, placeOf, vpcSettings, withForeignPod } from './table.ts';
 import { type State, Tracer } from './tracer.ts';
 
 /** Addresses around the pods, IPv4 and IPv6. */
@@ -46,6 +47,7 @@ const around = {
 } as const;
 const physicalRouter = '02:00:00:00:00:01';
 const linkPort = 'peering/across/link/tunnels';
+const foreignAddress = '10.244.21.5';
 const nodeMac = '0a:00:00:00:00:01';
 
 /** No feature, each one, and every two. */
@@ -67,7 +69,9 @@ const slices = (history: History, namespace: string, service: string): readonly 
 function clusterWith(settings: string): History {
   const history = History.of(
     ...campus,
-    'NetworkConfig default {clusterName: east, serviceCidrs: [10.96.0.0/16, "fd00:10:96::/112"]}',
+    'NetworkConfig default {clusterName: east, serviceCidrs: [10.96.0.0/16, "fd00:10:96::/112"], hybridOverlay: {agent: Flannel, port: 8472}}',
+    ownNode(1, '10.244.0.0/20'),
+    windowsNode(1),
     `Vpc default {nodeAttachment: {}, ${settings}}`,
     ...campus.filter((line) => line.startsWith('Subnet default')).map((line) => line.replace('{', `{${virtualIPs}, `)),
     ...networks,
@@ -85,6 +89,7 @@ function clusterWith(settings: string): History {
       `Namespace ${key.split('/')[0]}`,
       `Pod ${key} {nodeName: n1} with {labels: {place: ${place}}}`,
     ]),
+    foreignPod('peer/x', 'w1', foreignAddress),
     ...waysToOthers,
     ...combinations.flatMap((names, index) => [
       `Namespace c${index}`,
@@ -137,6 +142,7 @@ class Paths {
       to: this.#macOfRouter(gatewayExternalPortName('default')),
     };
     const tunnels = { port: linkPort, from: physicalRouter, to: this.#macOfRouter(borderPortName('across')) };
+    const node = { port: nodePortName('default', 'n1'), from: nodeMac, to: this.#macOfRouter('join/default/router') };
     const paths: { readonly [path in Path]?: () => Promise<string> } = {
       'to a pod of another node': () => to(this.#address('IP/peer/p')),
       'to a pod of a peered Vpc': () => to(this.#address('IP/friend/p')),
@@ -157,12 +163,9 @@ class Paths {
       'to the metadata address': () => to(at('metadata')),
       'from a pod of another node': () => ask(this.#fromPod('peer', pod), this.#address('IP/peer/p'), pod),
       'from a pod of a peered Vpc': () => ask(this.#fromPod('friend', pod), this.#address('IP/friend/p'), pod),
-      'from a probe': () =>
-        ask(
-          { port: nodePortName('default', 'n1'), from: nodeMac, to: this.#macOfRouter('join/default/router') },
-          at('join'),
-          pod,
-        ),
+      'from a probe': () => ask(node, at('join'), pod),
+      'to a foreign pod': () => to(foreignAddress),
+      'from a foreign pod': () => ask(node, foreignAddress, pod),
       'query of multicast': () => this.#query(),
       'from outside to its floating address': () => ask(outside, at('router'), this.#address(`IP/${own}/public`)),
       'from outside to its Service on a Gateway': () =>
@@ -316,7 +319,7 @@ for (const [title, settings] of Object.entries(vpcSettings))
         assert.equal(history.now.world.get('IP', `c${index}/p`)?.spec.subnet, placeOf(names));
         const wrong: string[] = [];
         for (const family of [0, 1] as const)
-          for (const [path, wanted] of expected(names)) {
+          for (const [path, wanted] of [...expected(names), ...(family === 0 ? withForeignPod(names) : [])]) {
             const outcome = await new Paths(history, tracer, index, family).outcome(path);
             if (outcome !== undefined && outcome !== withinOvn(wanted))
               wrong.push(`${path}, IPv${family === 0 ? 4 : 6}: ${outcome} instead of ${wanted}`);

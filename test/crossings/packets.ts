@@ -115,6 +115,9 @@ class Asking {
       'to an imported Service': undefined,
       'from a pod of another cluster': undefined,
       'from another cluster with a foreign source': undefined,
+      // test/e2e/hybrid-overlay.test.ts has foreign nodes.
+      'to a foreign pod': undefined,
+      'from a foreign pod': undefined,
       'answer to a probe': undefined,
       'answer through a NodePort': undefined,
       'answer through a hostPort': undefined,

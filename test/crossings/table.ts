@@ -82,6 +82,8 @@ const plain = {
 /** A path. Those that are not in {@link plain} come with a feature. */
 export type Path =
   | keyof typeof plain
+  | 'to a foreign pod'
+  | 'from a foreign pod'
   | 'from a pod of the storage Vpc'
   | 'from a host of its physical network'
   | 'to the outside from its virtual IP'
@@ -414,4 +416,17 @@ export function expected(names: readonly string[]): ReadonlyMap<Path, Outcome> {
   // Kubernetes leaves open what a policy makes of a pod that is its own client.
   if (own.some(({ allows, admin }) => allows ?? admin)) outcomes.delete('to its own ClusterIP');
   return outcomes;
+}
+
+/**
+ * The further paths with a hybrid overlay, which changes no other. docs/hybrid-overlay.md: policies select a foreign pod like one of ours, the
+ * pod's own node sends to it whichever way the pod leaves otherwise, and it reaches only the shared Subnet.
+ */
+export function withForeignPod(names: readonly string[]): ReadonlyMap<Path, Outcome> {
+  const usual = expected(names);
+  const like = (path: Path, outcome: Outcome): Outcome => (usual.get(path) === 'dropped' ? 'dropped' : outcome);
+  const paths = new Map<Path, Outcome>([['to a foreign pod', like('to a pod of another node', 'node as pod')]]);
+  return placeOf(names) === 'default'
+    ? paths.set('from a foreign pod', like('from a pod of another node', 'pod'))
+    : paths;
 }

@@ -3,9 +3,10 @@
 import type { Reason } from '../../src/api/index.ts';
 import { addresses } from './addresses.ts';
 import { bgp } from './bgp.ts';
-import type { Elsewhere, Entry } from './case.ts';
+import type { Elsewhere, Entry, Trouble } from './case.ts';
 import { clusters } from './clusters.ts';
 import { fabric } from './fabric.ts';
+import { hybrid } from './hybrid.ts';
 import { networks } from './networks.ts';
 import { pods } from './pods.ts';
 import { references } from './references.ts';
@@ -51,9 +52,10 @@ const elsewhere: Partial<Record<Reason, Elsewhere>> = {
   EgressDown: agentReport,
   NodeNotConfigured: agentReport,
   MTUTooSmall: agentReport,
+  ForeignDevice: { needs: 'a node', test: 'e2e/hybrid-overlay.test.ts' },
 };
 
-export const cures: Partial<Record<Reason, Entry>> = {
+const ofKinds: Partial<Record<Reason, Entry>> = {
   ...addresses,
   ...bgp,
   ...clusters,
@@ -62,4 +64,14 @@ export const cures: Partial<Record<Reason, Entry>> = {
   ...pods,
   ...references,
   ...elsewhere,
+};
+
+export const cures: Partial<Record<Reason, Entry>> = {
+  ...ofKinds,
+  ...Object.fromEntries(
+    Object.entries(hybrid).map(([reason, own]) => [
+      reason,
+      [...((ofKinds[reason as Reason] ?? []) as readonly Trouble[]), ...own],
+    ]),
+  ),
 };

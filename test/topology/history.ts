@@ -17,8 +17,17 @@ import { externalPortsOf } from '../../src/topology/services/outer-ports.ts';
 export function sketch(line: string): ManifestObject {
   const [, kind = '', namespace, name = '', spec, rest] =
     /^(\w+) (?:([\w-]+)\/)?([\w.-]+)(?: (\{.*?\}))?(?: with (\{.*\}))?$/s.exec(line) ?? assert.fail(line);
-  const { labels: own, ...others } = (rest ? parse(rest) : {}) as { readonly labels?: Record<string, string> };
-  const metadata = { name, ...(namespace ? { namespace } : {}), ...(own ? { labels: own } : {}) };
+  const {
+    labels: own,
+    annotations,
+    ...others
+  } = (rest ? parse(rest) : {}) as Partial<Record<'labels' | 'annotations', Record<string, string>>>;
+  const metadata = {
+    name,
+    ...(namespace ? { namespace } : {}),
+    ...(own ? { labels: own } : {}),
+    ...(annotations ? { annotations } : {}),
+  };
   return { kind, metadata, ...(spec ? { spec: parse(spec) } : {}), ...others };
 }
 
@@ -57,7 +66,11 @@ export class History {
     for (const each of lines.map(sketch).map(complete)) {
       const before = objects.get(idOf(each));
       const metadata = before
-        ? { ...before.metadata, ...(each.metadata.labels && { labels: each.metadata.labels }) }
+        ? {
+            ...before.metadata,
+            ...(each.metadata.labels && { labels: each.metadata.labels }),
+            ...(each.metadata.annotations ? { annotations: each.metadata.annotations } : {}),
+          }
         : { ...each.metadata, creationTimestamp, generation: 0 };
       objects.set(idOf(each), { ...before, ...each, metadata: { ...metadata, generation: metadata.generation + 1 } });
     }

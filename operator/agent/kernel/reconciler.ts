@@ -164,7 +164,11 @@ export class KernelReconciler {
       // Later drivers configure what was created: a namespace, or a pair with an end on the node.
       const created = new Set(changed.flatMap((each) => (each.kind === 'Netns' ? each.name : (each.in ?? []))));
       const devices = changed.flatMap((each) =>
-        each.kind === 'Veth' ? [each.name, each.peer] : each.kind === 'WireGuard' ? [each.name] : [],
+        each.kind === 'Veth'
+          ? [each.name, each.peer]
+          : each.kind === 'WireGuard' || each.kind === 'Vxlan'
+            ? [each.name]
+            : [],
       );
       node.forget();
       for (const name of created) {

@@ -16,7 +16,7 @@ export function encryptionOf(config: NetworkConfig | undefined): EncryptionStatu
   if (!config || (phase === undefined && config.spec.encryption !== 'Enabled')) return undefined;
   const { reason, message = '', observedGeneration } = findCondition(config.status?.conditions, 'Ready') ?? {};
   const isCurrent = observedGeneration === config.metadata.generation;
-  const ready = isCurrent && phase === 'Enforced' && reason === 'Ready';
+  const ready = isCurrent && phase === 'Enforced' && (reason === 'Ready' || reason === 'PeersOmitted');
   return { ready, phase, message, ...(pairs ? { pairs } : {}), ...(failing ? { failing } : {}) };
 }
 

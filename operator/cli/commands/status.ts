@@ -33,6 +33,7 @@ import { doing, type Format, type Level, marked, result } from '../report.ts';
 import { type BGPStatus, bgpLines, bgpOf } from './bgp-status.ts';
 import { remoteClusterLines } from './cluster-status.ts';
 import { type EncryptionStatus, encryptionLines, encryptionOf } from './encryption-status.ts';
+import { type HybridStatus, hybridLines, hybridOf, hybridRefusalOf } from './hybrid-status.ts';
 import { processesOf } from './processes.ts';
 
 /** The flags of `subnetes status`. */
@@ -71,6 +72,8 @@ export interface Status {
   };
   /** Absent while it is off. */
   readonly encryption?: EncryptionStatus;
+  /** Absent without one. */
+  readonly hybridOverlay?: HybridStatus;
   /** Absent without a BGPPeer. */
   readonly bgp?: readonly BGPStatus[];
   /** Absent without a RemoteCluster. */
@@ -155,17 +158,20 @@ export async function readStatus(api: Api): Promise<Status> {
   });
   const holder = (lease?.spec as { readonly holderIdentity?: string } | undefined)?.holderIdentity;
   const encryption = encryptionOf(config as NetworkConfig | undefined);
+  const hybridOverlay = hybridOf(config as NetworkConfig | undefined);
   return {
     ready:
       programs.every(({ done }) => done) &&
       isSettled &&
       encryption?.ready !== false &&
+      hybridOverlay?.ready !== false &&
       nodesNotReady.length === 0 &&
       notReady === 0,
     programs,
     leader: holder || undefined,
     database,
     ...(encryption ? { encryption } : {}),
+    ...(hybridOverlay ? { hybridOverlay } : {}),
     ...(peers.length > 0 ? { bgp: bgpOf(peers) } : {}),
     ...(remoteClusters.length > 0 ? { remoteClusters } : {}),
     nodesNotReady,
@@ -197,7 +203,7 @@ function databaseOf(config: Observed | undefined): Omit<Status['database'], 'lag
     };
   const ready = readyOf(config);
   return {
-    ready: ready?.status === 'True' || ready?.reason === 'EncryptionPending',
+    ready: ready?.status === 'True' || ready?.reason === 'EncryptionPending' || hybridRefusalOf(config) !== undefined,
     schema: config.status?.databaseSchema,
     message: ready === undefined ? 'the controller has not looked at NetworkConfig default yet' : ready.message,
   };
@@ -264,6 +270,7 @@ export function screen(status: Status): string {
     ...clusterLines(database.clusters),
     ...[...activitiesOf(database.clusters), ...stuck(database.lag)].map((text) => line(false, text, 'warning')),
     ...(status.encryption ? encryptionLines(status.encryption) : []),
+    ...(status.hybridOverlay ? hybridLines(status.hybridOverlay) : []),
     ...bgpLines(status.bgp ?? []),
     ...remoteClusterLines(status.remoteClusters ?? []),
     ...nodesNotReady.map(({ name, message }) => line(false, `node ${name} is not Ready: ${message}`)),

@@ -1,5 +1,6 @@
 /** `subnetes why`: the first cause why an object is not Ready, or how the network of a running pod is made up. */
 
+import { hybridWays } from '../../../src/preview/hybrid.ts';
 import type { PodNetwork } from '../../../src/preview/pod-network.ts';
 import { observe } from '../../../src/preview/simulation.ts';
 import { type Explanation, why } from '../../../src/preview/why.ts';
@@ -56,8 +57,10 @@ const missing = (id: string): UsageError =>
   new UsageError(`there is no ${titleOf(id)}: kubectl get ${id.slice(0, id.indexOf('/')).toLowerCase()} -A`);
 
 /** The answer for people. */
-export function whyText(id: string, { causes, network, bgp = [], cluster, note }: Explanation): string {
+export function whyText(id: string, { causes, network, bgp = [], cluster, note, foreignNode }: Explanation): string {
+  const foreign = `  It runs on foreign node ${foreignNode}: another plugin gives it its address, and no policy applies to it there.`;
   const facts = [
+    ...(foreignNode === undefined ? [] : [foreign]),
     ...networkLines(network),
     ...announcerLines(id, bgp),
     ...remoteClusterFacts(cluster),
@@ -92,6 +95,7 @@ function networkLines(network: PodNetwork | undefined): readonly string[] {
     ['outgoing', policiesOf(network, 'egress')],
     ['names', withoutNames === undefined ? undefined : `not resolved: ${withoutNames}.`],
     ['reaches', list(reaches, 'nothing')],
+    ['hybrid', network.hybrid && hybridWays[network.hybrid.way]],
     ['leaves by', egress === 'Distributed' ? 'its node' : egress === 'None' ? 'nothing: it stays in its Vpc' : egress],
     ['limits', list(limits, 'those of the Subnet')],
     ['mirrors', mirrors.length === 0 ? undefined : `MirrorSession ${mirrors.join(', ')}`],

@@ -1,6 +1,7 @@
 /** The status of FlowExports, from the reports of the selected nodes' agents. */
 import type { Verdict } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
+import { ownNodes } from '../../model/own-nodes.ts';
 import { verdict } from '../../model/verdict.ts';
 import type { World } from '../../store/store.ts';
 import { flowExportsOfNode, missingVpcs, samplesAcls } from '../../topology/flows/flow-exports.ts';
@@ -13,7 +14,7 @@ export function report(world: World<Inputs>, name: string): Report | undefined {
   const spec = world.get('FlowExport', name)?.spec;
   if (!spec || !rows) return undefined;
   const decides = spec.content === 'PolicyDecisions';
-  const nodes = world.all('Node').flatMap((node) => {
+  const nodes = world.derive(ownNodes, '').flatMap((node) => {
     const entry = world.derive(flowExportsOfNode, node).find((each) => each.name === name);
     if (!entry) return [];
     const said = world.get('NodeNetwork', node)?.flowExports?.find((each) => each.name === name);

@@ -1,6 +1,7 @@
 /** Which nodes an agent probes through the overlay, and what it concludes from the answers. */
 import { type Condition, findCondition, type NodeNetwork } from '../../api/index.ts';
 import { nameHash } from '../../model/name-hash.ts';
+import { ownNodes } from '../../model/own-nodes.ts';
 import { compare } from '../../model/precedence.ts';
 import { familyOf } from '../../net/address.ts';
 import type { World } from '../../store/store.ts';
@@ -18,7 +19,7 @@ const headers = { ipv4: 28, ipv6: 48 } as const;
 
 /** The nodes that take part: this one, and those that are ready. */
 export const ringMembers = (world: World<AgentInputs>, node: string): readonly string[] =>
-  world.all('Node').filter((name) => name === node || world.get('Node', name)?.ready);
+  world.derive(ownNodes, '').filter((name) => name === node || world.get('Node', name)?.ready);
 
 /**
  * The two nodes before and the two behind this one in a ring of the members. So each pair probes in both directions. The order is that of
@@ -43,6 +44,8 @@ const despiteTunnels: ReadonlySet<string> = new Set([
   'RolledBack',
   'EgressDown',
   'NodeNotConfigured',
+  'ForeignDevice',
+  'VXLANPortTaken',
 ]);
 
 /** Whether a node's tunnels should work, by its condition Ready. One that starts, or whose Open vSwitch is down, says so itself. */

@@ -1,6 +1,7 @@
 /** What a node does with the traffic of Vpcs that leaves through it: which sources it hides behind its own address, and what it never lets pass. */
 
 import type { Inputs } from '../../model/facts.ts';
+import { hybridState, peerRanges } from '../../model/hybrid-overlay.ts';
 import { subnetsOfVpc } from '../../model/indexes.ts';
 import { isPhysical } from '../../model/physical.ts';
 import { compare } from '../../model/precedence.ts';
@@ -56,11 +57,19 @@ export const nodeEgress: Derivation<Inputs, NodeEgress | undefined> = {
           networks.filter(({ cidr }) => cidr.family === family),
           services,
           floating,
+          family === 'ipv4' ? hybridExceptions(world) : [],
         ),
       ),
     };
   },
 };
+
+/** Peers of the hybrid overlay have routes to the ranges of our nodes, and see the pods' own addresses. */
+function hybridExceptions(world: World<Inputs>): NodeEgressFamily['exceptions'] {
+  const sources = world.derive(hybridState, '')?.nodeCidrs ?? [];
+  const destinations = world.derive(peerRanges, '').map(({ range }) => formatCidr(range));
+  return sources.length === 0 || destinations.length === 0 ? [] : [{ sources, destinations }];
+}
 
 /** A network of a Vpc. */
 interface Network {
@@ -90,6 +99,7 @@ function familyOf(
   networks: readonly Network[],
   services: readonly Cidr[],
   floating: readonly FloatingAddress[],
+  hybrid: NodeEgressFamily['exceptions'],
 ): NodeEgressFamily {
   const hidden = networks.filter(({ snat }) => snat);
   const lists = new Map<string, { sources: Cidr[]; destinations: readonly string[] }>();
@@ -107,7 +117,8 @@ function familyOf(
     masqueraded: texts(hidden.map(({ cidr }) => cidr)),
     exceptions: [...lists]
       .sort(([a], [b]) => (a < b ? -1 : 1))
-      .map(([, { sources, destinations }]) => ({ sources: texts(sources), destinations })),
+      .map(([, { sources, destinations }]) => ({ sources: texts(sources), destinations }))
+      .concat(hybrid),
     services: texts(services.filter((each) => each.family === family)),
     // Two physical networks may have the same range, and a map has each key once.
     floating: [

@@ -1,6 +1,7 @@
 /** What an agent reports of encryption. It follows from what the kernel has, never from what is wanted. */
 import type { NodeNetworkEncryption } from '../../api/index.ts';
 import type { EncryptionState } from '../../model/encryption.ts';
+import { ownNodes } from '../../model/own-nodes.ts';
 import type { Finding } from '../../model/verdict.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { cannotEncrypt } from '../../topology/encryption/phases.ts';
@@ -72,13 +73,13 @@ function hasApplied(world: World<AgentInputs>, node: string, state: EncryptionSt
   );
 }
 
-/** Also Ready nodes of which no key is known. Windows nodes have no agent. */
+/** Also Ready nodes of which no key is known. Foreign nodes have no agent. */
 function unreachedNodes(world: World<AgentInputs>, node: string, { reached }: WireGuardFacts): readonly string[] {
   // Without its rules, a route leads nothing into WireGuard.
   const isSteered = world.get('Kernel', routesOwner)?.problem === undefined;
-  return world.all('Node').filter((name) => {
-    const { ready, labels } = world.get('Node', name)!;
-    if (name === node || !ready || labels['kubernetes.io/os'] === 'windows') return false;
+  return world.derive(ownNodes, '').filter((name) => {
+    const { ready } = world.get('Node', name)!;
+    if (name === node || !ready) return false;
     return !isSteered || !reached.has(world.get('NodeKey', name)?.spec.address ?? '');
   });
 }

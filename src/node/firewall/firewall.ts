@@ -5,6 +5,7 @@ import { borderDevice, wireGuardPrefix } from '../../kernel/marks.ts';
 import type { KernelObject } from '../../kernel/objects.ts';
 import { familyOf, parseAddress } from '../../net/address.ts';
 import { contains, parseCidr } from '../../net/cidr.ts';
+import { hybridDevice } from '../../net/hybrid.ts';
 import { tunnelPorts } from '../../net/tunnel.ts';
 import { wireGuardPorts } from '../../net/wireguard.ts';
 import type { World } from '../../store/store.ts';
@@ -15,6 +16,7 @@ import { nodeAttachments } from '../attachments/node-attachments.ts';
 import { encryptsLinks } from '../border/kernel.ts';
 import { type AgentInputs, local } from '../facts.ts';
 import { encapsulationOf, hasAddress, tunnelAddressOf } from '../host/chassis.ts';
+import { hybridEnd } from '../hybrid/device.ts';
 import { routedDevices } from '../routed/uplinks.ts';
 import { addressesOfNodes } from '../services/service-on-node.ts';
 
@@ -32,9 +34,14 @@ export function firewallKernel(world: World<AgentInputs>, node: string): readonl
   const interfaces = world
     .derive(nodeAttachments, node)
     ?.map((each) => each.interface)
-    .concat(inner, encryptsLinks(world, node) ? [borderDevice] : [], routedDevices(world, node));
+    .concat(inner, encryptsLinks(world, node) ? [borderDevice] : [], routedDevices(world, node))
+    .concat(world.derive(hybridEnd, node) ? [hybridDevice] : []);
   const tunnels = tunnelNeeds(world, node);
-  const ports = [...(isEncrypted ? tunnels.flatMap(encryptionNeeds) : tunnels), ...databaseNeeds(world, node)];
+  const ports = [
+    ...(isEncrypted ? tunnels.flatMap(encryptionNeeds) : tunnels),
+    ...databaseNeeds(world, node),
+    ...hybridNeeds(world, node),
+  ];
   return [{ kind: 'Firewall', ...(interfaces ? { interfaces } : {}), ports }];
 }
 
@@ -57,6 +64,22 @@ export function tunnelNeeds(world: World<AgentInputs>, node: string): readonly N
   const port = tunnelPorts[encapsulationOf(world, node)];
   return (['input', 'output'] as const).map((hook) => ({
     purpose: 'tunnels',
+    hook,
+    protocol: 'udp',
+    port,
+    address,
+    peers,
+  }));
+}
+
+/** VXLAN with the peers of the hybrid overlay, in both directions. */
+function hybridNeeds(world: World<AgentInputs>, node: string): readonly NodePortNeed[] {
+  const end = world.derive(hybridEnd, node);
+  if (!end) return [];
+  const { port, address } = end;
+  const peers = end.peers.map((peer) => ({ address: peer.address, interface: interfaceTo(world, peer.address) }));
+  return (['input', 'output'] as const).map((hook) => ({
+    purpose: 'hybrid overlay',
     hook,
     protocol: 'udp',
     port,

@@ -4,6 +4,8 @@
  */
 
 import { defaultName } from '../../api/index.ts';
+import { hybridHasVxlanPort } from '../../model/hybrid-overlay.ts';
+import type { Finding } from '../../model/verdict.ts';
 import { formatAddress, parseAddress } from '../../net/address.ts';
 import { evpnPort } from '../../net/evpn.ts';
 import { type Contribution, nothing, type Translation } from '../../reconcile/output.ts';
@@ -38,10 +40,21 @@ const tunnelKeys: readonly string[] = ['ovn-remote', 'ovn-encap-type', 'ovn-enca
 /** The encapsulation of a node's tunnels: its own setting, else the installation's. */
 export function encapsulationOf(world: World<AgentInputs>, node: string): 'Geneve' | 'VXLAN' {
   return (
-    world.get('NodeNetwork', node)?.spec.tunnel?.encapsulation ??
+    (encapsulationFinding(world, node) ? undefined : world.get('NodeNetwork', node)?.spec.tunnel?.encapsulation) ??
     world.get('NetworkConfig', defaultName)?.spec.encapsulation ??
     'Geneve'
   );
+}
+
+/** Why a node does not get the encapsulation of its own setting. */
+export function encapsulationFinding(world: World<AgentInputs>, node: string): Finding | undefined {
+  if (world.get('NodeNetwork', node)?.spec.tunnel?.encapsulation !== 'VXLAN' || !world.derive(hybridHasVxlanPort, ''))
+    return undefined;
+  return {
+    reason: 'VXLANPortTaken',
+    message:
+      'VXLAN tunnels need UDP port 4789, which the hybrid overlay has, so the node keeps Geneve. Remove spec.tunnel.encapsulation, or write another spec.hybridOverlay.port in the NetworkConfig.',
+  };
 }
 
 /** The address that a node's tunnels should have: its own setting, else the Node's first InternalIP. */

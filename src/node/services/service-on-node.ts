@@ -2,6 +2,7 @@
 
 import { defaultName } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
+import { peerAt } from '../../model/hybrid-overlay.ts';
 import { slicesOfService } from '../../model/indexes.ts';
 import type { ServiceFacts } from '../../model/kubernetes.ts';
 import { keyOf } from '../../model/meta.ts';
@@ -208,7 +209,7 @@ export function isChosenByOvn(
   return (
     attachment !== undefined &&
     leadsTo(attachment, clusterIP) &&
-    backends.every(({ address }) => attachedVpcOf(world, address) === defaultName)
+    backends.every(({ address }) => attachedVpcOf(world, address) === defaultName && !peerAt(world, address))
   );
 }
 

@@ -10,6 +10,7 @@ import { presentPodKey } from '../../topology/addressing/ip.ts';
 import { domainNames, learnedAddresses } from '../../topology/names/learned-addresses.ts';
 import { ipIsolatedBy } from '../../topology/policies/pod-set-members.ts';
 import { addressesOfService } from '../../topology/services/services.ts';
+import { foreignPodAt } from '../hybrid.ts';
 import { joinAddresses, podAcross, podAt, serviceAt } from '../trace/ends.ts';
 
 /** A connection as one of its ends saw it. */
@@ -129,6 +130,8 @@ export class Naming {
     return getOrCreate(this.#ends, `${vpc} ${address}`, (): Found => {
       const { ip, key = '' } = podAt(this.#world, vpc, address) ?? podAcross(this.#world, vpc, address) ?? {};
       if (ip !== undefined) return { ip, end: this.#pod(ip, key, address) };
+      const foreign = this.#foreignPod(vpc, address);
+      if (foreign) return { end: foreign };
       const service = this.#service(vpc, address);
       if (service !== undefined) return { end: { kind: 'Service', address, ...named(service) } };
       // The node's end of a node link is the same on all nodes.
@@ -155,6 +158,13 @@ export class Naming {
       ...(ip.bound?.node ? { node: ip.bound.node } : {}),
       ...(vpc === undefined ? {} : { vpc }),
     };
+  }
+
+  #foreignPod(vpc: string, address: string): FlowEnd | undefined {
+    const key = foreignPodAt(this.#world, vpc, address);
+    if (key === undefined) return undefined;
+    const { workload, labels, node } = this.#world.get('Pod', key)!;
+    return { kind: 'Pod', address, ...named(key), ...(workload ? { workload } : {}), labels, node, vpc };
   }
 
   #service(vpc: string, address: string): string | undefined {

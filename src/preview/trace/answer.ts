@@ -1,10 +1,13 @@
 /** What a trace means: what becomes of the packet, who decided that, and the way there. */
 import type { InspectionHop, InspectionStatus } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
+import { describePeer, hybridVpc, peerAt } from '../../model/hybrid-overlay.ts';
+import { isWithin } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
 import { portOf } from '../../topology/addressing/ip.ts';
 import { type AgreedPeering, agreedPeering, isLinkUp } from '../../topology/services/remote-peerings.ts';
 import { attachedVpcOf } from '../../topology/services/services.ts';
+import { disconnection, isKnownToPeers } from '../hybrid.ts';
 import { dropReason } from './drops.ts';
 import { Names } from './names.ts';
 import type { OvnTrace, Step } from './ovn-trace.ts';
@@ -50,6 +53,8 @@ function endingOf(story: Story): Ending {
     };
   const across = peeringAtEnd(story);
   if (across) return leftCluster(story, across);
+  const beforeOverlay = hybridDrop(story);
+  if (beforeOverlay) return beforeOverlay;
   if (trace.ending.kind !== 'output')
     return asksOutside(story) ? left(story, wayOutside(story, 'localnet')) : dropReason(story);
   const { port, type } = trace.ending;
@@ -75,7 +80,23 @@ function endingOf(story: Story): Ending {
     const text = `Dropped by node ${node}: ${packet.to.address} is in another Vpc, and nodes forward nothing between Vpcs. Create a VpcPeering to connect them.`;
     return { verdict: 'Dropped', text, by: [['Vpc', other]] };
   }
+  const peer = node !== undefined && other === packet.vpc ? peerAt(world, packet.to.address) : undefined;
+  if (peer) return left(story, `node ${node} and the hybrid overlay (${describePeer(peer.name)})`);
   return left(story, node === undefined ? wayOutside(story, type) : `node ${node}`);
+}
+
+/** What is lost between the two sides of the hybrid overlay, whatever OVN would do with it. */
+function hybridDrop({ world, packet: { vpc, from, to }, names }: Story): Ending | undefined {
+  if (world.derive(hybridVpc, '') !== vpc) return undefined;
+  const by: readonly Decider[] = [['NetworkConfig', 'default']];
+  if (peerAt(world, from.address) && !isKnownToPeers(world, to.address)) {
+    const text = `Dropped: the other side of the hybrid overlay has routes only to the podCIDRs of nodes, and ${names.end(to)} is in none. Give it an address of the shared Subnet from its node's podCIDR.`;
+    return { verdict: 'Dropped', text, by };
+  }
+  const isHolder = (node: string) => isWithin(`${to.address}/32`, world.get('Node', node)?.podCidr ?? '');
+  const holder = to.kind === 'Outside' ? world.all('Node').find(isHolder) : undefined;
+  const apart = holder === undefined ? undefined : disconnection({ world }, holder);
+  return apart && { verdict: 'Dropped', text: `Dropped: ${apart.message}`, by };
 }
 
 function left(story: Story, way: string): Ending {

@@ -9,6 +9,7 @@ import { peersOf, reachesPeer } from '../../topology/peerings/peerings.ts';
 import { clusterServices } from '../../topology/services/cluster-services.ts';
 import { serviceInVpcs } from '../../topology/services/service-vpcs.ts';
 import { addressesOfService } from '../../topology/services/services.ts';
+import { foreignPodAt } from '../hybrid.ts';
 
 /** Something that sends or receives: an object of the cluster, or only an address. */
 export interface End {
@@ -16,7 +17,7 @@ export interface End {
   readonly kind: 'Pod' | 'Service' | 'Node' | 'Gateway' | 'Outside';
   /** `namespace/name` or `name`; absent for what is outside. */
   readonly key?: string;
-  /** The IP of a pod. */
+  /** The IP of a pod; one on a foreign node has none. */
   readonly ip?: string;
 }
 
@@ -32,10 +33,16 @@ export function podAt(world: World<Inputs>, vpc: string, address: string): End |
   return undefined;
 }
 
+function foreignAt(world: World<Inputs>, vpc: string, address: string): End | undefined {
+  const key = foreignPodAt(world, vpc, address);
+  return key === undefined ? undefined : { address, kind: 'Pod', key };
+}
+
 /** Who has an address, for a packet that is in a Vpc. */
 export function endAt(world: World<Inputs>, vpc: string, address: string): End {
   return (
     podAt(world, vpc, address) ??
+    foreignAt(world, vpc, address) ??
     podAcross(world, vpc, address) ??
     serviceAt(world, vpc, address) ??
     nodeAt(world, vpc, address) ?? { address, kind: 'Outside' }

@@ -5,7 +5,9 @@
 
 import { type InspectionPacket, systemNamespace } from '../../api/index.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
+import { hybridVpc } from '../../model/hybrid-overlay.ts';
 import { ipsByTarget, targetKey } from '../../model/indexes.ts';
+import { isForeign } from '../../model/own-nodes.ts';
 import { isPhysical } from '../../model/physical.ts';
 import { borderName, nodePortName, physicalPodsPortName, serviceLinkPortName } from '../../model/port-names.ts';
 import type { Finding } from '../../model/verdict.ts';
@@ -24,6 +26,7 @@ import { nodesThroughVpc, rangesIntoVpc } from '../../topology/egress/ranges-int
 import { clusterName } from '../../topology/peerings/remote.ts';
 import { offeredServices } from '../../topology/services/offered-services.ts';
 import { type AgreedPeering, peeringTowards } from '../../topology/services/remote-peerings.ts';
+import { disconnection } from '../hybrid.ts';
 import { type End, endAt, joinAddresses, nodeAt, podAt, sameFamily } from './ends.ts';
 import { floatingEntry } from './floating.ts';
 
@@ -111,6 +114,7 @@ function podNamed(world: World<Inputs>, namespace: string, name: string, to: str
       ? notFound(`Pod ${key} is in the network of node ${pod.node}, which reaches ${to} without Subnetes.`)
       : { vpc, end: { address: own, kind: 'Node', key: pod.node } };
   }
+  if (world.derive(isForeign, pod.node)) return foreignSender(world, key, pod, to);
   const ip = world
     .list(ipsByTarget, targetKey('Pod', namespace, name))
     .find((each) => world.get('IP', each)?.bound?.uid === pod.meta.uid);
@@ -118,6 +122,17 @@ function podNamed(world: World<Inputs>, namespace: string, name: string, to: str
   if (ip === undefined || vpc === undefined)
     return notFound(`Pod ${key} has no network yet: subnetes why pod ${name} -n ${namespace}`);
   return { vpc, end: { address: '', kind: 'Pod', key, ip } };
+}
+
+/** A pod on a foreign node. Only what it sends to our pods' own addresses enters OVN. */
+function foreignSender(world: World<Inputs>, key: string, { node, ipv4 }: Inputs['Pod'], to: string): Sender | Finding {
+  const vpc = world.derive(hybridVpc, '') ?? '';
+  const apart = disconnection({ world }, node);
+  if (apart) return notFound(apart.message);
+  if (ipv4 === undefined) return notFound(`Pod ${key} on foreign node ${node} has no IPv4 address yet.`);
+  if (podAt(world, vpc, to)) return { vpc, end: { address: ipv4, kind: 'Pod', key } };
+  const message = `Pod ${key} runs on foreign node ${node}, which decides where ${to} leads. Trace to a pod of Vpc ${vpc}.`;
+  return { reason: 'Unsupported', message };
 }
 
 /** A sender by its address. The receiver must be a pod of the namespace, and says in which Vpc the address counts. */

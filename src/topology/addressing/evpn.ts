@@ -1,8 +1,10 @@
 /** Which Subnets are stretched to the fabric by EVPN. One that can't be works on without. */
 import type { Inputs } from '../../model/facts.ts';
+import { hybridHasVxlanPort } from '../../model/hybrid-overlay.ts';
 import { subnetsOfVni } from '../../model/indexes.ts';
 import { byAge } from '../../model/precedence.ts';
 import type { Finding } from '../../model/verdict.ts';
+import { evpnPort } from '../../net/evpn.ts';
 import type { Derivation } from '../../store/store.ts';
 import { subnetNetwork, usesVxlan } from './subnets.ts';
 
@@ -26,6 +28,12 @@ export const stretchOf: Derivation<Inputs, { readonly vni?: number; readonly fin
         'Unsupported',
         "The nodes' own tunnels use VXLAN, so EVPN can't.",
         'Use Geneve on all nodes (NetworkConfig spec.encapsulation, NodeNetwork spec.tunnel.encapsulation), or remove evpn.',
+      );
+    if (subnet.vniInForce === undefined && world.derive(hybridHasVxlanPort, ''))
+      return refusal(
+        'Unsupported',
+        `The hybrid overlay has UDP port ${evpnPort}, which EVPN needs.`,
+        'Give it and the foreign nodes another port (NetworkConfig spec.hybridOverlay.port), or remove evpn.',
       );
     const [holder] = world
       .list(subnetsOfVni, String(vni))

@@ -20,6 +20,7 @@ import { contains } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { refusedFloating } from './floating-targets.ts';
 import { foreignFinding } from './foreign-finding.ts';
+import { hybridFinding } from './hybrid-finding.ts';
 import { isAllocated, missingFamilies, portOf } from './ip.ts';
 import { configOf } from './join-network.ts';
 import { isLeftOver } from './stateful-sets.ts';
@@ -183,6 +184,7 @@ const ipFault: Derivation<Inputs, Finding | undefined> = {
       recreated(foreignFinding(world, ip)) ??
       recreated((ip.spec.addresses ?? []).map((text) => addressFinding(text, network, ip)).find(Boolean)) ??
       recreated(twoOfOneFamily(ip)) ??
+      recreated(hybridFinding(world, ip)) ??
       pinned(ip) ??
       (isAllocated(ip) || ip.accepted ? undefined : recreated(poolFinding(world, ip, network))) ??
       (hasStanding(world, key)

@@ -4,6 +4,7 @@
  */
 import type { BGPRouter, NodeNetworkBGP } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
+import { hasForeignLabels } from '../../model/foreign-nodes.ts';
 import { precedes } from '../../model/precedence.ts';
 import { selects } from '../../model/selector.ts';
 import type { Finding } from '../../model/verdict.ts';
@@ -33,7 +34,12 @@ export const isSelected: Derivation<Inputs, boolean, [peer: string, node: string
   name: 'isSelectedByBGPPeer',
   compute(world, name, node) {
     const [peer, labels] = [world.get('BGPPeer', name), world.get('Node', node)?.labels];
-    return peer !== undefined && labels !== undefined && selects(peer.spec.nodeSelector ?? {}, labels);
+    return (
+      peer !== undefined &&
+      labels !== undefined &&
+      !hasForeignLabels(labels) &&
+      selects(peer.spec.nodeSelector ?? {}, labels)
+    );
   },
 };
 

@@ -20,6 +20,8 @@ export const policyRouteAt = (place: number): number | undefined =>
 export const routerPriority = {
   /** Addresses of Services that no load balancer of the Vpc took: a node would only send them back. */
   unserved: 17_500,
+  /** Ranges of the hybrid overlay's peers, which pods reach through their own node. */
+  hybrid: 17_200,
   /** What pods on physical networks send to nodes: it leaves through their own node. */
   nodeClients: 17_100,
   /** What crosses a VpcPeering to pods on physical networks. A static route may lead to the hosts beside them. */

@@ -1,6 +1,7 @@
 /** What the controller knows of encryption on all nodes. */
 import type { EncryptionState } from '../../model/encryption.ts';
 import type { Inputs } from '../../model/facts.ts';
+import { isForeign } from '../../model/own-nodes.ts';
 import { familyOf } from '../../net/address.ts';
 import { tunnelOverhead } from '../../net/tunnel.ts';
 import { wireGuardRoom } from '../../net/wireguard.ts';
@@ -31,7 +32,7 @@ const memberOf: Derivation<Inputs, Member | undefined> = {
   name: 'encryptionMember',
   compute(world, name) {
     const [node, network] = [world.get('Node', name), world.get('NodeNetwork', name)];
-    if (!node || !network) return undefined;
+    if (!node || !network || world.derive(isForeign, name)) return undefined;
     const known = world.get('NodeKey', name)?.spec.keys;
     const published = (network.encryption?.keys ?? [])
       .filter(({ generation, publicKey }) => keyOf(known, generation) === publicKey)

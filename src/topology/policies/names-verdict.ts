@@ -4,6 +4,7 @@ import type { ClusterNetworkPolicyFacts } from '../../model/cluster-network-poli
 import { everyDomainName } from '../../model/cluster-network-policies.ts';
 import { mostAddressesOfName } from '../../model/domain-names.ts';
 import type { Inputs } from '../../model/facts.ts';
+import { ownNodes } from '../../model/own-nodes.ts';
 import { podSetKey } from '../../model/pod-sets.ts';
 import type { World } from '../../store/store.ts';
 import { isFull } from '../names/learned-addresses.ts';
@@ -30,7 +31,7 @@ export function namesFinding(world: World<Inputs>, policy: ClusterNetworkPolicyF
   const isUp = (node: string) => world.get('Node', node)?.ready !== false;
   const nodes = world.derive(nodesWithoutNames, '').filter(isUp);
   const beginning = world.derive(nodesBeforeNames, '').filter(isUp);
-  if (beginning.length > 0 || (nodes.length > 0 && nodes.length === world.all('Node').filter(isUp).length))
+  if (beginning.length > 0 || (nodes.length > 0 && nodes.length === world.derive(ownNodes, '').filter(isUp).length))
     return {
       whole: true,
       message: `Domain names allow nothing yet on node ${some(beginning.length > 0 ? beginning : nodes)}: the agent there begins to read DNS answers. If that takes long, see its log: ${agentLog}`,

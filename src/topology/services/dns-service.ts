@@ -4,6 +4,7 @@
  */
 import { defaultName } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
+import { ownNodes } from '../../model/own-nodes.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { configOf, hasNodePorts } from '../addressing/join-network.ts';
 import { domainNames } from '../names/learned-addresses.ts';
@@ -45,13 +46,13 @@ export const isAroundDns: Derivation<Inputs, boolean, [vpc: string]> = {
 /** The nodes whose agents don't read DNS answers now, sorted. */
 export const nodesWithoutNames: Derivation<Inputs, readonly string[]> = {
   name: 'nodesWithoutNames',
-  compute: (world) => world.all('Node').filter((node) => world.derive(namesOfNode, node) === undefined),
+  compute: (world) => world.derive(ownNodes, '').filter((node) => world.derive(namesOfNode, node) === undefined),
 };
 
 /** The nodes whose agents begin to read DNS answers: pods there may not ask them yet. Sorted. */
 export const nodesBeforeNames: Derivation<Inputs, readonly string[]> = {
   name: 'nodesBeforeNames',
-  compute: (world) => world.all('Node').filter((node) => world.derive(namesOfNode, node) === 'none'),
+  compute: (world) => world.derive(ownNodes, '').filter((node) => world.derive(namesOfNode, node) === 'none'),
 };
 
 /** Whether an agent has written names. Its first write has none: with it the pods of its node begin to ask it. */

@@ -5,7 +5,7 @@ import { familyOf } from '../../net/address.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { gatewayRoutes } from './gateway-endpoints.ts';
 import { gatewayServing } from './gateway-services.ts';
-import { ipOfBackend, isOnPhysicalNetwork, outside, placeOf } from './service-vpcs.ts';
+import { ipOfBackend, isBehindPeer, isOnPhysicalNetwork, outside, placeOf } from './service-vpcs.ts';
 import { type Backend, serviceRoutes } from './services.ts';
 
 /** The endpoints that the message names. No number of the others: it would change the Service with each of their pods. */
@@ -47,6 +47,7 @@ function reasonOf(world: World<Inputs>, namespace: string, vpc: string, backend:
   if (place === outside) return `outside of Vpc ${vpc}`;
   if (isOnPhysicalNetwork(world, backend)) return 'on a physical network';
   if (place !== vpc) return `in Vpc ${place}`;
+  if (isBehindPeer(world, vpc, backend)) return 'behind the hybrid overlay';
   if (!backend.pod) return 'its EndpointSlice names no pod';
   return ipOfBackend(world, backend) === undefined ? undefined : 'answers through another Gateway';
 }

@@ -12,6 +12,7 @@ import { SysctlDriver } from './sysctls.ts';
 import { TableDriver } from './tables.ts';
 import { qdiscDriver, redirectDriver } from './tc.ts';
 import { tunnelDevicesDriver } from './tunnel-devices.ts';
+import { VxlanDriver, VxlanPeersDriver } from './vxlan.ts';
 import { routeMtuDriver, tunnelRoutesDriver, wireGuardDriver, wireGuardPeersDriver } from './wireguard.ts';
 import { ZoneLimitDriver } from './zone-limits.ts';
 
@@ -21,10 +22,12 @@ export const createDrivers = (): readonly Driver[] => [
   vethDriver,
   wireGuardDriver,
   evpnDriver,
+  new VxlanDriver(),
   new TableDriver(),
   new SysctlDriver(),
   checksumsDriver,
   linkDriver,
+  new VxlanPeersDriver(),
   nicAddressesDriver,
   podRoutesDriver,
   routeMtuDriver,

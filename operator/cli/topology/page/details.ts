@@ -5,6 +5,7 @@ import { parseCidr } from '../../../../src/net/cidr.ts';
 import { bgpSections } from './bgp.ts';
 import { egressSection } from './egress.ts';
 import { addresses, age, changeMark, count, element, esc, mark, plural, shortened, soft, sum } from './format.ts';
+import { hybridSection } from './hybrid.ts';
 import {
   type Egress,
   type Floating,
@@ -37,6 +38,7 @@ export function drawDetails({ model, state }: View): void {
       : '',
     ownSections(model, thing),
     bgpSections(model, thing),
+    hybridSection(model, thing),
     `<h3>On the command line</h3><div class="cmd"><code>${command}</code> <button class="link" data-copy="${command}">Copy</button></div>`,
   ].join('');
   side.scrollTop = 0;
@@ -71,6 +73,7 @@ const shortNames = {
 function commandFor(thing: Thing): string {
   const namespace = thing.namespace ? ` -n ${thing.namespace}` : '';
   if (thing.role === 'workload') return `kubectl get ips${namespace}`;
+  if (thing.role === 'node' && thing.foreign) return `kubectl describe node ${thing.name}`;
   // Of Kubernetes' own kinds the page has no problems, only what a plan changes. "ip" alone is one of theirs.
   const group = thing.problem || thing.title === 'IP' ? '.subnetes.io' : '';
   const kind = thing.role === 'other' ? `${thing.kind.toLowerCase()}${group}` : shortNames[thing.role];
@@ -227,6 +230,7 @@ function physicalSections(model: Model, physical: Physical): string {
 }
 
 function nodeSections(model: Model, node: Node): string {
+  if (node.foreign) return `<h3>Addresses</h3><p>${lines(node.addresses)}</p>`;
   const pods = [...model.pods.values()].filter((pod) => pod.node === node.name);
   const gateways = model.gateways.flatMap(({ key, nodes }) =>
     nodes

@@ -11,6 +11,7 @@ import { learntRules } from '../../../../src/node/bgp/kernel.ts';
 import type { Speaker } from '../../../../src/node/bgp/speaker.ts';
 import { evpnObjects } from '../../../../src/node/evpn/vteps.ts';
 import type { UplinkMemory } from '../../../../src/node/facts.ts';
+import { hybridObjects } from '../../../../src/node/hybrid/kernel.ts';
 import { ceilingObjects } from '../../../../src/node/pods/ceilings.ts';
 import { addressCheckObjects } from '../../../../src/node/uplinks/address-checks.ts';
 import { advertisementsTable } from '../../../../src/node/uplinks/advertisements.ts';
@@ -34,6 +35,19 @@ const moved: UplinkMemory = {
   routes: [{ family: 'ipv4', destination: '198.19.0.0/24', gateway: '198.18.0.1', protocol: 'dhcp' }],
   neighbours: [],
   attempt: '',
+};
+
+const hybridEnd = {
+  address: '198.18.0.11',
+  mac: '0a:5b:c6:12:00:0b',
+  cidr: '10.244.1.0/24',
+  vni: 4096,
+  port: 4789,
+  mtu: 1450,
+  vpc: 'default',
+  shared: '10.244.0.0/16',
+  nodeCidrs: ['10.244.1.0/24'],
+  peers: [{ name: 'w1', address: '198.18.0.21', mac: '02:00:00:00:00:21', cidrs: ['10.244.21.0/24'] }],
 };
 
 const uplink = (memory: UplinkMemory) =>
@@ -63,6 +77,7 @@ const show = `
   for name in eth1 $OUTER; do ethtool -k $name | grep ^tx-checksumming | sed "s/^/$name /"; done
   pod ip route show table all proto 83
   { bridge fdb show | grep -o '.* master subnbr100 static'; ip -d link show master subnbr100 | grep -oE 'subn(vx|ad|rt)100|local \\S+'; } 2>/dev/null
+  { bridge fdb show dev subnetes-vx; ip -4 neigh show dev subnetes-vx; ip -d link show subnetes-vx | grep -oE 'vxlan id \\S+ local \\S+'; } 2>/dev/null
   ovs-ofctl --no-stats dump-flows br-phys; vswitchd dpctl/ct-get-limits; true`;
 
 /** The node. In its scripts, `pod` and `checks` run a command in those namespaces, and `vswitchd` gives one to ovs-vswitchd. */
@@ -127,6 +142,7 @@ export class BusyNode extends TestNode {
       ],
       ['address-checks', addressCheckObjects(names.ASKER)],
       ['evpn', evpnObjects(100, '198.18.0.11', '0a:58:0a:48:00:01')],
+      ['hybrid', hybridObjects(hybridEnd, 'ovn0', false)],
       ['firewall', [{ kind: 'Firewall', interfaces: ['ovn0'], ports: [] }]],
       ['zones', [{ kind: 'ZoneLimits', datapath: 'netdev@ovs-netdev', zones: [5], limit: 100 }]],
     ]);

@@ -89,6 +89,13 @@ const damages: Readonly<Record<Kind, readonly string[]>> = {
     'ip link set subnrt100 nomaster',
     'ip link set subnvx100 type vxlan local 198.18.0.99',
   ],
+  Vxlan: ['ip link delete subnetes-vx', 'ip link set subnetes-vx type vxlan local 198.18.0.99'],
+  // The kernel announces no change of these entries to the agent. It hears of their causes, and checks every 30 s.
+  VxlanPeers: [
+    'ip link set subnetes-vx down',
+    `bridge fdb replace 02:00:00:00:00:21 dev subnetes-vx dst 198.18.0.99; bridge fdb add 02:00:00:00:00:99 dev subnetes-vx dst 198.18.0.99
+     ip neigh add 10.244.99.0 lladdr 02:00:00:00:00:99 dev subnetes-vx; ip route delete 10.244.21.0/24`,
+  ],
   Redirect: [
     'ip link delete sink; ip link add name sink up type veth peer name sink-far; ip link set sink-far up',
     'tc qdisc delete dev mirror0 clsact',

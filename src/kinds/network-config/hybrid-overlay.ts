@@ -1,0 +1,52 @@
+/** What the NetworkConfig says about the hybrid overlay. */
+import type { HybridOverlayStatus, Verdict, Verdicts } from '../../api/index.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { everything, formatCidr, gaps, without } from '../../net/cidr.ts';
+import type { World } from '../../store/store.ts';
+import { hybridPeers } from '../../topology/hybrid/peers.ts';
+import { ownRanges } from '../../topology/hybrid/ranges.ts';
+import { hybridSettings } from '../../topology/hybrid/settings.ts';
+
+/** `maxItems` of `status.hybridOverlay.omitted`. */
+const MOST_OMITTED = 32;
+
+/** `status.hybridOverlay`. Every field is present, because a merge patch keeps those that are not. */
+export function hybridStatus(world: World<Inputs>): HybridOverlayStatus | undefined {
+  const { settings } = world.derive(hybridSettings, '');
+  const decided = world.derive(hybridPeers, '');
+  if (!settings || !decided) return undefined;
+  const { peers, omitted, total } = decided;
+  const all = everything('ipv4');
+  return {
+    ...settings,
+    connected: `${peers.length}/${total}`,
+    peers,
+    nodeCidrs: without(all, gaps(all, ownRanges(world))).map(formatCidr),
+    omitted: omitted.slice(0, MOST_OMITTED),
+  };
+}
+
+/** The verdicts with those on the hybrid overlay. */
+export function withHybridOverlay(world: World<Inputs>, verdicts: Verdicts): Verdicts {
+  const { refusal } = world.derive(hybridSettings, '');
+  if (refusal) {
+    const { type, reason, message } = refusal;
+    return { ...verdicts, [type]: { status: 'False', reason, message } satisfies Verdict };
+  }
+  const [first, ...others] = world.derive(hybridPeers, '')?.omitted ?? [];
+  if (!first) return verdicts;
+  const named = others.slice(0, 3).map(({ name, reason }) => `${name} (${reason})`);
+  const more =
+    others.length === 0
+      ? ''
+      : `Also in status.hybridOverlay.omitted: ${named.join(', ')}${others.length > 3 ? ' and others' : ''}.`;
+  const { status, reason, message } = verdicts.Ready;
+  return {
+    ...verdicts,
+    Ready: {
+      status,
+      reason: reason === 'Ready' ? 'PeersOmitted' : reason,
+      message: [message, first.message, more].filter(Boolean).join(' '),
+    },
+  };
+}

@@ -1,0 +1,73 @@
+/** The kernel objects of the hybrid overlay. They are those that Flannel's VXLAN backend makes, and a packet filter. */
+import { chain, set } from '../../kernel/nft.ts';
+import { type KernelObject, link, route, sysctl, type Table, table } from '../../kernel/objects.ts';
+import { hybridDevice as device } from '../../net/hybrid.ts';
+import type { World } from '../../store/store.ts';
+import { nodeAttachments } from '../attachments/node-attachments.ts';
+import { type AgentInputs, local } from '../facts.ts';
+import { type HybridEnd, hybridEnd } from './device.ts';
+
+/** The objects; `undefined` while the node's interfaces into Vpcs are not known. */
+export function hybridKernel(world: World<AgentInputs>, node: string): readonly KernelObject[] | undefined {
+  const end = world.derive(hybridEnd, node);
+  if (!end) return [];
+  const attachments = world.derive(nodeAttachments, node);
+  if (!attachments) return undefined;
+  const inside = attachments.find(({ vpc }) => vpc === end.vpc)?.interface;
+  return hybridObjects(end, inside, world.get('Host', local)?.datapath === 'Userspace');
+}
+
+const firstOf = (cidr: string): string => cidr.replace(/\/.*/, '');
+
+/** @param inside the node's interface into the shared Vpc */
+export function hybridObjects(
+  end: HybridEnd,
+  inside: string | undefined,
+  isUserspace: boolean,
+): readonly KernelObject[] {
+  const { address, mac, mtu, vni, port, cidr } = end;
+  const peers = end.peers.map((peer) => ({ ...peer, nextHop: firstOf(peer.cidrs[0]!) }));
+  return [
+    { kind: 'Vxlan', name: device, vni, port, address, mac },
+    filterOf(end, inside),
+    sysctl(`net/ipv6/conf/${device}/disable_ipv6`, 1),
+    ...(isUserspace ? [{ kind: 'Checksums', device } as const] : []),
+    link({ name: device, mac, mtu, addresses: [`${firstOf(cidr)}/32`] }),
+    ...peers.flatMap(({ cidrs, nextHop }) => cidrs.map((to) => route({ to, via: nextHop, device, onlink: true }))),
+    { kind: 'VxlanPeers', device, peers: peers.map(({ nextHop, mac, address }) => ({ nextHop, mac, address })) },
+  ];
+}
+
+function filterOf({ vni, port, shared, nodeCidrs, peers }: HybridEnd, inside: string | undefined): Table {
+  // The VNI follows the UDP header and 32 bits of flags. Other programs may have other VNIs on the same port.
+  const vxlan = `udp dport ${port} @th,96,24 ${vni}`;
+  const unless = (field: string, all: readonly string[]) => (all.length === 0 ? '' : ` ip ${field} != ${set(all)}`);
+  const addresses = peers.map(({ address }) => address);
+  const ranges = peers.flatMap(({ cidrs }) => cidrs);
+  const [from, to] = [`iifname "${device}"`, `oifname "${device}"`];
+  return table('subnetes-hybrid', [
+    ...chain('prerouting', 'type filter hook prerouting priority raw; policy accept;', [
+      `${from} meta nfproto ipv6 drop`,
+      `${from}${unless('saddr', ranges)} drop`,
+    ]),
+    ...chain('input', 'type filter hook input priority filter; policy accept;', [
+      `${vxlan}${unless('saddr', addresses)} drop`,
+    ]),
+    ...chain('forward', 'type filter hook forward priority filter; policy accept;', [
+      // Behind the node's address a pod could send any inner packet to a peer.
+      ...(addresses.length === 0 ? [] : [`${vxlan} ip daddr ${set(addresses)} drop`]),
+      ...(inside === undefined
+        ? []
+        : [`${from} oifname "${inside}" ip daddr ${shared} accept`, `iifname "${inside}" ${to} accept`]),
+      // Answers, and the clients of Services that this node leads to foreign pods.
+      `${from} ct direction reply accept`,
+      `${to} ct status dnat accept`,
+      `${from} drop`,
+      `${to} drop`,
+    ]),
+    // The other side has routes to the ranges of our nodes only.
+    ...chain('postrouting', 'type nat hook postrouting priority 99; policy accept;', [
+      `${to}${unless('saddr', nodeCidrs)} masquerade fully-random`,
+    ]),
+  ]);
+}

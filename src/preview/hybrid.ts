@@ -1,0 +1,73 @@
+/** The hybrid overlay for people: who is on the other side, and how a pod reaches it. */
+import { defaultName, type HybridOverlayOmission, type NetworkConfig } from '../api/index.ts';
+import type { Inputs } from '../model/facts.ts';
+import { describePeer, hybridState, hybridVpc, peerAt } from '../model/hybrid-overlay.ts';
+import { addressedPodsOfNode } from '../model/indexes.ts';
+import { isForeign } from '../model/own-nodes.ts';
+import { isInRanges, parseCidr } from '../net/cidr.ts';
+import type { World } from '../store/store.ts';
+import type { StoredObject } from './complete.ts';
+
+/** The pod of a connected foreign node that has an address in a Vpc, as `namespace/name`. */
+export function foreignPodAt(world: World<Inputs>, vpc: string, address: string): string | undefined {
+  const node = world.derive(hybridVpc, '') === vpc ? peerAt(world, address)?.name : undefined;
+  if (node === undefined) return undefined;
+  return world.list(addressedPodsOfNode, node).find((key) => world.get('Pod', key)?.ipv4 === address);
+}
+
+/** Whether the other side has a route to an address of ours. */
+export const isKnownToPeers = (world: World<Inputs>, address: string): boolean =>
+  isInRanges(
+    (world.derive(hybridState, '')?.nodeCidrs ?? []).flatMap((text) => parseCidr(text) ?? []),
+    address,
+  );
+
+/** How a pod of ours meets the other side. */
+export interface HybridReach {
+  /** The ranges of the connected peers. */
+  readonly ranges: readonly string[];
+  /** `relayed`: its address is in the range of another node. `masqueraded`: it is in none. */
+  readonly way: 'direct' | 'relayed' | 'masqueraded';
+}
+
+/** `undefined` if the pod's Vpc has no peers, or the pod no IPv4 address. */
+export function hybridReach(
+  world: World<Inputs>,
+  vpc: string,
+  node: string,
+  addresses: readonly string[],
+): HybridReach | undefined {
+  const ranges = (world.derive(hybridState, '')?.peers ?? []).flatMap(({ cidrs }) => cidrs);
+  const address = addresses.find((each) => !each.includes(':'));
+  if (ranges.length === 0 || address === undefined || world.derive(hybridVpc, '') !== vpc) return undefined;
+  const own = parseCidr(world.get('Node', node)?.podCidr ?? '');
+  if (own && isInRanges([own], address)) return { ranges, way: 'direct' };
+  return { ranges, way: isKnownToPeers(world, address) ? 'relayed' : 'masqueraded' };
+}
+
+/** The same as the end of a sentence. */
+export const hybridWays: Readonly<Record<HybridReach['way'], string>> = {
+  direct: 'reaches foreign pods, and they reach it',
+  relayed: 'reaches foreign pods, and they reach it through the node whose podCIDR has its address',
+  masqueraded:
+    "reaches foreign pods with its node's address, and they do not reach it: its address is in no node's podCIDR",
+};
+
+/** Why our pods do not reach those of a foreign node; `undefined` if they do, or if the node is ours. */
+export function disconnection(
+  { world, objects }: { readonly world: World<Inputs>; readonly objects?: ReadonlyMap<string, StoredObject> },
+  node: string,
+): (Pick<HybridOverlayOmission, 'message'> & { readonly reason: string }) | undefined {
+  if (!world.derive(isForeign, node) || world.derive(hybridState, '')?.peers.some(({ name }) => name === node))
+    return undefined;
+  const config = objects?.get(`NetworkConfig/${defaultName}`) as NetworkConfig | undefined;
+  const said = config?.status?.hybridOverlay?.omitted?.find(({ name }) => name === node);
+  if (said) return { reason: said.reason, message: said.message };
+  const cure = world.get('NetworkConfig', defaultName)?.spec.hybridOverlay?.agent
+    ? `See why: kubectl describe node ${node}, and kubectl describe vconf ${defaultName}`
+    : 'Add spec.hybridOverlay.agent to the NetworkConfig.';
+  return {
+    reason: 'NotConnected',
+    message: `Subnetes does not run on ${describePeer(node)}, and no hybrid overlay leads there. ${cure}`,
+  };
+}

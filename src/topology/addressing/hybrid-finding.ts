@@ -1,0 +1,30 @@
+/** Whether an IP asks for an address that the hybrid overlay needs. */
+import type { Inputs, IPFacts } from '../../model/facts.ts';
+import { describePeer, hybridSubnet, peerAt } from '../../model/hybrid-overlay.ts';
+import { ownNodes } from '../../model/own-nodes.ts';
+import type { Finding } from '../../model/verdict.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { isAllocated } from './ip.ts';
+
+/** Our nodes by the address of their VXLAN device, which is the first of their range. */
+const nodesByDeviceAddress: Derivation<Inputs, ReadonlyMap<string, string>> = {
+  name: 'nodesByDeviceAddress',
+  compute: (world) =>
+    new Map(world.derive(ownNodes, '').map((node) => [world.get('Node', node)?.podCidr?.split('/')[0] ?? '', node])),
+};
+
+/** The finding for addresses that a user wrote. */
+export function hybridFinding(world: World<Inputs>, ip: IPFacts): Finding | undefined {
+  if (isAllocated(ip) || world.derive(hybridSubnet, '') !== ip.spec.subnet) return undefined;
+  for (const address of ip.spec.addresses ?? []) {
+    const peer = peerAt(world, address);
+    const node = ip.accepted ? undefined : world.derive(nodesByDeviceAddress, '').get(address);
+    const whose = peer ? `in a range of ${describePeer(peer.name)}` : node && `that of node ${node}`;
+    if (whose)
+      return {
+        reason: 'AddressReserved',
+        message: `Address ${address} is ${whose} in the hybrid overlay. Choose another one, from the podCIDR of a node with Subnetes.`,
+      };
+  }
+  return undefined;
+}

@@ -1,0 +1,234 @@
+/** Which foreign nodes and endpoints are connected. A peer that is connected keeps its place, and so do our nodes and IPs. */
+import type { HybridOverlayOmission, HybridOverlayPeer } from '../../api/index.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { describePeer, endpointName, hybridState } from '../../model/hybrid-overlay.ts';
+import { claimedAddresses, ipsByAddress, ipsOfSubnet } from '../../model/indexes.ts';
+import { isForeign, ownNodes } from '../../model/own-nodes.ts';
+import { compare } from '../../model/precedence.ts';
+import { formatAddress } from '../../net/address.ts';
+import { type Cidr, formatCidr, isInRanges, outermost, parseCidr } from '../../net/cidr.ts';
+import { DisjointRanges } from '../../net/disjoint-ranges.ts';
+import { equal } from '../../store/equal.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { isAllocated } from '../addressing/ip.ts';
+import { protocols } from './agents.ts';
+import { hybridSpec, insideShared, rangeOfNode, sharedRange } from './ranges.ts';
+import { hybridSettings } from './settings.ts';
+
+/** `maxItems` of `status.hybridOverlay.peers`. */
+const MOST_PEERS = 1000;
+
+/** The decision about all of them. */
+export interface Peers {
+  /** Sorted by name, as are the others. */
+  readonly peers: readonly HybridOverlayPeer[];
+  /** Also our nodes that the other side cannot know, and peers that stay as they were. */
+  readonly omitted: readonly HybridOverlayOmission[];
+  /** Foreign nodes and endpoints. */
+  readonly total: number;
+}
+
+type Obstacle = Omit<HybridOverlayOmission, 'name'>;
+
+/** What a foreign node or an endpoint asks for, or why it cannot ask. */
+interface Wish {
+  readonly name: string;
+  /** RFC 3339; empty for an endpoint, which the admin has written. */
+  readonly created: string;
+  readonly peer?: HybridOverlayPeer;
+  readonly obstacle?: Obstacle;
+}
+
+const sentence = (text: string): string => text[0]!.toUpperCase() + text.slice(1);
+
+function noPodCidr(world: World<Inputs>, who: string, podCidr: string | undefined): Obstacle {
+  const shared = formatCidr(world.derive(sharedRange, '')!);
+  const cure = `Run kube-controller-manager with --allocate-node-cidrs and --cluster-cidr=${shared}`;
+  const message =
+    podCidr === undefined
+      ? `${sentence(who)} has no IPv4 podCIDR. ${cure}.`
+      : `The podCIDR ${podCidr} of ${who} is not inside ${shared}, the range of the shared Subnet. Widen that Subnet, or: ${cure}, and register the node again.`;
+  return { reason: 'NoPodCIDR', message };
+}
+
+const wishOfNode: Derivation<Inputs, Wish | undefined> = {
+  name: 'hybridWishOfNode',
+  compute(world, name) {
+    const node = world.get('Node', name);
+    const agent = world.derive(hybridSpec, '')?.agent;
+    const vni = world.derive(hybridSettings, '').settings?.vni;
+    if (!node || agent === undefined || vni === undefined || !world.derive(isForeign, name)) return undefined;
+    const { created } = node.meta;
+    const range = world.derive(rangeOfNode, name);
+    if (!range) return { name, created, obstacle: noPodCidr(world, describePeer(name), node.podCidr) };
+    const said = protocols[agent].read(node, vni);
+    if (!('problem' in said)) return { name, created, peer: { name, ...said, cidrs: [formatCidr(range)] } };
+    const message = `Foreign node ${name} is not announced: ${said.problem}`;
+    return { name, created, obstacle: { reason: 'NotAnnounced', message } };
+  },
+};
+
+function wishesOfEndpoints(world: World<Inputs>): readonly Wish[] {
+  return (world.derive(hybridSpec, '')?.endpoints ?? []).map(({ name: own, address, mac, cidrs }): Wish => {
+    const name = endpointName(own);
+    const outside = cidrs.find((text) => !insideShared(world, text));
+    const merged = outermost(cidrs.flatMap((text) => parseCidr(text) ?? [])).map(formatCidr);
+    if (outside === undefined) return { name, created: '', peer: { name, address, mac, cidrs: merged.sort(compare) } };
+    const message = `The range ${outside} of endpoint ${own} is not inside ${formatCidr(world.derive(sharedRange, '')!)}, the range of the shared Subnet. Write a part of that range, or widen the Subnet.`;
+    return { name, created: '', obstacle: { reason: 'NoPodCIDR', message } };
+  });
+}
+
+/** Addresses up to which a range is asked for each of them. So other pods of the Subnet do not concern a node that waits. */
+const MOST_LOOK_UPS = 1024n;
+
+/** The first IPs that have addresses in a range. One that was never accepted keeps no node out. */
+const usersOfRange: Derivation<Inputs, readonly string[], [subnet: string, cidr: string]> = {
+  name: 'usersOfRange',
+  compute(world, subnet, text) {
+    const range = parseCidr(text)!;
+    const size = range.last - range.first + 1n;
+    const keys =
+      size > MOST_LOOK_UPS
+        ? world.list(ipsOfSubnet, subnet)
+        : Array.from({ length: Number(size) }, (_, index) => range.first + BigInt(index)).flatMap((value) =>
+            world.list(ipsByAddress, subnet, formatAddress({ family: range.family, value })),
+          );
+    const holds = (key: string): boolean => {
+      const ip = world.get('IP', key)!;
+      const isInside = claimedAddresses(ip).some((address) => isInRanges([range], address));
+      return isInside && (isAllocated(ip) || ip.accepted || ip.programmed);
+    };
+    return keys.filter(holds).slice(0, 4);
+  },
+};
+
+function rangeInUse(world: World<Inputs>, subnet: string, name: string, cidr: string): Obstacle | undefined {
+  const users = world.derive(usersOfRange, subnet, cidr).map((key) => {
+    const { made, meta, spec } = world.get('IP', key)!;
+    return made && spec.target?.kind === 'Pod' ? `pod ${meta.namespace}/${spec.target.name}` : `IP ${key}`;
+  });
+  if (users.length === 0) return undefined;
+  const named = `${users.slice(0, 3).join(', ')}${users.length > 3 ? ' and others' : ''}`;
+  return {
+    reason: 'RangeInUse',
+    message: `The range ${cidr} of ${describePeer(name)} has addresses of ${named}. Recreate them: new ones get other addresses.`,
+  };
+}
+
+/** What one of our nodes has, that no peer may have. */
+const claimsOfOwnNode: Derivation<Inputs, { readonly range: Cidr | undefined; readonly texts: readonly string[] }> = {
+  name: 'hybridClaimsOfOwnNode',
+  compute(world, node) {
+    const device = world.get('NodeNetwork', node)?.hybridOverlay;
+    return {
+      range: world.derive(rangeOfNode, node),
+      texts: [...(world.get('Node', node)?.internalAddresses ?? []), ...(device ? [device.address, device.mac] : [])],
+    };
+  },
+};
+
+/** Who has which ranges, addresses and MAC addresses. */
+class Holders {
+  readonly #ranges = new DisjointRanges<{ readonly range: Cidr; readonly holder: string }>();
+  readonly #texts = new Map<string, string>();
+
+  add(holder: string, ranges: readonly Cidr[], texts: readonly string[]): void {
+    for (const range of ranges) if (!this.#ranges.overlapping(range)) this.#ranges.add({ range, holder });
+    for (const text of texts) this.#texts.set(text, holder);
+  }
+
+  /** What of a peer another one has, and who. */
+  clash({ address, mac, cidrs }: HybridOverlayPeer): string | undefined {
+    for (const text of cidrs) {
+      const other = this.#ranges.overlapping(parseCidr(text)!);
+      if (other) return `its range ${text} overlaps ${formatCidr(other.range)} of ${other.holder}`;
+    }
+    const taken = [address, mac].find((text) => this.#texts.has(text));
+    return taken && `${this.#texts.get(taken)} has its address ${taken} too`;
+  }
+}
+
+/** `undefined` while there is no hybrid overlay. */
+export const hybridPeers: Derivation<Inputs, Peers | undefined> = {
+  name: 'hybridPeers',
+  compute(world) {
+    const { settings } = world.derive(hybridSettings, '');
+    if (!settings) return undefined;
+    const holders = new Holders();
+    const omitted: HybridOverlayOmission[] = [];
+    for (const name of world.derive(ownNodes, '')) {
+      const { range, texts } = world.derive(claimsOfOwnNode, name);
+      holders.add(`node ${name}`, range ? [range] : [], texts);
+      if (!range) omitted.push({ name, ...noPodCidr(world, `node ${name}`, world.get('Node', name)?.podCidr) });
+    }
+    const before = new Map((world.derive(hybridState, '')?.peers ?? []).map((peer) => [peer.name, peer]));
+    const wishes = [
+      ...wishesOfEndpoints(world),
+      ...world.all('Node').flatMap((name) => world.derive(wishOfNode, name) ?? []),
+    ];
+    // As for resources: unchanged incumbents, then changed ones, then the older, then the name.
+    const rank = ({ name, peer }: Wish): number =>
+      !before.has(name) ? 2 : !peer || equal(peer, before.get(name)) ? 0 : 1;
+    const inOrder = wishes.toSorted(
+      (a, b) => rank(a) - rank(b) || compare(a.created, b.created) || compare(a.name, b.name),
+    );
+    const peers: HybridOverlayPeer[] = [];
+    const obstacleOf = (peer: HybridOverlayPeer): Obstacle | undefined =>
+      peers.length >= MOST_PEERS
+        ? tooMany(peer.name)
+        : (overlap(world, holders, peer) ??
+          peer.cidrs
+            .filter((cidr) => !before.get(peer.name)?.cidrs.includes(cidr))
+            .map((cidr) => rangeInUse(world, settings.subnet, peer.name, cidr))
+            .find(Boolean));
+    for (const { name, peer: wanted, obstacle: own } of inOrder) {
+      const obstacle = wanted ? obstacleOf(wanted) : own;
+      const earlier = before.get(name);
+      // A wrong edit or an unreadable annotation ends nothing that works.
+      const kept = obstacle && earlier && isStillOwn(world, earlier) && !obstacleOf(earlier) ? earlier : undefined;
+      const peer = obstacle ? kept : wanted;
+      if (obstacle)
+        omitted.push({
+          name,
+          ...obstacle,
+          message: `${obstacle.message}${kept ? ' It stays connected as it was.' : ''}`,
+        });
+      if (!peer) continue;
+      peers.push(peer);
+      holders.add(
+        describePeer(name),
+        peer.cidrs.flatMap((text) => parseCidr(text) ?? []),
+        [peer.address, peer.mac],
+      );
+    }
+    const byName = (a: { readonly name: string }, b: { readonly name: string }) => compare(a.name, b.name);
+    return { peers: peers.sort(byName), omitted: omitted.sort(byName), total: wishes.length };
+  },
+};
+
+/** A Node that was registered again under its name may have another range. */
+const isStillOwn = (world: World<Inputs>, { name, cidrs }: HybridOverlayPeer): boolean =>
+  cidrs.every((cidr) => insideShared(world, cidr) && (world.get('Node', name) ?? { podCidr: cidr }).podCidr === cidr);
+
+function overlap(world: World<Inputs>, holders: Holders, peer: HybridOverlayPeer): Obstacle | undefined {
+  // Packets for such an address would go into the overlay that they are to carry.
+  const isInside = isInRanges([world.derive(sharedRange, '')!], peer.address);
+  const clash = isInside ? `its address ${peer.address} is in the shared Subnet` : holders.clash(peer);
+  if (clash === undefined) return undefined;
+  return {
+    reason: 'Overlap',
+    message: `${sentence(describePeer(peer.name))} is refused: ${clash}. Give it another one.`,
+  };
+}
+
+const tooMany = (name: string): Obstacle => ({
+  reason: 'TooManyPeers',
+  message: `${sentence(describePeer(name))} is refused: ${MOST_PEERS} peers are connected, which is the limit. Remove others.`,
+});
+
+/** Why a node is left out; `undefined` if it is not. */
+export const omissionOf: Derivation<Inputs, HybridOverlayOmission | undefined> = {
+  name: 'hybridOmissionOf',
+  compute: (world, name) => world.derive(hybridPeers, '')?.omitted.find((each) => each.name === name),
+};

@@ -1,0 +1,99 @@
+/** Whether the hybrid overlay can be in effect, and with which VNI and port. */
+import { type ConditionType, defaultName } from '../../api/index.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { hybridState } from '../../model/hybrid-overlay.ts';
+import type { Finding } from '../../model/verdict.ts';
+import { tunnelPorts } from '../../net/tunnel.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { stretchOf } from '../addressing/evpn.ts';
+import { configOf, isAttached } from '../addressing/join-network.ts';
+import { subnetNetwork, usesVxlan } from '../addressing/subnets.ts';
+import { protocols } from './agents.ts';
+import { hybridSpec, sharedRange } from './ranges.ts';
+
+/** What is to be in effect. */
+export interface HybridSettings {
+  readonly subnet: string;
+  readonly vni: number;
+  readonly port: number;
+}
+
+/** What is wrong with the spec, and the condition that says so. */
+export interface HybridRefusal extends Finding {
+  readonly type: ConditionType;
+}
+
+/** Both are present if an edit is refused, and neither while something is not known yet. */
+interface Decision {
+  readonly settings?: HybridSettings;
+  readonly refusal?: HybridRefusal;
+}
+
+const refused = (type: ConditionType, reason: Finding['reason'], message: string): Decision => ({
+  refusal: { type, reason, message },
+});
+
+/** The decision. */
+export const hybridSettings: Derivation<Inputs, Decision> = {
+  name: 'hybridSettings',
+  compute(world) {
+    const spec = world.derive(hybridSpec, '');
+    if (!spec) return {};
+    const { subnet, port } = spec;
+    const obstacle = subnetObstacle(world, subnet);
+    if (obstacle) return obstacle;
+    const state = world.derive(hybridState, '');
+    const earlier = state && { settings: { subnet, vni: state.vni, port: state.port } };
+    const features = world.get('Database', 'northbound')?.features;
+    // Unknown is not absent: what is in effect stays.
+    if (!features) return earlier ?? {};
+    // OVN 23.06 brought both tiers and ranges in arp_proxy, which no column shows.
+    if (!features.includes('acl-tiers'))
+      return refused(
+        'Programmed',
+        'Unsupported',
+        'This OVN cannot answer ARP for the ranges of foreign nodes, so there is no hybrid overlay. Upgrade to OVN 23.06 or later, or remove spec.hybridOverlay.',
+      );
+    const holder = port === tunnelPorts.VXLAN ? holderOfVxlanPort(world) : undefined;
+    if (holder === undefined)
+      return { settings: { subnet, vni: spec.vni ?? protocols[spec.agent ?? 'Flannel'].vni, port } };
+    const kept = state?.port === port ? undefined : earlier;
+    const meanwhile = kept ? `It stays on port ${kept.settings.port}.` : 'It is not in effect.';
+    const message = `The hybrid overlay needs UDP port ${port}, which ${holder.who}. ${meanwhile} Write another spec.hybridOverlay.port, also for the foreign nodes, or ${holder.cure}.`;
+    return { ...kept, ...refused('Accepted', 'VXLANPortTaken', message) };
+  },
+};
+
+function subnetObstacle(world: World<Inputs>, name: string): Decision | undefined {
+  const subnet = world.get('Subnet', name);
+  if (!subnet) {
+    // The controller is about to create it.
+    if (name === defaultName && !configOf(world)?.defaultsCreated) return {};
+    const message = `There is no Subnet ${name} (spec.hybridOverlay.subnet). Create it with the range that contains the nodes' podCIDRs, or remove spec.hybridOverlay.`;
+    return refused('ResolvedRefs', 'RefNotFound', message);
+  }
+  if (!subnet.programmed && !world.derive(subnetNetwork, name)) {
+    const message = `Subnet ${name} (spec.hybridOverlay.subnet) is not in force. See why: kubectl describe vsub ${name}`;
+    return refused('ResolvedRefs', 'RefNotAccepted', message);
+  }
+  const { vpc, type } = subnet.spec;
+  const another = 'Remove spec.hybridOverlay, and add it again with another subnet';
+  if (vpc === undefined || type === 'External' || !world.derive(sharedRange, ''))
+    return refused('Accepted', 'NotAttached', `Subnet ${name} is no overlay with an IPv4 range. ${another}.`);
+  if (world.derive(isAttached, vpc)) return undefined;
+  const message = `Packets for foreign nodes pass our nodes, and Vpc ${vpc} of Subnet ${name} has no nodeAttachment. ${another}, or add nodeAttachment to the Vpc.`;
+  return refused('Accepted', 'NotAttached', message);
+}
+
+/** Open vSwitch takes every VNI on its port. Whoever comes while the hybrid overlay has the port is refused, and is no holder. */
+function holderOfVxlanPort(world: World<Inputs>): { readonly who: string; readonly cure: string } | undefined {
+  if (world.derive(usesVxlan, ''))
+    return {
+      who: "the nodes' own tunnels use",
+      cure: 'use Geneve on all nodes (NodeNetwork spec.tunnel.encapsulation)',
+    };
+  const subnet = world.all('Subnet').find((name) => world.derive(stretchOf, name).vni !== undefined);
+  return subnet === undefined
+    ? undefined
+    : { who: `EVPN uses for Subnet ${subnet}`, cure: 'remove evpn from all Subnets' };
+}
