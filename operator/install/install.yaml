@@ -7957,6 +7957,9 @@ spec:
                               description: An address.
                               maxLength: 39
                             x-kubernetes-list-type: atomic
+                          clear:
+                            type: boolean
+                            description: True while the bridge has a tunnel outside of WireGuard.
                           settled:
                             type: boolean
                             description: True once the node has had a session, or none, for five seconds.

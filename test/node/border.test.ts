@@ -78,7 +78,11 @@ describe('a link to another cluster on a node', () => {
     const report = () => borderReport(store.world, 'n1', String);
     assert.deepEqual(report(), { publicKey, problem: undefined, peerings: [] });
     const [link] = store.world.derive(borderLinks, 'n1');
-    store.put('BorderBridge', link!.bridge, { up: [tunnelName(link!, '198.51.100.1')], isSettled: false });
+    store.put('BorderBridge', link!.bridge, {
+      up: [tunnelName(link!, '198.51.100.1')],
+      isSettled: false,
+      isClear: false,
+    });
     store.put('BorderKey', 'local', { publicKey: undefined });
     assert.deepEqual(report(), {
       publicKey: undefined,

@@ -145,6 +145,14 @@ describe('a border node', () => {
     assert.deepEqual(hearingOf('east', 'west', offer), { offer });
   });
 
+  it('does not carry an encrypted link while it has clear tunnels', () => {
+    const heard = west(`peerings: [${mirror()}], encryption: Required`);
+    const encrypted = linked().apply(named('encryption: Enabled'), heard);
+    assert.equal(encrypted.rows('VpcPeering/across', 'HA_Chassis').length, 1);
+    const stale = encrypted.apply(agent('n1', 'Ready', border(undefined, 'clear: true')));
+    assert.deepEqual(stale.rows('VpcPeering/across', 'HA_Chassis'), []);
+  });
+
   it('keeps its place when other nodes join', () => {
     const others = [2, 3, 4, 5, 6].flatMap((n) => [node(`n${n}`, `172.30.0.1${n}`), agent(`n${n}`)]);
     assert.equal(tunnelOf(linked().apply(...others))?.nodes[0]?.name, 'n1');

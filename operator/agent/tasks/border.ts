@@ -22,6 +22,7 @@ const CHECK_MS = 10_000;
 interface Bridge {
   up: readonly string[];
   isSettled: boolean;
+  isClear: boolean;
   settling?: NodeJS.Timeout;
   flushes: readonly NodeJS.Timeout[];
 }
@@ -31,7 +32,8 @@ export function borderSessions({ database, facts, log }: Core): Task {
   const { replica } = database.client;
   const bridges = new Map<string, Bridge>();
   let hasLooked = false;
-  const tell = (name: string, { up, isSettled }: Bridge): void => facts('BorderBridge')(name, { up, isSettled });
+  const tell = (name: string, { up, isSettled, isClear }: Bridge): void =>
+    facts('BorderBridge')(name, { up, isSettled, isClear });
   const cancel = ({ settling, flushes }: Bridge): void => {
     for (const timer of [settling, ...flushes]) clearTimeout(timer);
   };
@@ -44,16 +46,15 @@ export function borderSessions({ database, facts, log }: Core): Task {
     bridge.isSettled = false;
     bridge.settling = setTimeout(() => tell(name, Object.assign(bridge, { isSettled: true })), SETTLED_MS).unref();
   };
-  const update = (name: string, up: readonly string[]): void => {
+  const update = (name: string, up: readonly string[], isClear: boolean): void => {
     const known = bridges.get(name);
-    if (equal(known?.up, up)) return;
+    if (equal(known?.up, up) && known?.isClear === isClear) return;
     // What an earlier agent left has had its time.
-    const bridge = known ?? { up, isSettled: true, flushes: [] };
+    const bridge = known ?? { up, isClear, isSettled: true, flushes: [] };
     if (known ? known.up.length > 0 !== up.length > 0 : hasLooked) settle(name, bridge);
     for (const timer of bridge.flushes) clearTimeout(timer);
     if (known) bridge.flushes = FLUSHES_MS.map((ms) => setTimeout(flush, ms, name).unref());
-    bridge.up = up;
-    bridges.set(name, bridge);
+    bridges.set(name, Object.assign(bridge, { up, isClear }));
     tell(name, bridge);
   };
   const look = (): void => {
@@ -63,7 +64,9 @@ export function borderSessions({ database, facts, log }: Core): Task {
     for (const { name, ofport } of interfaces) if (isBorderBridge(name) && Number(ofport) > 0) found.set(name, []);
     for (const { name, bfd_status: status } of interfaces)
       if (status.get('state') === 'up') found.get(bridgeOfTunnel(name))?.push(name);
-    for (const [name, up] of found) update(name, up.sort());
+    const clear = interfaces.filter(({ options }) => options.has('remote_ip') && !options.has('local_ip'));
+    const withClear = new Set(clear.map(({ name }) => bridgeOfTunnel(name)));
+    for (const [name, up] of found) update(name, up.sort(), withClear.has(name));
     for (const [name, bridge] of bridges) {
       if (found.has(name)) continue;
       cancel(bridge);

@@ -2698,6 +2698,10 @@ export interface NodeNetworkPeering {
    */
   readonly reached: readonly string[];
   /**
+   * True while the bridge has a tunnel outside of WireGuard.
+   */
+  readonly clear?: boolean;
+  /**
    * True once the node has had a session, or none, for five seconds.
    */
   readonly settled?: boolean;

@@ -29,7 +29,14 @@ export function borderReport(
     const reached = link.tunnel.remotes
       .map(({ address }) => address)
       .filter((each) => seen.up.includes(tunnelName(link, each)));
-    return [{ name: link.peering, reached, ...(seen.isSettled ? { settled: true } : {}) }];
+    return [
+      {
+        name: link.peering,
+        reached,
+        ...(seen.isClear ? { clear: true } : {}),
+        ...(seen.isSettled ? { settled: true } : {}),
+      },
+    ];
   });
   const isEncrypted = encryptsLinks(world, node);
   const problem = isEncrypted ? world.get('Kernel', borderDeviceOwner)?.problem : undefined;

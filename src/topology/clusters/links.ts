@@ -70,9 +70,11 @@ export const carriers: Derivation<Inputs, readonly Carrier[]> = {
   compute(world, name) {
     const cluster = world.derive(remotePeering, name)?.cluster;
     if (cluster === undefined) return [];
+    const isEncrypted = world.derive(clusterLink, name)?.isEncrypted;
     const nodes = world.derive(borderNodes, cluster).map((node): Carrier => {
       const state = world.get('NodeNetwork', node.name)?.border?.peerings.find((each) => each.name === name);
-      return { ...node, state };
+      // Without its agent, such a node would go on sending clear packets.
+      return { ...node, state: isEncrypted && state?.clear ? undefined : state };
     });
     const hasRelief = nodes.some((node) => works(node) && !node.isCordoned);
     const isRelieved = (node: Carrier): boolean =>
