@@ -8,6 +8,7 @@ export const embeddedPrograms = {
   'probe.js': { entry: 'check/probe.ts', platform: 'node' },
   'eavesdropper.js': { entry: 'check/eavesdropper.ts', platform: 'node' },
   'collector.js': { entry: 'commands/collector.ts', platform: 'node' },
+  'node-files.js': { entry: 'move/node-files.ts', platform: 'node' },
 } as const;
 
 /** The text of a program. The built command reads it from its own folder; the sources bundle it now. */

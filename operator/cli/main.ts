@@ -19,6 +19,7 @@ import type { UninstallFlags } from './install/uninstall.ts';
 import type { LintFlags } from './manifests/lint.ts';
 import type { MigrateFlags, PluginName } from './manifests/migrate.ts';
 import type { PlanFlags } from './manifests/plan.ts';
+import type { MoveFlags } from './move/move.ts';
 import { endWaiting, type Format, formats, print, printable, startWaiting } from './report.ts';
 import type { TopologyFlags } from './topology/topology.ts';
 import type { SuggestFlags } from './traffic/suggest.ts';
@@ -158,12 +159,28 @@ command('install', 'install or upgrade Subnetes; settings that you omit keep the
     Number,
   )
   .option('--retry-period <seconds>', 'time between renewals of the Lease (default: 2)', Number)
+  .option('--from-flannel', 'install beside a running Flannel, which keeps each node until "subnetes move" moves it')
   .option('--dry-run', 'print the objects as YAML and change nothing')
   .option('--skip-pod-test', 'do not start test pods at the end')
   .option('--force', 'install even if a check fails')
   .addOption(timeout('10m'))
   .action(
     runTidily<InstallFlags>(async (flags, signal) => (await import('./install/install.ts')).install(flags, signal)),
+  );
+
+command('move', 'move one node from Flannel to Subnetes: drain it, wait for its restart, test it, and uncordon it')
+  .argument('[node]', 'the node (default: only show which nodes have moved, and which is next)')
+  .option('--back', 'move it from Subnetes to Flannel')
+  .option(
+    '--restart-with <command>',
+    "shell command that restarts the node $NODE: 'ssh $NODE sudo reboot' (default: you restart it)",
+  )
+  .option('--delete-emptydir-data', 'also evict pods with emptyDir volumes, whose content is lost')
+  .option('--no-drain', 'leave all pods on the node through its restart, whatever their PodDisruptionBudgets say')
+  .option('--skip-pod-test', 'do not test connections at the end')
+  .addOption(timeout('15m'))
+  .action(async (node: string | undefined, flags: MoveFlags) =>
+    runTidily<MoveFlags>(async (all, signal) => (await import('./move/move.ts')).move(node, all, signal))(flags),
   );
 
 command('uninstall', 'remove Subnetes from nodes, databases and cluster, after a confirmation')

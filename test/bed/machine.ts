@@ -29,6 +29,8 @@ export interface MachineOptions {
   readonly directory: string;
   /** Folders of the host that are mounted into it: place inside → folder. */
   readonly binds?: Readonly<Record<string, string>>;
+  /** What its kubelet reports; absent: that of this machine, which a power cut does not change. */
+  readonly bootId?: string | undefined;
 }
 
 /**
@@ -124,7 +126,7 @@ export class Machine {
 
 // The file systems of the machine, in the order in which they are mounted: fstab(5).
 async function writeFileSystems(options: MachineOptions, hierarchies: readonly CgroupHierarchy[]): Promise<string> {
-  const { directory, binds = {} } = options;
+  const { directory, binds = {}, bootId } = options;
   const disk = async (...names: readonly string[]): Promise<string> => {
     const path = join(directory, 'disk', ...names);
     await mkdir(path, { recursive: true });
@@ -151,7 +153,7 @@ async function writeFileSystems(options: MachineOptions, hierarchies: readonly C
     await mkdir(folder, { recursive: true });
     lines.push(`${folder} ${place} none bind,x-mount.mkdir`);
   }
-  for (const [name, value] of Object.entries(sysctls)) {
+  for (const [name, value] of Object.entries({ ...sysctls, ...(bootId && { 'kernel/random/boot_id': bootId }) })) {
     const file = join(await disk('sysctl'), name.replaceAll('/', '_'));
     await writeFile(file, `${value}\n`);
     lines.push(`${file} /proc/sys/${name} none bind`);

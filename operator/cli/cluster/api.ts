@@ -82,12 +82,19 @@ export class Api {
     return contentOf(before) === contentOf(after) ? 'unchanged' : 'changed';
   }
 
-  async #send(method: 'GET' | 'PATCH', path: string, body?: string): Promise<string> {
+  /** Creates a subresource, such as the eviction of a pod. It is not tried again. @throws KubeError */
+  async post(path: string, object: object): Promise<void> {
+    await this.#send('POST', path, JSON.stringify(object));
+  }
+
+  async #send(method: 'GET' | 'PATCH' | 'POST', path: string, body?: string): Promise<string> {
     const response = await this.#transport.send({
       method,
       path,
       deadlineMs: 30_000,
-      ...(body === undefined ? {} : { body, contentType: 'application/apply-patch+yaml' }),
+      ...(body === undefined
+        ? {}
+        : { body, contentType: method === 'POST' ? 'application/json' : 'application/apply-patch+yaml' }),
     });
     const text = response.body.toString('utf8');
     if (response.status < 300) return text;

@@ -3,7 +3,8 @@
 import { isIP } from 'node:net';
 import { parse } from 'yaml';
 import { kinds, type NetworkConfig } from '../../../src/api/index.ts';
-import type { ResourceType } from '../../../src/kube/index.ts';
+import type { KubeObject, ResourceType } from '../../../src/kube/index.ts';
+import { hasForeignLabels } from '../../../src/model/foreign-nodes.ts';
 import { hostPort } from '../../../src/net/text.ts';
 import { type Api, unlessMissing } from './api.ts';
 
@@ -16,6 +17,7 @@ export interface NodeObject {
   };
   readonly spec?: {
     readonly providerID?: string;
+    readonly podCIDRs?: readonly string[];
     readonly unschedulable?: boolean;
     readonly taints?: readonly { readonly key: string; readonly value?: string; readonly effect: string }[];
   };
@@ -27,9 +29,28 @@ export interface NodeObject {
       readonly architecture?: string;
       readonly kernelVersion?: string;
       readonly osImage?: string;
+      readonly bootID?: string;
     };
     readonly conditions?: readonly Condition[];
   };
+}
+
+/** A DaemonSet, as far as it is read. */
+export interface DaemonSetObject extends KubeObject {
+  readonly spec: {
+    readonly template: {
+      readonly spec: {
+        readonly nodeSelector?: Readonly<Record<string, string>>;
+        readonly containers: readonly {
+          readonly command?: readonly string[];
+          readonly args?: readonly string[];
+          readonly env?: readonly { readonly name: string; readonly value?: string }[];
+        }[];
+        readonly volumes?: readonly { readonly configMap?: { readonly name: string } }[];
+      };
+    };
+  };
+  readonly status?: { readonly observedGeneration?: number };
 }
 
 /** A condition of any object. */
@@ -51,7 +72,7 @@ export interface ClusterFacts {
   /** `gitVersion` of the API server. */
   readonly version: string;
   readonly nodes: readonly NodeObject[];
-  /** `namespace/name` of all DaemonSets. */
+  /** `namespace/name` of the DaemonSets, without those that select only foreign nodes. */
   readonly daemonSets: readonly string[];
   /** Where the API servers themselves listen, from the endpoints of the Service `kubernetes`. */
   readonly apiServers: readonly string[];
@@ -105,7 +126,7 @@ export async function readCluster(api: Api): Promise<ClusterFacts> {
   const { gitVersion: version } = await api.read<{ readonly gitVersion: string }>('/version');
   const [nodeList, sets, slices, ranges, kubeadm, config, inKubeSystem] = await Promise.all([
     api.listAll<NodeObject>(nodes),
-    api.listAll<{ readonly metadata: { readonly name: string; readonly namespace: string } }>(daemonSets),
+    api.listAll<DaemonSetObject>(daemonSets),
     api.listAll<EndpointSlice>(endpointSlices, {
       namespace: 'default',
       labelSelector: 'kubernetes.io/service-name=kubernetes',
@@ -120,7 +141,9 @@ export async function readCluster(api: Api): Promise<ClusterFacts> {
   return {
     version,
     nodes: nodeList,
-    daemonSets: sets.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`),
+    daemonSets: sets
+      .filter(({ spec }) => !hasForeignLabels(spec.template.spec.nodeSelector))
+      .map(({ metadata }) => `${metadata.namespace}/${metadata.name}`),
     apiServers: slices.flatMap(({ ports, endpoints }) =>
       (endpoints ?? []).flatMap(({ addresses }) =>
         addresses.map((address) => hostPort(address, ports?.[0]?.port ?? 6443)),

@@ -3,6 +3,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { systemNamespace } from '../../../src/api/index.ts';
 import { sources } from '../../../src/model/sources.ts';
 import type { Manifest } from '../../install/manifest.ts';
+import { writesNodeFolders } from '../../install/ovn-workloads.ts';
 import { componentLabel } from '../../install/programs.ts';
 import { defaultImage } from '../../install/settings.ts';
 import { UsageError } from '../errors.ts';
@@ -30,6 +31,8 @@ export interface TemporaryPod {
   /** Whether it needs the right to read all packets of its interface. */
   readonly sniffs?: boolean;
   readonly hostNetwork?: true;
+  /** Folders of the node that it changes, as root. They have the same paths in the pod. */
+  readonly folders?: readonly string[];
   readonly readyAt?: { readonly path: string; readonly port: number };
 }
 
@@ -73,7 +76,7 @@ async function imageOnNodes(api: Api): Promise<string | undefined> {
   return names.some((name) => name.replace('docker.io/library/', '') === defaultImage) ? defaultImage : undefined;
 }
 
-/** The object of a pod. Without the right to sniff it meets the strictest Pod Security Standard. */
+/** The object of a pod. Without the right to sniff and without folders it meets the strictest Pod Security Standard. */
 export function podObject(pod: TemporaryPod): Manifest {
   const unprivileged = {
     runAsNonRoot: true,
@@ -82,7 +85,11 @@ export function podObject(pod: TemporaryPod): Manifest {
     capabilities: { drop: ['ALL'] },
     seccompProfile: { type: 'RuntimeDefault' },
   };
-  const { readyAt } = pod;
+  const { readyAt, folders } = pod;
+  const asRoot =
+    pod.sniffs === true
+      ? { runAsUser: 0, capabilities: { add: ['NET_RAW'] } }
+      : folders && { runAsUser: 0, ...writesNodeFolders };
   return {
     apiVersion: 'v1',
     kind: 'Pod',
@@ -97,6 +104,10 @@ export function podObject(pod: TemporaryPod): Manifest {
       enableServiceLinks: false,
       tolerations: [{ operator: 'Exists' }],
       imagePullSecrets: pod.imagePullSecrets,
+      volumes: folders?.map((path, index) => ({
+        name: `folder-${index}`,
+        hostPath: { path, type: 'DirectoryOrCreate' },
+      })),
       containers: [
         {
           name: 'main',
@@ -106,7 +117,8 @@ export function podObject(pod: TemporaryPod): Manifest {
           terminationMessagePolicy: 'FallbackToLogsOnError',
           command: ['node', '--input-type=module', '-e', pod.script, '--', ...pod.args],
           env: [{ name: 'POD_NAME', valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } }],
-          securityContext: pod.sniffs === true ? { runAsUser: 0, capabilities: { add: ['NET_RAW'] } } : unprivileged,
+          securityContext: asRoot ?? unprivileged,
+          volumeMounts: folders?.map((mountPath, index) => ({ name: `folder-${index}`, mountPath })),
           resources: { requests: { cpu: '10m', memory: '50Mi' } },
           ...(readyAt ? { readinessProbe: { httpGet: readyAt, periodSeconds: 1, timeoutSeconds: 3 } } : {}),
         },

@@ -18,6 +18,7 @@ export interface Trouble {
 export type Observation<T> =
   | { readonly result: T }
   | {
+      /** Empty for a wait that is not worth a line while it is short. */
       readonly state: string;
       readonly trouble?: Trouble | undefined;
       /** How much is done. The time limit starts again when it grows: a rollout takes as long as the cluster has nodes. */
@@ -63,7 +64,7 @@ export async function waitUntil<T>(
       );
     const isDue = message !== '' && now - present.since >= limits[gravity].report;
     for (const line of isDue ? [observed.state, message] : [observed.state]) {
-      if (!reported.has(line)) progress('warning', line);
+      if (line !== '' && !reported.has(line)) progress('warning', line);
       reported.add(line);
     }
     // The lists of a large cluster take long, and cost its API server as much.

@@ -20,6 +20,7 @@ import { type Format, progress, result } from '../report.ts';
 import { type Applied, applyAll } from './apply.ts';
 import { apiServerOf, defaultRanges, detectedNetwork } from './detected-settings.ts';
 import { distributionOf } from './distributions.ts';
+import { confineFlannel, planBesideFlannel } from './flannel.ts';
 import { helmRelease, lastSettings, settingsObject } from './installed-settings.ts';
 import { chooseOvn, type OvnFlags, placeOf } from './ovn-choice.ts';
 import { reportedProblem } from './own-conditions.ts';
@@ -50,7 +51,7 @@ export async function install(flags: InstallFlags, signal: AbortSignal): Promise
   const given = merged(certificates, ...files, settingsOfFlags(flags));
   if (given.apiServer !== undefined) splitHostPort(given.apiServer);
   const connection = await connectionOf(flags).catch((error: unknown) => {
-    if (flags.dryRun === true && error instanceof UsageError) return undefined;
+    if (flags.dryRun === true && flags.fromFlannel !== true && error instanceof UsageError) return undefined;
     throw error;
   });
   if (connection === undefined) {
@@ -64,11 +65,14 @@ export async function install(flags: InstallFlags, signal: AbortSignal): Promise
   const api = new Api(connection);
   try {
     const supported = await supportedVersion(api);
-    const facts = await readCluster(api);
-    const settings = await completed(api, facts, given, flags);
+    const found = await readCluster(api);
+    const flannel = flags.fromFlannel === true ? await planBesideFlannel(api, found, given) : undefined;
+    const facts = flannel?.facts ?? found;
+    const settings = await completed(api, facts, merged(given, flannel?.settings ?? {}), flags);
     refuseWrongLease(settings);
     const findings = [
       supported,
+      ...(flannel?.findings ?? []),
       ...preflight(facts, rangesOf(facts, settings)),
       ...settingsFindings(facts, settings),
       ...(await helmFindings(api)),
@@ -82,6 +86,7 @@ export async function install(flags: InstallFlags, signal: AbortSignal): Promise
       throw new UsageError(
         `nothing was changed: ${wrong.length === 1 ? 'one check' : `${wrong.length} checks`} failed; --force installs all the same`,
       );
+    if (flannel !== undefined) await confineFlannel(api, flannel, { seconds: flags.timeout, signal });
     await apply(api, settings, { flags, findings, nodes: facts.nodes }, signal);
   } finally {
     api.close();
@@ -108,10 +113,11 @@ async function apply(api: Api, settings: InstallSettings, plan: Plan, signal: Ab
   const needsDatabases = ({ kind, metadata }: Manifest): boolean =>
     kind === 'NetworkConfig' || ['controller', 'agent', speakerName].includes(metadata.labels?.[componentLabel] ?? '');
   const applied: Applied[] = [];
+  const allAreForeign = nodes.length > 0 && !nodes.some(isOwn);
   const rollouts = new Rollouts(api, nodes, patience);
   for (const part of [manifests.filter((one) => !needsDatabases(one)), manifests.filter(needsDatabases)]) {
     applied.push(...(await applyAll(api, part, signal)));
-    await rollouts.waitFor(part);
+    if (!allAreForeign) await rollouts.waitFor(part);
   }
   progress('ok', summaryOf(applied));
   const outcome = await readyNodes(api, nodes, settings, patience);
@@ -140,10 +146,14 @@ async function apply(api: Api, settings: InstallSettings, plan: Plan, signal: Ab
     tested,
     nodesDown: down.map(({ metadata }) => metadata.name),
   };
+  const idle = `Subnetes ${packageFile.version} is installed, and runs on no node yet. What next:
+  subnetes move                   # which node moves from Flannel first`;
   result(
     flags.output,
     data,
-    `
+    allAreForeign
+      ? idle
+      : `
 Subnetes ${packageFile.version} ${tested ? 'runs' : 'is installed; no pod has tested it'}. What next:
   subnetes status                 # programs, databases, and objects that are not Ready
   kubectl get vpcs,vsub           # the network "default", from which pods get their addresses

@@ -116,9 +116,13 @@ function bundledOvnOf(
   };
 }
 
+/** Whether `subnetes install` made the installation, or has taken it over. */
+export const isInstalledByCommand = async (api: Pick<Api, 'find'>): Promise<boolean> =>
+  (await api.find(configMaps, name, systemNamespace)) !== undefined;
+
 /** The Helm release that owns the installation, unless `subnetes install` has taken it over. */
 export async function helmRelease(api: Pick<Api, 'find'>): Promise<string | undefined> {
-  if (await api.find(configMaps, name, systemNamespace)) return undefined;
+  if (await isInstalledByCommand(api)) return undefined;
   const controller = await api.find(deployments, 'controller', systemNamespace);
   return controller?.metadata.annotations?.['meta.helm.sh/release-name'];
 }

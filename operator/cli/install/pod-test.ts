@@ -26,7 +26,8 @@ import { reportedProblem } from './own-conditions.ts';
 import { type Path, pathsToTest, testNodes } from './pod-test-paths.ts';
 import { folderCure } from './ready-nodes.ts';
 
-const labels = { [temporaryLabel]: 'install' };
+/** Of all that a test makes. */
+export const testLabels = { [temporaryLabel]: 'install' };
 
 /** Runs the test and removes what it made. @throws UsageError that names the first cause */
 export async function testPods(
@@ -43,8 +44,8 @@ export async function testPods(
     startPods(api, { what, pods, isThere }, settings, patience);
   try {
     // What a run that was killed has left.
-    await removeAll(api);
-    const serverLabels = { ...labels, role: name };
+    await removeTestObjects(api);
+    const serverLabels = { ...testLabels, role: name };
     for (const object of surroundings(name, serverLabels)) await api.apply(object);
     const readyAt = { path: '/', port: ports.http };
     const servers = await start(
@@ -77,7 +78,7 @@ export async function testPods(
     const node = nodes[0]?.metadata.name ?? '';
     const [client] = await start(
       'the test client',
-      [podObject({ ...common, name, node, labels, args })],
+      [podObject({ ...common, name, node, labels: testLabels, args })],
       reached.succeeded,
     );
     const results = JSON.parse(
@@ -89,7 +90,7 @@ export async function testPods(
       const sender = `${name}-traced`;
       await start(
         'a test pod',
-        [podObject({ ...common, name: sender, node, labels, args: ['serve'], readyAt })],
+        [podObject({ ...common, name: sender, node, labels: testLabels, args: ['serve'], readyAt })],
         reached.ready,
       );
       for (const path of failed) await judge(api, path, sender, results.find(({ id }) => id === path.check.id)?.detail);
@@ -97,20 +98,29 @@ export async function testPods(
     const reaches = failed.length === 0 ? ', and reached each other and a Service' : '';
     progress('ok', `test pods ran on ${nodeNames(nodes)}${reaches}`);
   } finally {
-    await removeAll(api);
+    await removeTestObjects(api);
   }
 }
 
 /** The Service, and a policy that outvotes a default deny of the namespace or of the baseline tier. */
-function surroundings(name: string, selector: Readonly<Record<string, string>>): readonly Manifest[] {
-  const metadata = { name, namespace, labels };
-  const podSelector = { matchLabels: labels };
+export function surroundings(
+  name: string,
+  selector: Readonly<Record<string, string>>,
+  ingress?: readonly object[],
+): readonly Manifest[] {
+  const metadata = { name, namespace, labels: testLabels };
+  const podSelector = { matchLabels: testLabels };
   return [
     {
       apiVersion: 'networking.k8s.io/v1',
       kind: 'NetworkPolicy',
       metadata,
-      spec: { podSelector, policyTypes: ['Ingress', 'Egress'], ingress: [{ from: [{ podSelector }] }], egress: [{}] },
+      spec: {
+        podSelector,
+        policyTypes: ['Ingress', 'Egress'],
+        ingress: ingress ?? [{ from: [{ podSelector }] }],
+        egress: [{}],
+      },
     },
     {
       apiVersion: 'v1',
@@ -128,7 +138,7 @@ interface Step {
 }
 
 /** Creates pods and waits until they are in a state. */
-async function startPods(
+export async function startPods(
   api: Api,
   { what, pods, isThere }: Step,
   settings: InstallSettings,
@@ -196,8 +206,9 @@ async function judge(
   );
 }
 
-async function removeAll(api: Api): Promise<void> {
-  const selection = { namespace, labelSelector: `${temporaryLabel}=${labels[temporaryLabel]}` };
+/** Deletes all that tests made. */
+export async function removeTestObjects(api: Api): Promise<void> {
+  const selection = { namespace, labelSelector: `${temporaryLabel}=${testLabels[temporaryLabel]}` };
   for (const { type } of [sources.Pod, sources.Service, sources.NetworkPolicy])
     for (const { metadata } of await api.listAll<KubeObject>(type, selection))
       await unlessMissing(api.client.delete(type, metadata));

@@ -4,7 +4,7 @@ import { type Cidr, overlaps, parseCidr } from '../../../src/net/cidr.ts';
 import { controllerSettings, nodePaths } from '../../install/programs.ts';
 import type { InstallSettings } from '../../install/settings.ts';
 import type { ClusterFacts, NodeObject } from '../cluster/cluster-facts.ts';
-import { controllerReplicas, isDown, isOwn, isReady, nodeNames } from '../cluster/node-states.ts';
+import { controllerReplicas, isDown, isLinux, isOwn, isReady, nodeNames } from '../cluster/node-states.ts';
 import type { Level } from '../report.ts';
 import { dnsServiceOf } from './detected-settings.ts';
 import { distributionOf } from './distributions.ts';
@@ -24,6 +24,7 @@ export interface Finding {
     | 'encryption'
     | 'cni-folders'
     | 'other-network'
+    | 'flannel'
     | 'kube-proxy'
     | 'ranges'
     | 'api-server'
@@ -56,6 +57,10 @@ const otherPlugins: Readonly<Record<string, string>> = {
   'kube-router': 'kube-router',
   'azure-cni-networkmonitor': 'Azure CNI',
 };
+
+export const flannelNames = Object.keys(otherPlugins).filter((name) => otherPlugins[name] === 'Flannel');
+
+const offerToMove = 'give --from-flannel, and move the nodes one by one while the cluster runs';
 
 const ok = (check: Finding['check'], message: string): Finding => ({ check, level: 'ok', message });
 const warning = (check: Finding['check'], message: string): Finding => ({ check, level: 'warning', message });
@@ -98,7 +103,11 @@ export function settingsFindings(facts: ClusterFacts, settings: InstallSettings)
   const { apiServer, metrics, networkConfig } = settings;
   const findings: Finding[] = [...encryptionFindings(facts, settings)];
   const [count, wanted] = [controllerReplicas(facts.nodes, settings), controllerSettings(settings).replicas];
-  if (count < wanted)
+  // `subnetes move` starts more as nodes arrive.
+  const nodesMove =
+    (networkConfig ?? facts.networkConfig)?.hybridOverlay?.agent === 'Flannel' &&
+    facts.nodes.some((node) => isLinux(node) && !isOwn(node));
+  if (count < wanted && !nodesMove)
     findings.push(
       warning(
         'nodes',
@@ -171,7 +180,7 @@ function networkFindings(facts: ClusterFacts): readonly Finding[] {
     findings.push(
       error(
         'other-network',
-        `${otherPlugins[name(set)]} (DaemonSet ${set}) already gives the pods their network, and a node uses one network plugin: ${withoutPlugin ?? 'remove it first, or use another cluster'}`,
+        `${otherPlugins[name(set)]} (DaemonSet ${set}) already gives the pods their network, and a node uses one network plugin: ${flannelNames.includes(name(set)) ? offerToMove : (withoutPlugin ?? 'remove it first, or use another cluster')}`,
       ),
     );
   const ready = nodes.filter((node) => isOwn(node) && isReady(node));
@@ -183,9 +192,16 @@ function networkFindings(facts: ClusterFacts): readonly Finding[] {
         `node ${ready[0]?.metadata.name} is Ready before Subnetes is installed, so it has another network plugin: ${withoutPlugin ?? "remove that and its file in the node's CNI configuration folder first"}`,
       ),
     );
-  if (findings.length === 0) findings.push(ok('other-network', 'no other network plugin'));
+  if (findings.length === 0)
+    findings.push(
+      ok(
+        'other-network',
+        nodes.every(isOwn) ? 'no other network plugin' : 'no other network plugin, except on foreign nodes',
+      ),
+    );
   const proxy = daemonSets.find((set) => name(set) === 'kube-proxy');
-  if (proxy !== undefined)
+  // Flannel's nodes need it until they move.
+  if (proxy !== undefined && !others.some((set) => flannelNames.includes(name(set))))
     findings.push(
       warning(
         'kube-proxy',

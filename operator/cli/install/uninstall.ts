@@ -1,17 +1,21 @@
 /** `subnetes uninstall`: asks first, runs the uninstallation in the cluster, and then deletes what was applied. */
 import { createInterface } from 'node:readline/promises';
 import { setTimeout as delay } from 'node:timers/promises';
-import { kinds, systemNamespace } from '../../../src/api/index.ts';
+import { inUseFinalizer, kinds, systemNamespace } from '../../../src/api/index.ts';
+import type { KubeObject } from '../../../src/kube/index.ts';
 import type { Manifest } from '../../install/manifest.ts';
 import { installation } from '../../install/objects.ts';
 import { confirmationAnnotation, confirmationValue, removal } from '../../install/removal.ts';
 import { type InstallSettings, isBundled } from '../../install/settings.ts';
 import { Api, resourceOf, unlessMissing } from '../cluster/api.ts';
+import { type NodeObject, nodes } from '../cluster/cluster-facts.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
+import { isOwn } from '../cluster/node-states.ts';
 import { UsageError } from '../errors.ts';
 import { kindSchemas } from '../kind-schemas.ts';
 import { type Format, progress, result } from '../report.ts';
 import { applyAll } from './apply.ts';
+import { releaseFlannel } from './flannel.ts';
 import { settingsInForce } from './installed-settings.ts';
 import { removeBundledOvn } from './ovn-removal.ts';
 import { merged, settingsOfFlags, type ValueFlags } from './values.ts';
@@ -33,13 +37,24 @@ export async function uninstall(flags: UninstallFlags, signal: AbortSignal): Pro
       return result(flags.output, { removed: false }, '');
     }
     const settings = merged(await settingsInForce(api), settingsOfFlags(flags));
-    await confirm(api, flags, signal);
-    await removeEverything(api, settings, flags.timeout * 1000, signal);
-    result(
-      flags.output,
-      { removed: true },
-      'Subnetes is uninstalled. Pods that still run have no network: install a network plugin, then delete them.',
-    );
+    const all = await api.listAll<NodeObject>(nodes);
+    const allAreForeign = all.length > 0 && !all.some(isOwn);
+    const victims = allAreForeign
+      ? 'no pod'
+      : all.every(isOwn)
+        ? 'every pod'
+        : 'every pod that is not on a foreign node';
+    await confirm(api, flags, victims, signal);
+    await (allAreForeign ? removeOwnObjects(api, settings) : cleanUp(api, settings, flags.timeout * 1000, signal));
+    await removeTheRest(api, settings, signal);
+    const hasFlannel = await releaseFlannel(api, { seconds: flags.timeout, signal });
+    const lost = hasFlannel
+      ? 'Flannel runs on all nodes again. Restart those that ran Subnetes, so that their pods get its network.'
+      : 'Pods that still run have no network: install a network plugin, then delete them.';
+    // Last: a run that is interrupted before this still finds the installation.
+    await deleteAll(api, [namespaceObject], signal);
+    progress('ok', 'all objects are deleted');
+    result(flags.output, { removed: true }, `Subnetes is uninstalled.${allAreForeign ? '' : ` ${lost}`}`);
   } finally {
     api.close();
   }
@@ -47,12 +62,12 @@ export async function uninstall(flags: UninstallFlags, signal: AbortSignal): Pro
 
 const namespaceObject: Manifest = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: systemNamespace } };
 
-async function confirm(api: Api, { yes }: UninstallFlags, signal: AbortSignal): Promise<void> {
+async function confirm(api: Api, { yes }: UninstallFlags, victims: string, signal: AbortSignal): Promise<void> {
   if (yes === true) return;
   const [vpcs, subnets, ips] = await Promise.all(
     [kinds.Vpc, kinds.Subnet, kinds.IP].map(async (type) => (await api.listAll(type)).length),
   );
-  const loss = `This deletes ${vpcs} Vpcs, ${subnets} Subnets and ${ips} IPs on ${api.server}, and every pod loses its network.`;
+  const loss = `This deletes ${vpcs} Vpcs, ${subnets} Subnets and ${ips} IPs on ${api.server}, and ${victims} loses its network.`;
   if (!process.stdin.isTTY) throw new UsageError(`${loss}\nNothing was changed: confirm with --yes`);
   const terminal = createInterface({ input: process.stdin, output: process.stderr });
   try {
@@ -69,12 +84,8 @@ interface Job {
   };
 }
 
-async function removeEverything(
-  api: Api,
-  settings: InstallSettings,
-  timeoutMs: number,
-  signal: AbortSignal,
-): Promise<void> {
+/** Runs the Job, which cleans nodes and databases and deletes the objects of our kinds. */
+async function cleanUp(api: Api, settings: InstallSettings, timeoutMs: number, signal: AbortSignal): Promise<void> {
   const isJob = ({ kind }: Manifest): boolean => kind === 'Job';
   const annotations = { [confirmationAnnotation]: confirmationValue };
   const removing = removal(settings).map((manifest) =>
@@ -97,6 +108,21 @@ async function removeEverything(
     await delay(1000, undefined, { signal });
   }
   progress('ok', 'nodes and databases are clean');
+}
+
+/** In the place of the Job, if no node can run it. No controller runs then either. */
+async function removeOwnObjects(api: Api, { ovn }: InstallSettings): Promise<void> {
+  for (const type of Object.values(kinds))
+    for (const { metadata } of await api.listAll<KubeObject>(type)) {
+      const finalizers = metadata.finalizers?.filter((name) => name !== inUseFinalizer);
+      if (finalizers) await unlessMissing(api.client.patch(type, metadata, { metadata: { finalizers } }));
+      await unlessMissing(api.client.delete(type, metadata));
+    }
+  progress('ok', 'all nodes are foreign, so none needs cleaning');
+  if (!isBundled(ovn)) progress('warning', 'rows that Subnetes wrote into your OVN databases stay');
+}
+
+async function removeTheRest(api: Api, settings: InstallSettings, signal: AbortSignal): Promise<void> {
   const { ovn } = settings;
   if (isBundled(ovn)) {
     const left = await removeBundledOvn(api, ovn, settings, signal);
@@ -107,9 +133,8 @@ async function removeEverything(
         `OVN and Open vSwitch left files on ${left.join(', ')}: delete /var/lib/subnetes there and reboot these nodes`,
       );
   }
-  const schemas = await kindSchemas();
-  await deleteAll(api, [...removing, ...installation(schemas, settings)].reverse(), signal);
-  progress('ok', 'all objects are deleted');
+  const objects = [...removal(settings), ...installation(await kindSchemas(), settings)];
+  await deleteAll(api, objects.filter(({ kind }) => kind !== 'Namespace').reverse(), signal);
 }
 
 /** Deletes objects and waits until they are gone. */

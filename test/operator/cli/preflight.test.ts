@@ -55,6 +55,22 @@ describe('the checks before an installation', () => {
     assert.deepEqual(wrong({ nodes: [node(true)], networkConfig: {} as never }), []);
   });
 
+  it('offer the move from Flannel, whose nodes still need kube-proxy', () => {
+    const findings = wrong({ daemonSets: ['kube-flannel/kube-flannel-ds', 'kube-system/kube-proxy'] });
+    assert.deepEqual(
+      findings.map(({ level, message }) => [level, message.includes('give --from-flannel')]),
+      [['error', true]],
+    );
+  });
+
+  it('find nothing wrong with foreign nodes, whether they are Ready or down', () => {
+    const down = { conditions: [{ type: 'Ready', status: 'Unknown' }] };
+    for (const labels of [{ 'kubernetes.io/os': 'windows' }, { 'subnetes.io/foreign': '' }]) {
+      const foreign = { ...node(true), metadata: { name: 'f', labels } };
+      assert.deepEqual(wrong({ nodes: [node(false), foreign, { ...foreign, status: down }] }), []);
+    }
+  });
+
   it('warn of ranges for Services that the cluster does not use', () => {
     assert.deepEqual(wrong({ serviceCidrs: ['10.96.0.0/12', 'fd00:96::/112'] }), []);
     assert.match(wrong({ serviceCidrs: ['10.43.0.0/16'] })[0]?.message ?? '', /give --service-cidrs 10\.43\.0\.0\/16$/);

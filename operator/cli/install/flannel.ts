@@ -1,0 +1,174 @@
+/** The installation beside Flannel: all nodes become foreign, and Flannel and kube-proxy stay on the nodes with that label. */
+import { foreignLabel, group } from '../../../src/api/index.ts';
+import { sources } from '../../../src/model/sources.ts';
+import type { InstallSettings } from '../../install/settings.ts';
+import { type Api, unlessMissing } from '../cluster/api.ts';
+import {
+  type ClusterFacts,
+  configMaps,
+  type DaemonSetObject,
+  daemonSets,
+  type NodeObject,
+  nodes,
+} from '../cluster/cluster-facts.ts';
+import { isLinux, nodeNames } from '../cluster/node-states.ts';
+import { type Patience, waitUntil } from '../cluster/waiting.ts';
+import { UsageError } from '../errors.ts';
+import { progress } from '../report.ts';
+import { configurationKey, type FlannelNetwork, flannelNetwork } from './flannel-configuration.ts';
+import { type Finding, flannelNames } from './preflight.ts';
+
+/** The values of {@link foreignLabel} that the commands write. A node that is moving runs neither network. */
+export const foreignValues = { flannel: 'flannel', moving: 'moving' } as const;
+
+/** The annotation of a Node that `subnetes move` is moving. */
+export const moveAnnotation = `${group}/move`;
+
+/** The DaemonSets that Subnetes replaces. */
+export interface Predecessors {
+  readonly flannel: DaemonSetObject | undefined;
+  /** With kube-proxy. */
+  readonly all: readonly DaemonSetObject[];
+}
+
+export async function predecessors(api: Api): Promise<Predecessors> {
+  const sets = await api.listAll<DaemonSetObject>(daemonSets);
+  const flannel = sets.find(({ metadata }) => flannelNames.includes(metadata.name));
+  return { flannel, all: sets.filter((set) => set === flannel || set.metadata.name === 'kube-proxy') };
+}
+
+export const nameOfSet = ({ metadata }: DaemonSetObject): string => `${metadata.namespace}/${metadata.name}`;
+
+/** Whether its pods run only on the nodes that have not moved. */
+export const isConfined = ({ spec }: DaemonSetObject): boolean =>
+  spec.template.spec.nodeSelector?.[foreignLabel] === foreignValues.flannel;
+
+/** What `--from-flannel` is going to do. */
+export interface FlannelPlan {
+  readonly settings: InstallSettings;
+  readonly findings: readonly Finding[];
+  /** The cluster as it is afterwards. */
+  readonly facts: ClusterFacts;
+  readonly toLabel: readonly NodeObject[];
+  readonly sets: readonly DaemonSetObject[];
+}
+
+/** Reads Flannel's configuration, and changes nothing. @throws UsageError when the cluster can't move */
+export async function planBesideFlannel(api: Api, facts: ClusterFacts, given: InstallSettings): Promise<FlannelPlan> {
+  const { flannel, all: sets } = await predecessors(api);
+  if (flannel === undefined)
+    throw new UsageError(
+      `--from-flannel needs a DaemonSet named ${flannelNames.join(' or ')}, and there is none. The Flannel inside k3s or Canal can't be taken off single nodes: create a new cluster without it`,
+    );
+  if (facts.networkConfig !== undefined && facts.networkConfig.hybridOverlay?.agent !== 'Flannel')
+    throw new UsageError(
+      'Subnetes is installed already, without the hybrid overlay to Flannel: run "subnetes uninstall" first',
+    );
+  const { cidr, vni, port } = await readNetwork(api, flannel);
+  const { podCidrs = [cidr], encryption, hybridOverlay } = given.networkConfig ?? {};
+  if (podCidrs.join() !== cidr)
+    throw new UsageError(
+      `the nodes keep their ranges of Flannel's ${cidr}, so pods can't have ${podCidrs.join(', ')}: leave --pod-cidrs out`,
+    );
+  if (encryption === 'Enabled' && (hybridOverlay ?? facts.networkConfig?.hybridOverlay)?.clearTraffic !== 'Allowed')
+    throw new UsageError(
+      "traffic with Flannel's nodes can't be encrypted: switch encryption on after the move, or consent with the value networkConfig.hybridOverlay.clearTraffic: Allowed",
+    );
+  // Later runs must not take back the nodes that have moved.
+  const isFirst = facts.networkConfig === undefined && !isConfined(flannel);
+  const toLabel = facts.nodes.filter((node) => isFirst && isLinux(node));
+  const labelled = (node: NodeObject): NodeObject => ({
+    ...node,
+    metadata: { ...node.metadata, labels: { ...node.metadata.labels, [foreignLabel]: foreignValues.flannel } },
+  });
+  const message = `Flannel (DaemonSet ${nameOfSet(flannel)}): ${cidr}, VXLAN with VNI ${vni} on UDP port ${port}`;
+  return {
+    settings: { networkConfig: { podCidrs, hybridOverlay: { agent: 'Flannel', vni, port } } },
+    findings: [{ check: 'flannel', level: 'ok', message }, ...(await warnings(api, facts.nodes, sets))],
+    facts: {
+      ...facts,
+      nodes: facts.nodes.map((node) => (toLabel.includes(node) ? labelled(node) : node)),
+      daemonSets: facts.daemonSets.filter((name) => !sets.map(nameOfSet).includes(name)),
+    },
+    toLabel,
+    sets,
+  };
+}
+
+async function readNetwork(api: Api, set: DaemonSetObject): Promise<FlannelNetwork> {
+  const { namespace } = set.metadata;
+  for (const { configMap } of set.spec.template.spec.volumes ?? []) {
+    const map = configMap && (await api.find(configMaps, configMap.name, namespace));
+    const text = (map?.data as Readonly<Record<string, string>> | undefined)?.[configurationKey];
+    if (text !== undefined) return flannelNetwork(set, text, `${namespace}/${configMap?.name}`);
+  }
+  throw new UsageError(
+    `DaemonSet ${nameOfSet(set)} mounts no ConfigMap with ${configurationKey}, so Flannel's network is unknown: keep its configuration there, as Flannel's own manifest does`,
+  );
+}
+
+async function warnings(
+  api: Api,
+  all: readonly NodeObject[],
+  sets: readonly DaemonSetObject[],
+): Promise<readonly Finding[]> {
+  const policies = await api.listAll(sources.NetworkPolicy.type);
+  const elsewhere = all.filter(({ metadata, status }) => {
+    const announced = metadata.annotations?.['flannel.alpha.coreos.com/public-ip'];
+    return (
+      announced !== undefined &&
+      !status?.addresses?.some(({ type, address }) => type === 'InternalIP' && address === announced)
+    );
+  });
+  return [
+    policies.length > 0 &&
+      `Flannel ignores NetworkPolicies, and Subnetes enforces them on each node that has moved: read the ${policies.length} of this cluster first ("kubectl get netpol -A")`,
+    sets.length === 1 &&
+      'there is no DaemonSet kube-proxy: if kube-proxy runs in another way, stop it on each node that you move',
+    elsewhere.length > 0 &&
+      `Flannel does not use the InternalIP of ${nodeNames(elsewhere)}, and Subnetes will: both addresses must reach those of the other nodes`,
+  ].flatMap((message) => (message === false ? [] : [{ check: 'flannel', level: 'warning', message } as const]));
+}
+
+/** Labels the nodes, and only then asks for the label. Kubernetes replaces the pods one by one; devices, routes and rules stay meanwhile. */
+export async function confineFlannel(api: Api, { toLabel, sets }: FlannelPlan, patience: Patience): Promise<void> {
+  const labels = { [foreignLabel]: foreignValues.flannel };
+  for (const { metadata } of toLabel) await unlessMissing(api.client.patch(nodes, metadata, { metadata: { labels } }));
+  if (toLabel.length > 0) progress('ok', `${foreignLabel}=${foreignValues.flannel} is on ${nodeNames(toLabel)}`);
+  for (const set of sets) await select(api, set, foreignValues.flannel, patience);
+  progress('ok', `only nodes with that label run ${sets.map(nameOfSet).join(' and ')}`);
+}
+
+/** The opposite, for the uninstallation. @returns whether Flannel was confined */
+export async function releaseFlannel(api: Api, patience: Patience): Promise<boolean> {
+  const { flannel, all } = await predecessors(api);
+  for (const set of all.filter(isConfined)) await select(api, set, null, patience);
+  const labelSelector = `${foreignLabel} in (${Object.values(foreignValues).join(',')})`;
+  for (const { metadata } of await api.listAll<NodeObject>(nodes, { labelSelector }))
+    await unlessMissing(
+      api.client.patch(nodes, metadata, {
+        metadata: { labels: { [foreignLabel]: null }, annotations: { [moveAnnotation]: null } },
+      }),
+    );
+  return flannel !== undefined && isConfined(flannel);
+}
+
+/** Changes the selector, and waits until the DaemonSet's controller has seen that. */
+async function select(api: Api, set: DaemonSetObject, value: string | null, patience: Patience): Promise<void> {
+  const { metadata } = set;
+  await api.client.patch(daemonSets, metadata, {
+    spec: { template: { spec: { nodeSelector: { [foreignLabel]: value } } } },
+  });
+  await waitUntil(nameOfSet(set), patience, async () => {
+    const now = await api.client.get<DaemonSetObject>(daemonSets, metadata);
+    return now.status?.observedGeneration === now.metadata.generation
+      ? { result: undefined }
+      : {
+          state: '',
+          trouble: {
+            gravity: 'usual',
+            message: 'kube-controller-manager has not seen the new selector: see whether it runs',
+          },
+        };
+  });
+}

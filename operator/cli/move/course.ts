@@ -1,0 +1,93 @@
+/** Where a node is on its way between Flannel and Subnetes, and whether it may go. All of it is on the Node, so a new run goes on there. Pure. */
+import { foreignLabel } from '../../../src/api/index.ts';
+import type { NodeObject } from '../cluster/cluster-facts.ts';
+import { isDown, isLinux, isOwn } from '../cluster/node-states.ts';
+import { foreignValues, moveAnnotation } from '../install/flannel.ts';
+
+export type Network = 'Flannel' | 'Subnetes';
+
+/** The content of the annotation, which a Node has from the start of its move until it has passed the test. */
+export interface Move {
+  readonly to: Network;
+  /** Whether an admin had cordoned it before. It then stays so. */
+  readonly wasCordoned: boolean;
+  /** Of the life in which the old network was taken off it. */
+  readonly bootID?: string;
+}
+
+/** The move that a node is in. */
+export function moveOf({ metadata }: NodeObject): Move | undefined {
+  try {
+    const move = JSON.parse(metadata.annotations?.[moveAnnotation] ?? 'null') as Move | null;
+    return move?.to === 'Flannel' || move?.to === 'Subnetes' ? move : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Whose pods its labels ask for; undefined between the two, and on other foreign nodes. */
+export function networkOf(node: NodeObject): Network | undefined {
+  if (isOwn(node)) return 'Subnetes';
+  return isLinux(node) && node.metadata.labels?.[foreignLabel] === foreignValues.flannel ? 'Flannel' : undefined;
+}
+
+const isBetween = ({ metadata }: NodeObject): boolean => metadata.labels?.[foreignLabel] === foreignValues.moving;
+
+/** The steps of a move, in their order. */
+export type Step = 'drain' | 'clear' | 'restart' | 'start' | 'test' | 'done';
+
+/** What comes next. A move that is turned round goes on from where the node is. */
+export function stepOf(node: NodeObject, to: Network): Step {
+  const move = moveOf(node);
+  if (networkOf(node) === to) return move === undefined ? 'done' : 'test';
+  if (!isBetween(node)) return 'drain';
+  if (move?.to !== to || move.bootID === undefined) return 'clear';
+  return move.bootID === node.status?.nodeInfo?.bootID ? 'restart' : 'start';
+}
+
+/** Something without which no node with Subnetes works, and the nodes that can run it. */
+export interface Need {
+  readonly what: string;
+  readonly fits: (node: NodeObject) => boolean;
+}
+
+/** The command line of a move. */
+export const commandFor = ({ metadata }: NodeObject, to: Network): string =>
+  `subnetes move ${metadata.name}${to === 'Flannel' ? ' --back' : ''}`;
+
+/** Why a node may not move now, with the cure. */
+export function refusalOf(
+  node: NodeObject,
+  to: Network,
+  all: readonly NodeObject[],
+  needs: readonly Need[],
+): string | undefined {
+  const { name } = node.metadata;
+  if (!isLinux(node)) return `node ${name} has no Linux, so it keeps Flannel. The hybrid overlay connects it`;
+  if (networkOf(node) === undefined && !isBetween(node))
+    return `the label ${foreignLabel} of node ${name} does not say ${foreignValues.flannel}, so another network plugin serves it: only nodes with Flannel can move`;
+  const others = all.filter(({ metadata }) => metadata.name !== name);
+  for (const other of others) {
+    const move = moveOf(other);
+    if (move !== undefined && moveOf(node) === undefined)
+      return `node ${other.metadata.name} is still moving, and nodes move one at a time: finish with "${commandFor(other, move.to)}"`;
+  }
+  if (stepOf(node, to) !== 'drain') return undefined;
+  if (isDown(node)) return `node ${name} is down: start it first`;
+  const own = [...others.filter(isOwn), ...(to === 'Subnetes' ? [node] : [])];
+  const [lacking] = own.length === 0 ? [] : needs.filter(({ fits }) => !own.some(fits));
+  if (lacking === undefined) return undefined;
+  const first = nextNode(others, to, needs);
+  if (first === undefined || (to === 'Subnetes' && !lacking.fits(first)))
+    return `no node with Flannel may run ${lacking.what}: label one, or change the selector of the installation`;
+  return to === 'Subnetes'
+    ? `node ${name} may not run ${lacking.what}, so it can't be the first: begin with "${commandFor(first, to)}"`
+    : `the other nodes with Subnetes need ${lacking.what} on node ${name}, so it goes last: begin with "${commandFor(first, to)}"`;
+}
+
+/** The node that should move next: those that others need come first, and go back last. */
+export function nextNode(all: readonly NodeObject[], to: Network, needs: readonly Need[]): NodeObject | undefined {
+  const rank = (node: NodeObject): number =>
+    needs.filter(({ fits }) => fits(node)).length * (to === 'Subnetes' ? -1 : 1);
+  return all.filter((node) => ![undefined, to].includes(networkOf(node))).sort((a, b) => rank(a) - rank(b))[0];
+}

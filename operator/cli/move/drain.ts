@@ -1,0 +1,86 @@
+/** Takes the pods off a cordoned node through the Eviction API, which respects PodDisruptionBudgets. */
+import { systemNamespace } from '../../../src/api/index.ts';
+import { KubeError } from '../../../src/kube/index.ts';
+import { sources } from '../../../src/model/sources.ts';
+import type { Api } from '../cluster/api.ts';
+import type { PodState } from '../cluster/pod-trouble.ts';
+import { reached } from '../cluster/temporary-pods.ts';
+import { type Patience, waitUntil } from '../cluster/waiting.ts';
+
+/** A pod, as far as a drain reads it. */
+export interface NodePod extends PodState {
+  readonly spec: PodState['spec'] & { readonly volumes?: readonly { readonly emptyDir?: object }[] };
+}
+
+/** The pods of a node that have not ended. */
+export async function podsOn(api: Api, node: string): Promise<readonly NodePod[]> {
+  const all = await api.listAll<NodePod>(sources.Pod.type, { fieldSelector: `spec.nodeName=${node}` });
+  return all.filter((pod) => !reached.ended(pod));
+}
+
+/** What would create the pod again. */
+export const ownerOf = ({ metadata }: PodState) =>
+  metadata.ownerReferences?.find(({ controller }) => controller === true);
+
+/** The names of pods for a message; of many, the first few. */
+export function podNames(pods: readonly PodState[]): string {
+  const names = pods.slice(0, 5).map(({ metadata }) => `${metadata.namespace}/${metadata.name}`);
+  return `${names.join(', ')}${pods.length > names.length ? ` and ${pods.length - names.length} more` : ''}`;
+}
+
+/** What a drain does with the pods of a node. Pods of DaemonSets, static pods and our own are in none of the lists. */
+export interface DrainPlan {
+  readonly leaving: readonly NodePod[];
+  /** Those of them that lose the content of an emptyDir. */
+  readonly withData: readonly NodePod[];
+  /** Nothing would create them again, so they stay through the restart. */
+  readonly unowned: readonly NodePod[];
+}
+
+export function drainPlan(pods: readonly NodePod[]): DrainPlan {
+  const movable = pods.filter(
+    (pod) => pod.metadata.namespace !== systemNamespace && !['DaemonSet', 'Node'].includes(ownerOf(pod)?.kind ?? ''),
+  );
+  const leaving = movable.filter(ownerOf);
+  return {
+    leaving,
+    withData: leaving.filter(({ spec }) => spec.volumes?.some(({ emptyDir }) => emptyDir !== undefined)),
+    unowned: movable.filter((pod) => ownerOf(pod) === undefined),
+  };
+}
+
+/** Evicts these pods and waits until they are gone. A successor that tolerates the cordon stays. @throws UsageError that names what holds a pod */
+export function evictAll(api: Api, node: string, pods: readonly NodePod[], patience: Patience): Promise<void> {
+  const uids = new Set(pods.map(({ metadata }) => metadata.uid));
+  return waitUntil('the drain', patience, async () => {
+    const left = (await podsOn(api, node)).filter(({ metadata }) => uids.has(metadata.uid));
+    if (left.length === 0) return { result: undefined };
+    const refusals: string[] = [];
+    for (const pod of left.filter(({ metadata }) => metadata.deletionTimestamp === undefined))
+      refusals.push(...(await evict(api, pod)));
+    const message = refusals[0] ?? `waiting for the end of ${podNames(left)}`;
+    const state = refusals[0] ?? `draining: ${left.length} of ${uids.size} pods are left`;
+    return { state, trouble: { gravity: 'usual', message }, steps: uids.size - left.length };
+  });
+}
+
+/** @returns why a budget refuses */
+async function evict(api: Api, pod: NodePod): Promise<readonly string[]> {
+  const { name, namespace, uid } = pod.metadata;
+  const eviction = {
+    apiVersion: 'policy/v1',
+    kind: 'Eviction',
+    metadata: { name, namespace },
+    deleteOptions: { preconditions: { uid } },
+  };
+  try {
+    await api.post(`/api/v1/namespaces/${namespace}/pods/${name}/eviction`, eviction);
+    return [];
+  } catch (error) {
+    if (!(error instanceof KubeError)) throw error;
+    if (error.notFound || error.status === 409) return [];
+    if (error.status !== 429) throw error;
+    const cause = error.causes[0]?.message ?? error.message;
+    return [`pod ${namespace}/${name} may not leave yet: ${cause}. Add a replica, or loosen the budget`];
+  }
+}

@@ -1,0 +1,64 @@
+/** Runs node-files.ts on a node. */
+import { systemNamespace } from '../../../src/api/index.ts';
+import { conflistName } from '../../agent/pods/conflist.ts';
+import { pluginName } from '../../agent/pods/plugin.ts';
+import { ovnPaths } from '../../install/ovn-workloads.ts';
+import { pathsOf } from '../../install/programs.ts';
+import type { InstallSettings } from '../../install/settings.ts';
+import type { Api } from '../cluster/api.ts';
+import { podObject, programImage, reached } from '../cluster/temporary-pods.ts';
+import type { Patience } from '../cluster/waiting.ts';
+import { embedded } from '../embedded.ts';
+import { removeTestObjects, startPods, testLabels } from '../install/pod-test.ts';
+import type { Network } from './course.ts';
+import type { FileReport, FileTask } from './node-files.ts';
+
+const leases = '/var/lib/cni/networks';
+
+/** Prepares the node's files for a network; without one it only reads them. @throws UsageError when the pod does not run */
+export async function nodeFiles(
+  api: Api,
+  node: string,
+  to: Network | undefined,
+  settings: InstallSettings,
+  patience: Patience,
+): Promise<FileReport> {
+  const { configurations, plugins } = pathsOf(settings);
+  const leftovers = [`${plugins}/${pluginName}`, ovnPaths.databases, ovnPaths.openVSwitch, ovnPaths.chassis];
+  const task: FileTask = {
+    ...(to && { to }),
+    configurations,
+    own: conflistName,
+    leases,
+    leftovers,
+    report: '/dev/termination-log',
+  };
+  const [image, script] = await Promise.all([programImage(api), embedded('node-files.js')]);
+  const pod = podObject({
+    ...image,
+    name: `move-${crypto.randomUUID().slice(0, 5)}`,
+    namespace: systemNamespace,
+    node,
+    labels: testLabels,
+    script,
+    args: [JSON.stringify(task)],
+    lifetime: 2 * patience.seconds,
+    hostNetwork: true,
+    folders: [
+      configurations,
+      ...(to === 'Subnetes' ? [leases] : []),
+      ...(to === 'Flannel' ? [plugins, ovnPaths.data] : []),
+    ],
+  });
+  try {
+    const step = {
+      what: `a pod that ${to ? 'changes' : 'reads'} the node's CNI files`,
+      pods: [pod],
+      isThere: reached.succeeded,
+    };
+    const [ended] = await startPods(api, step, settings, patience);
+    return JSON.parse(ended?.status?.containerStatuses?.[0]?.state?.terminated?.message ?? '') as FileReport;
+  } finally {
+    await removeTestObjects(api);
+  }
+}

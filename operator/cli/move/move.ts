@@ -1,0 +1,109 @@
+/** `subnetes move`: leads one node from Flannel to Subnetes, or back. Without a node it shows how far the cluster is. */
+import { defaultName, kinds, type NetworkConfig } from '../../../src/api/index.ts';
+import { Api } from '../cluster/api.ts';
+import { type DaemonSetObject, type NodeObject, nodes } from '../cluster/cluster-facts.ts';
+import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
+import { isOwn, nodeNames } from '../cluster/node-states.ts';
+import { UsageError } from '../errors.ts';
+import { isConfined, nameOfSet, predecessors } from '../install/flannel.ts';
+import { settingsInForce } from '../install/installed-settings.ts';
+import { type Format, progress, result } from '../report.ts';
+import { commandFor, moveOf, type Need, type Network, networkOf, nextNode, refusalOf, stepOf } from './course.ts';
+import { needsOf } from './own-programs.ts';
+import { type Run, readNode, type StepFlags, steps } from './steps.ts';
+
+/** The flags of `subnetes move`. */
+export interface MoveFlags extends ClusterFlags, StepFlags {
+  readonly back?: boolean;
+  readonly timeout: number;
+  readonly output: Format;
+}
+
+/** Runs the command. @throws UsageError, KubeError */
+export async function move(name: string | undefined, flags: MoveFlags, signal: AbortSignal): Promise<void> {
+  const api = new Api(await connectionOf(flags));
+  try {
+    const to = flags.back === true ? 'Flannel' : 'Subnetes';
+    const { hybridOverlay } =
+      ((await api.find(kinds.NetworkConfig, defaultName)) as NetworkConfig | undefined)?.spec ?? {};
+    if (hybridOverlay?.agent !== 'Flannel')
+      throw new UsageError(
+        'Subnetes is not installed beside Flannel in this cluster: run "subnetes install --from-flannel"',
+      );
+    const [settings, { flannel, all: sets }] = await Promise.all([settingsInForce(api), predecessors(api)]);
+    const needs = await needsOf(api, settings);
+    if (name !== undefined) {
+      if (flannel === undefined) throw new UsageError("Flannel's DaemonSet is gone, so no node can move");
+      const loose = sets.find((set) => !isConfined(set));
+      if (loose !== undefined)
+        throw new UsageError(
+          `DaemonSet ${nameOfSet(loose)} runs on all nodes again, as after an upgrade by the tool that owns it: run "subnetes install --from-flannel"`,
+        );
+      const patience = { seconds: flags.timeout, signal };
+      await lead({ api, to, flags, settings, sets, vxlanPort: hybridOverlay.port ?? 4789, patience }, name, needs);
+    }
+    const all = await api.listAll<NodeObject>(nodes);
+    const data = all.map((node) => ({
+      name: node.metadata.name,
+      network: networkOf(node),
+      movingTo: moveOf(node)?.to,
+    }));
+    result(flags.output, { nodes: data }, overview(all, to, needs, sets));
+  } finally {
+    api.close();
+  }
+}
+
+async function lead(run: Run, name: string, needs: readonly Need[]): Promise<void> {
+  const { api, to } = run;
+  const all = await api.listAll<NodeObject>(nodes);
+  let node = all.find(({ metadata }) => metadata.name === name);
+  if (node === undefined) throw new UsageError(`node ${name} does not exist; there are ${nodeNames(all)}`);
+  if (stepOf(node, to) === 'done') return progress('ok', `node ${name} runs ${to} already`);
+  const refusal = refusalOf(node, to, all, needs);
+  if (refusal !== undefined) throw new UsageError(refusal);
+  try {
+    for (let step = stepOf(node, to); step !== 'done'; step = stepOf(node, to)) {
+      await steps[step](run, node);
+      node = await readNode(api, name);
+    }
+  } catch (error) {
+    const now = await readNode(api, name).catch(() => undefined);
+    if (now !== undefined && moveOf(now) !== undefined)
+      progress(
+        'warning',
+        `node ${name} stays cordoned: "${commandFor(now, to)}" goes on, and "${commandFor(now, to === 'Flannel' ? 'Subnetes' : 'Flannel')}" turns round`,
+      );
+    throw error;
+  }
+}
+
+/** Which nodes run what, and what to do next. */
+export function overview(
+  all: readonly NodeObject[],
+  to: Network,
+  needs: readonly Need[],
+  sets: readonly DaemonSetObject[],
+): string {
+  const settled = all.filter((node) => moveOf(node) === undefined);
+  const moving = all.find((node) => moveOf(node) !== undefined);
+  const groups = {
+    Subnetes: settled.filter(isOwn),
+    Flannel: settled.filter((node) => networkOf(node) === 'Flannel'),
+    moving: all.filter((node) => !settled.includes(node)),
+    'other foreign nodes': settled.filter((node) => networkOf(node) === undefined),
+  };
+  const lines = Object.entries(groups).flatMap(([title, group]) =>
+    group.length === 0 ? [] : [`${title}: ${nodeNames(group)}`],
+  );
+  const next = moving ?? nextNode(all, to, needs);
+  if (next !== undefined) return [...lines, `Next: ${commandFor(next, moveOf(next)?.to ?? to)}`].join('\n');
+  if (to === 'Flannel') return [...lines, 'No node runs Subnetes. To remove the rest: subnetes uninstall'].join('\n');
+  const patch = `kubectl patch networkconfig ${defaultName} --type merge -p '{"spec":{"hybridOverlay":null}}'`;
+  const ending = [
+    ...sets.map(({ metadata }) => `kubectl delete -n ${metadata.namespace} daemonset/${metadata.name}`),
+    ...(all.every(isOwn) ? [patch] : []),
+  ];
+  const advice = ending.length === 0 ? '' : ' When you no longer need the way back:';
+  return [...lines, `All nodes have moved.${advice}`, ...ending.map((line) => `  ${line}`)].join('\n');
+}

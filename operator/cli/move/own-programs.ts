@@ -1,0 +1,107 @@
+/** What a move does for the controllers and the bundled databases, which have few nodes to choose from meanwhile. */
+import { systemNamespace } from '../../../src/api/index.ts';
+import { sources } from '../../../src/model/sources.ts';
+import { componentLabel } from '../../install/programs.ts';
+import { type InstallSettings, isBundled } from '../../install/settings.ts';
+import { databases } from '../../ovn/databases/plan.ts';
+import { type Api, resourceOf } from '../cluster/api.ts';
+import { activitiesOf, databaseRecord } from '../cluster/bundled-databases.ts';
+import { type NodeObject, nodes } from '../cluster/cluster-facts.ts';
+import { controllerReplicas, isOwn, isReady, mayHoldDatabases } from '../cluster/node-states.ts';
+import type { PodState } from '../cluster/pod-trouble.ts';
+import { type Patience, waitUntil } from '../cluster/waiting.ts';
+import { isInstalledByCommand } from '../install/installed-settings.ts';
+import type { Need } from './course.ts';
+
+const metadata = { name: 'controller', namespace: systemNamespace };
+const deployments = resourceOf({ apiVersion: 'apps/v1', kind: 'Deployment', metadata });
+const budgets = resourceOf({ apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata });
+
+interface Selecting {
+  readonly nodeSelector?: Readonly<Record<string, string>>;
+}
+
+const fits = ({ nodeSelector = {} }: Selecting, node: NodeObject): boolean =>
+  Object.entries(nodeSelector).every(([key, value]) => node.metadata.labels?.[key] === value);
+
+/** What some node with Subnetes must run. */
+export async function needsOf(api: Api, { ovn }: InstallSettings): Promise<readonly Need[]> {
+  const controller = await api.find(deployments, metadata.name, systemNamespace);
+  const pod =
+    (controller?.spec as { readonly template: { readonly spec: Selecting } } | undefined)?.template.spec ?? {};
+  return [
+    ...(isBundled(ovn) ? [{ what: "OVN's databases", fits: (node: NodeObject) => mayHoldDatabases(node, ovn) }] : []),
+    { what: 'the controller', fits: (node) => fits(pod, node) },
+  ];
+}
+
+/** What the bundled databases wait for while they do not serve. */
+export async function databaseObstacle(api: Api, { ovn }: InstallSettings): Promise<string | undefined> {
+  if (!isBundled(ovn)) return undefined;
+  const { plans, summaries } = await databaseRecord(api);
+  // Only the controller can end that.
+  if (plans?.northbound.isFilling || databases.every((each) => summaries?.[each].serves)) return undefined;
+  return activitiesOf(summaries)[0] ?? 'ovn-keeper has not reported yet';
+}
+
+/** The scheduler puts no controller on a cordoned node, and the first node passes no test without one. */
+export async function placeController(api: Api, node: NodeObject): Promise<void> {
+  const selection = { namespace: systemNamespace, labelSelector: `${componentLabel}=controller` };
+  const pods = await api.listAll<PodState & { readonly spec: Selecting }>(sources.Pod.type, selection);
+  const live = pods.filter((pod) => pod.metadata.deletionTimestamp === undefined);
+  const [first] = live;
+  if (first === undefined || live.some(({ spec }) => spec.nodeName !== undefined) || !fits(first.spec, node)) return;
+  const { name } = first.metadata;
+  const binding = {
+    apiVersion: 'v1',
+    kind: 'Binding',
+    metadata: { name },
+    target: { kind: 'Node', name: node.metadata.name },
+  };
+  await api.post(`/api/v1/namespaces/${systemNamespace}/pods/${name}/binding`, binding);
+}
+
+/**
+ * Sets the number of controllers as `subnetes install` would now. Helm's and kubectl's installations keep theirs.
+ * @param uncordoned a node that is about to lose its cordon
+ */
+export async function fitControllers(api: Api, settings: InstallSettings, uncordoned?: string): Promise<void> {
+  if (!(await isInstalledByCommand(api))) return;
+  const all = (await api.listAll<NodeObject>(nodes)).map((node) => {
+    const taints = (node.spec?.taints ?? []).filter(({ key }) => key !== 'node.kubernetes.io/unschedulable');
+    return node.metadata.name === uncordoned ? { ...node, spec: { taints } } : node;
+  });
+  const replicas = controllerReplicas(all, settings);
+  await api.client.patch(deployments, metadata, { spec: { replicas } });
+  await api.client.patch(budgets, metadata, { spec: { minAvailable: replicas === 1 ? 0 : 1 } });
+}
+
+/** The keeper takes the members off a cordoned node if another node is as good. This waits for that. */
+export async function awaitMembersGone(
+  api: Api,
+  node: NodeObject,
+  { ovn }: InstallSettings,
+  patience: Patience,
+): Promise<void> {
+  if (!isBundled(ovn)) return;
+  const isNamed = (each: NodeObject): boolean =>
+    ovn.databaseNodes?.some(({ name }) => name === each.metadata.name) === true;
+  const { name } = node.metadata;
+  await waitUntil('the move of the databases', patience, async () => {
+    const [{ plans, summaries }, all] = await Promise.all([databaseRecord(api), api.listAll<NodeObject>(nodes)]);
+    const seats = databases.flatMap((each) => plans?.[each].seats ?? []);
+    const isFree = (other: NodeObject): boolean =>
+      isOwn(other) &&
+      isReady(other) &&
+      other.spec?.unschedulable !== true &&
+      mayHoldDatabases(other, ovn) &&
+      (isNamed(other) || !isNamed(node));
+    const isOutnumbered = all.filter(isFree).length >= (plans?.size ?? 1);
+    if (!isOutnumbered || !seats.some((seat) => seat.node === name)) return { result: undefined };
+    const [message] = activitiesOf(summaries);
+    return {
+      state: `OVN's databases are leaving node ${name}`,
+      trouble: message === undefined ? undefined : { gravity: 'usual', message },
+    };
+  });
+}

@@ -1,0 +1,282 @@
+/** The steps of a move. Each can run again, and ends with a write to the Node that leads to the next (course.ts). */
+import { execFile } from 'node:child_process';
+import {
+  defaultName,
+  foreignLabel,
+  type IP,
+  kinds,
+  type NetworkConfig,
+  type NodeNetwork,
+  systemNamespace,
+} from '../../../src/api/index.ts';
+import { KubeError, type KubeObject } from '../../../src/kube/index.ts';
+import { sources } from '../../../src/model/sources.ts';
+import { overlaps, parseCidr } from '../../../src/net/cidr.ts';
+import { componentLabel, pathsOf } from '../../install/programs.ts';
+import type { InstallSettings } from '../../install/settings.ts';
+import { type Api, unlessMissing } from '../cluster/api.ts';
+import { conditionOf, type DaemonSetObject, type NodeObject, nodes } from '../cluster/cluster-facts.ts';
+import { isOwn, isReady, nodeNames } from '../cluster/node-states.ts';
+import { podTrouble } from '../cluster/pod-trouble.ts';
+import { reached, temporaryLabel } from '../cluster/temporary-pods.ts';
+import { type Observation, type Patience, waitUntil } from '../cluster/waiting.ts';
+import { UsageError } from '../errors.ts';
+import { foreignValues, moveAnnotation } from '../install/flannel.ts';
+import { reportedProblem } from '../install/own-conditions.ts';
+import { kubeletCause } from '../install/ready-nodes.ts';
+import { progress } from '../report.ts';
+import { partnersOf, testConnections } from './connections.ts';
+import { type Move, moveOf, type Network, type Step } from './course.ts';
+import { drainPlan, evictAll, type NodePod, ownerOf, podNames, podsOn } from './drain.ts';
+import { nodeFiles } from './files.ts';
+import { awaitMembersGone, databaseObstacle, fitControllers, placeController } from './own-programs.ts';
+
+/** The flags that steps read. */
+export interface StepFlags {
+  readonly restartWith?: string;
+  readonly drain: boolean;
+  readonly deleteEmptydirData?: boolean;
+  readonly skipPodTest?: boolean;
+}
+
+/** One run of the command. */
+export interface Run {
+  readonly api: Api;
+  readonly to: Network;
+  readonly flags: StepFlags;
+  readonly settings: InstallSettings;
+  /** Flannel and kube-proxy. */
+  readonly sets: readonly DaemonSetObject[];
+  readonly vxlanPort: number;
+  readonly patience: Patience;
+}
+
+export const steps: Readonly<Record<Exclude<Step, 'done'>, (run: Run, node: NodeObject) => Promise<void>>> = {
+  drain,
+  clear,
+  restart,
+  start,
+  test,
+};
+
+/** Reads a Node. @throws KubeError */
+export const readNode = async (api: Api, name: string): Promise<NodeObject> =>
+  api.client.get<NodeObject & KubeObject>(nodes, { name });
+
+/** Writes how far the move is, and the label if one is given. */
+async function record(
+  { api, to }: Run,
+  node: NodeObject,
+  { label, bootID }: { readonly label?: string | null; readonly bootID?: string },
+): Promise<void> {
+  const wasCordoned = moveOf(node)?.wasCordoned ?? node.spec?.unschedulable === true;
+  const move: Move = { to, wasCordoned, ...(bootID === undefined ? {} : { bootID }) };
+  const labels = label === undefined ? {} : { [foreignLabel]: label };
+  const metadata = { labels, annotations: { [moveAnnotation]: JSON.stringify(move) } };
+  await api.client.patch(nodes, node.metadata, { metadata, spec: { unschedulable: true } });
+}
+
+async function drain(run: Run, node: NodeObject): Promise<void> {
+  const { api, to, flags, settings, patience } = run;
+  const { name } = node.metadata;
+  const evictable = async () => {
+    const plan = drainPlan(flags.drain ? await podsOn(api, name) : []);
+    if (plan.withData.length > 0 && flags.deleteEmptydirData !== true)
+      throw new UsageError(
+        `the drain would delete the emptyDir volumes of ${podNames(plan.withData)}: allow that with --delete-emptydir-data`,
+      );
+    return plan;
+  };
+  await evictable();
+  await (to === 'Subnetes' ? checkFiles(run, name) : checkRange(api, node));
+  await record(run, node, {});
+  progress('ok', `node ${name} is cordoned`);
+  const { leaving, unowned } = await evictable();
+  if (unowned.length > 0)
+    progress(
+      'warning',
+      `nothing would create these pods again, so they stay through the restart: ${podNames(unowned)}`,
+    );
+  await evictAll(api, name, leaving, patience);
+  if (flags.drain)
+    progress('ok', `node ${name} is drained: ${leaving.length} ${leaving.length === 1 ? 'pod has' : 'pods have'} left`);
+  if (to === 'Flannel') await awaitMembersGone(api, node, settings, patience);
+  await record(run, node, { label: foreignValues.moving });
+}
+
+/** Also shows that the node gets our image, while it still serves its pods. */
+async function checkFiles({ api, settings, patience }: Run, node: string): Promise<void> {
+  const { flannel, earlier } = await nodeFiles(api, node, undefined, settings, patience);
+  const folder = `${pathsOf(settings).configurations} of node ${node}`;
+  if (flannel.length === 0)
+    throw new UsageError(
+      `${folder} has no configuration of Flannel: name the folder that the container runtime reads with "subnetes install --cni-conf-dir"`,
+    );
+  if (earlier.length > 0)
+    progress(
+      'warning',
+      `the container runtime prefers ${earlier.join(', ')} in ${folder} to our file: remove it, unless it hands pods on to the next plugin, as Multus does`,
+    );
+}
+
+/** Flannel hands out the whole range of its node. */
+async function checkRange(api: Api, { metadata, spec }: NodeObject): Promise<void> {
+  const ranges = (spec?.podCIDRs ?? []).flatMap((text) => parseCidr(text) ?? []);
+  const config = (await api.find(kinds.NetworkConfig, defaultName)) as NetworkConfig | undefined;
+  const others = (await api.listAll<IP>(kinds.IP)).filter(({ spec: ip, status }) => {
+    const address = parseCidr(`${status?.ipv4}/32`);
+    const isInRange = address !== undefined && ranges.some((range) => overlaps(range, address));
+    return isInRange && ip.subnet === config?.spec.hybridOverlay?.subnet && (status?.node ?? ip.node) !== metadata.name;
+  });
+  if (others.length === 0) return;
+  const names = others.slice(0, 5).map((ip) => `${ip.metadata.namespace}/${ip.metadata.name}`);
+  throw new UsageError(
+    `Flannel needs the whole range of node ${metadata.name}, and ${others.length} IPs that are not on that node have addresses in it: delete them and their pods first (${names.join(', ')})`,
+  );
+}
+
+const isOurs = ({ metadata }: NodePod): boolean =>
+  metadata.namespace === systemNamespace && metadata.labels?.[temporaryLabel] === undefined;
+
+const isOf = (set: DaemonSetObject, pod: NodePod): boolean => ownerOf(pod)?.uid === set.metadata.uid;
+
+async function clear(run: Run, node: NodeObject): Promise<void> {
+  const { api, to, sets, settings, patience } = run;
+  const { name } = node.metadata;
+  await record(run, node, {});
+  if (to === 'Flannel') await fitControllers(api, settings);
+  await waitUntil(`node ${name}`, patience, async () => {
+    const left = (await podsOn(api, name)).filter((pod) => isOurs(pod) || sets.some((set) => isOf(set, pod)));
+    // Kubernetes checks the affinity of other pods only when it schedules them.
+    for (const pod of left.filter((each) => ownerOf(each)?.kind !== 'DaemonSet' && !each.metadata.deletionTimestamp))
+      await unlessMissing(api.client.delete(sources.Pod.type, pod.metadata));
+    if (left.length === 0) return { result: undefined };
+    return {
+      state: 'the pods of the old network are ending',
+      trouble: { gravity: 'usual', message: `waiting for the end of ${podNames(left)}` },
+    };
+  });
+  await nodeFiles(api, name, to, settings, patience);
+  if (to === 'Flannel') await unlessMissing(api.client.delete(kinds.NodeNetwork, { name }));
+  progress('ok', `${to === 'Flannel' ? 'Subnetes' : 'Flannel'} is off node ${name}, with its CNI configuration`);
+  await record(run, node, { bootID: (await readNode(api, name)).status?.nodeInfo?.bootID ?? '' });
+}
+
+/** The restart removes the old network's devices, routes and rules, and gives the pods that stayed new sandboxes. */
+async function restart({ api, flags, patience }: Run, node: NodeObject): Promise<void> {
+  const { name } = node.metadata;
+  if (flags.restartWith !== undefined) await runRestart(flags.restartWith, name, patience);
+  const state =
+    flags.restartWith === undefined
+      ? `restart node ${name} now, for example with "ssh ${name} sudo reboot"; this command waits for it`
+      : `waiting for the restart of node ${name}`;
+  await waitThroughOutages(`node ${name}`, patience, async () =>
+    (await readNode(api, name)).status?.nodeInfo?.bootID === moveOf(node)?.bootID ? { state } : { result: undefined },
+  );
+  progress('ok', `node ${name} has restarted`);
+}
+
+/** A failure is no error: a node that goes down cuts the connection of the command that asked for it. */
+function runRestart(command: string, node: string, { seconds, signal }: Patience): Promise<void> {
+  progress('ok', `running "${command}" with NODE=${node}`);
+  const options = { env: { ...process.env, NODE: node }, signal, timeout: seconds * 1000 };
+  return new Promise((resolve) => {
+    execFile('sh', ['-c', command], options, (error, _stdout, stderr) => {
+      if (error && !signal.aborted)
+        progress(
+          'warning',
+          `it exited with ${error.code ?? error.signal}${stderr.trim() && `: "${stderr.trim()}"`}. If the node does not restart, do that yourself`,
+        );
+      resolve();
+    }).stdin?.end();
+  });
+}
+
+/** The API server may run on the node. One that has just started also refuses callers for a moment. */
+function waitThroughOutages(
+  what: string,
+  patience: Patience,
+  observe: () => Promise<Observation<undefined>>,
+): Promise<void> {
+  return waitUntil(what, patience, () =>
+    observe().catch((error: unknown) => {
+      if (!(error instanceof KubeError) || error.notFound) throw error;
+      return {
+        state: 'the API server does not answer; trying again',
+        trouble: { gravity: 'usual', message: error.message },
+      };
+    }),
+  );
+}
+
+async function start(run: Run, node: NodeObject): Promise<void> {
+  await record(run, node, { label: run.to === 'Flannel' ? foreignValues.flannel : null });
+}
+
+async function test(run: Run, before: NodeObject): Promise<void> {
+  const { api, to, flags, settings, vxlanPort, patience } = run;
+  const { name } = before.metadata;
+  await waitThroughOutages(`node ${name}`, patience, async () => {
+    const [state, message] =
+      (await (to === 'Subnetes' ? awaitedOfSubnetes : awaitedOfFlannel)(run, await readNode(api, name))) ?? [];
+    if (state === undefined) return { result: undefined };
+    return { state, trouble: message === undefined ? undefined : { gravity: 'usual', message } };
+  });
+  progress('ok', `${to} runs on node ${name}`);
+  if (flags.skipPodTest !== true) {
+    const [node, all] = await Promise.all([readNode(api, name), api.listAll<NodeObject>(nodes)]);
+    const partners = partnersOf(node, all);
+    await testConnections(api, [node, ...partners], vxlanPort, settings, patience);
+    progress(
+      'ok',
+      `a test pod there reached Services${partners.length > 0 ? `, and talked in both directions with pods on ${nodeNames(partners)}` : ''}`,
+    );
+  }
+  const staysCordoned = moveOf(before)?.wasCordoned === true;
+  await fitControllers(api, settings, staysCordoned ? undefined : name);
+  await api.client.patch(
+    nodes,
+    { name },
+    { metadata: { annotations: { [moveAnnotation]: null } }, spec: { unschedulable: staysCordoned || null } },
+  );
+  progress('ok', staysCordoned ? `node ${name} stays cordoned, as it was` : `node ${name} takes pods again`);
+}
+
+/** What a node waits for, and the cause as far as it is known. */
+type Awaited = readonly [state: string, cause: string | undefined] | undefined;
+
+const firstTrouble = (pods: readonly NodePod[]): string | undefined =>
+  pods.map((pod) => podTrouble(pod, () => false)).find((each) => each)?.message;
+
+async function awaitedOfSubnetes({ api, settings }: Run, node: NodeObject): Promise<Awaited> {
+  const { name } = node.metadata;
+  const pods = (await podsOn(api, name)).filter(isOurs);
+  const obstacle = await databaseObstacle(api, settings);
+  if (obstacle !== undefined) return ["waiting for OVN's databases", firstTrouble(pods) ?? obstacle];
+  await placeController(api, node);
+  const network = (await api.find(kinds.NodeNetwork, name)) as NodeNetwork | undefined;
+  const hasAgent = pods.some((pod) => pod.metadata.labels?.[componentLabel] === 'agent' && reached.ready(pod));
+  if (!hasAgent || conditionOf(network, 'Ready')?.status !== 'True' || network?.status?.hybridOverlay === undefined)
+    return [`waiting for the agent of node ${name}`, firstTrouble(pods) ?? (await reportedProblem(api, [name]))];
+  return isReady(node) ? undefined : [`waiting until node ${name} is Ready`, kubeletCause(node, settings)];
+}
+
+async function awaitedOfFlannel({ api, sets, settings }: Run, node: NodeObject): Promise<Awaited> {
+  const { name } = node.metadata;
+  const pods = await podsOn(api, name);
+  for (const set of sets) {
+    const own = pods.filter((pod) => isOf(set, pod));
+    if (!own.some(reached.ready)) return [`waiting for ${set.metadata.name} on node ${name}`, firstTrouble(own)];
+  }
+  if (!isReady(node)) return [`waiting until node ${name} is Ready`, conditionOf(node, 'Ready')?.message];
+  if (!(await api.listAll<NodeObject>(nodes)).some(isOwn)) return undefined;
+  const obstacle = await databaseObstacle(api, settings);
+  if (obstacle !== undefined) return ["waiting for OVN's databases", obstacle];
+  const config = (await api.find(kinds.NetworkConfig, defaultName)) as NetworkConfig | undefined;
+  const { peers = [], omitted = [] } = config?.status?.hybridOverlay ?? {};
+  if (peers.some((peer) => peer.name === name)) return undefined;
+  return [
+    `waiting until the hybrid overlay connects node ${name}`,
+    omitted.find((each) => each.name === name)?.message,
+  ];
+}
