@@ -5,8 +5,9 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { anySignal } from '../../../src/any-signal.ts';
 import { type Condition, findCondition, kinds } from '../../../src/api/index.ts';
 import type { KubeObject } from '../../../src/kube/index.ts';
+import { hasForeignLabels } from '../../../src/model/foreign-nodes.ts';
 import { sources } from '../../../src/model/sources.ts';
-import { Api } from '../cluster/api.ts';
+import { Api, unlessForbidden } from '../cluster/api.ts';
 import { type ClusterFlags, connectionOf, namespaceOf } from '../cluster/kubeconfig.ts';
 import type { PodState } from '../cluster/pod-trouble.ts';
 import { podObject, programImage, reached, temporaryLabel, waitForPods } from '../cluster/temporary-pods.ts';
@@ -27,6 +28,15 @@ export interface CaptureFlags extends ClusterFlags {
 /** Seconds for starting, in addition to the time of the recording. */
 const startSeconds = 60;
 
+/** Nothing mirrors packets there, and the collector must not start there. Not every user may read Nodes. @throws UsageError */
+export async function refuseForeignNode(api: Pick<Api, 'find'>, name: string | undefined): Promise<void> {
+  const node = name === undefined ? undefined : await unlessForbidden(api.find(sources.Node.type, name));
+  if (node !== undefined && hasForeignLabels(node.metadata.labels))
+    throw new UsageError(
+      `the pod is on the foreign node ${name}, where Subnetes sees no packets: capture the pod at the other end`,
+    );
+}
+
 /** Records until the time is over or the signal aborts. */
 export async function capture(
   target: string,
@@ -46,6 +56,7 @@ export async function capture(
       programImage(api, flags.image),
       api.client.get<PodState>(sources.Pod.type, pod),
     ]);
+    await refuseForeignNode(api, object.spec.nodeName);
     const { namespace } = pod;
     made = { namespace, pod: pod.name };
     // A label of its own selects this pod alone: its others are those of all its siblings.

@@ -33,6 +33,9 @@ export function networkOf(node: NodeObject): Network | undefined {
 
 const isBetween = ({ metadata }: NodeObject): boolean => metadata.labels?.[foreignLabel] === foreignValues.moving;
 
+/** It changes with each restart. */
+export const bootOf = ({ status }: NodeObject): string => status?.nodeInfo?.bootID ?? '';
+
 /** The steps of a move, in their order. */
 export type Step = 'drain' | 'clear' | 'restart' | 'start' | 'test' | 'done';
 
@@ -42,7 +45,7 @@ export function stepOf(node: NodeObject, to: Network): Step {
   if (networkOf(node) === to) return move === undefined ? 'done' : 'test';
   if (!isBetween(node)) return 'drain';
   if (move?.to !== to || move.bootID === undefined) return 'clear';
-  return move.bootID === node.status?.nodeInfo?.bootID ? 'restart' : 'start';
+  return move.bootID === bootOf(node) ? 'restart' : 'start';
 }
 
 /** Something without which no node with Subnetes works, and the nodes that can run it. */

@@ -48,7 +48,7 @@ export async function move(name: string | undefined, flags: MoveFlags, signal: A
       network: networkOf(node),
       movingTo: moveOf(node)?.to,
     }));
-    result(flags.output, { nodes: data }, overview(all, to, needs, sets));
+    result(flags.output, { nodes: data }, overview(all, to, needs, sets, hybridOverlay.endpoints !== undefined));
   } finally {
     api.close();
   }
@@ -84,6 +84,7 @@ export function overview(
   to: Network,
   needs: readonly Need[],
   sets: readonly DaemonSetObject[],
+  hasEndpoints = false,
 ): string {
   const settled = all.filter((node) => moveOf(node) === undefined);
   const moving = all.find((node) => moveOf(node) !== undefined);
@@ -102,7 +103,7 @@ export function overview(
   const patch = `kubectl patch networkconfig ${defaultName} --type merge -p '{"spec":{"hybridOverlay":null}}'`;
   const ending = [
     ...sets.map(({ metadata }) => `kubectl delete -n ${metadata.namespace} daemonset/${metadata.name}`),
-    ...(all.every(isOwn) ? [patch] : []),
+    ...(all.every(isOwn) && !hasEndpoints ? [patch] : []),
   ];
   const advice = ending.length === 0 ? '' : ' When you no longer need the way back:';
   return [...lines, `All nodes have moved.${advice}`, ...ending.map((line) => `  ${line}`)].join('\n');

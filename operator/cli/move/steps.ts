@@ -26,7 +26,7 @@ import { reportedProblem } from '../install/own-conditions.ts';
 import { kubeletCause } from '../install/ready-nodes.ts';
 import { progress } from '../report.ts';
 import { partnersOf, testConnections } from './connections.ts';
-import { type Move, moveOf, type Network, type Step } from './course.ts';
+import { bootOf, type Move, moveOf, type Network, type Step } from './course.ts';
 import { drainPlan, evictAll, type NodePod, ownerOf, podNames, podsOn } from './drain.ts';
 import { nodeFiles } from './files.ts';
 import { awaitMembersGone, databaseObstacle, fitControllers, placeController } from './own-programs.ts';
@@ -159,7 +159,7 @@ async function clear(run: Run, node: NodeObject): Promise<void> {
   await nodeFiles(api, name, to, settings, patience);
   if (to === 'Flannel') await unlessMissing(api.client.delete(kinds.NodeNetwork, { name }));
   progress('ok', `${to === 'Flannel' ? 'Subnetes' : 'Flannel'} is off node ${name}, with its CNI configuration`);
-  await record(run, node, { bootID: (await readNode(api, name)).status?.nodeInfo?.bootID ?? '' });
+  await record(run, node, { bootID: bootOf(await readNode(api, name)) });
 }
 
 /** The restart removes the old network's devices, routes and rules, and gives the pods that stayed new sandboxes. */
@@ -171,7 +171,7 @@ async function restart({ api, flags, patience }: Run, node: NodeObject): Promise
       ? `restart node ${name} now, for example with "ssh ${name} sudo reboot"; this command waits for it`
       : `waiting for the restart of node ${name}`;
   await waitThroughOutages(`node ${name}`, patience, async () =>
-    (await readNode(api, name)).status?.nodeInfo?.bootID === moveOf(node)?.bootID ? { state } : { result: undefined },
+    bootOf(await readNode(api, name)) === moveOf(node)?.bootID ? { state } : { result: undefined },
   );
   progress('ok', `node ${name} has restarted`);
 }

@@ -4,6 +4,7 @@ import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promis
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { DaemonSetObject, NodeObject } from '../../../operator/cli/cluster/cluster-facts.ts';
+import { refuseForeignNode } from '../../../operator/cli/commands/capture.ts';
 import { embedded } from '../../../operator/cli/embedded.ts';
 import { flannelNetwork } from '../../../operator/cli/install/flannel-configuration.ts';
 import { type Move, type Need, refusalOf, stepOf } from '../../../operator/cli/move/course.ts';
@@ -116,6 +117,16 @@ describe('the move of a node', () => {
     );
     assert.match(overview([node('a')], 'Subnetes', needs, [usual]), /daemonset\/kube-flannel-ds\n.*hybridOverlay/);
     assert.doesNotMatch(overview([node('a'), windows], 'Subnetes', needs, [usual]), /hybridOverlay/);
+    assert.doesNotMatch(overview([node('a')], 'Subnetes', needs, [usual], true), /hybridOverlay/);
+  });
+
+  it('is needed before a capture starts its pod there', async () => {
+    const apiWith = ({ metadata }: NodeObject) => ({
+      find: async () => ({ apiVersion: 'v1', kind: 'Node', metadata }),
+    });
+    await refuseForeignNode(apiWith(node('a')), 'a');
+    for (const each of [node('a', 'flannel'), windows])
+      await assert.rejects(refuseForeignNode(apiWith(each), 'a'), /foreign node a/);
   });
 
   it('evicts only pods that come back elsewhere', () => {
