@@ -174,6 +174,79 @@ spec:
                   enum:
                     - Enabled
                     - Disabled
+                dpdk:
+                  type: object
+                  description: Makes the bundled Open vSwitch of this node forward with DPDK; adding or removing it interrupts the node's pods, so drain the node first.
+                  properties:
+                    cores:
+                      type: array
+                      description: The numbers of the CPUs that poll for packets, each with one thread.
+                      minItems: 1
+                      maxItems: 64
+                      items:
+                        type: integer
+                        minimum: 0
+                        maximum: 1023
+                      x-kubernetes-list-type: set
+                    memoryGiB:
+                      type: integer
+                      description: The memory for packets on each NUMA node that has one of the cores; absent means an equal share of dpdk.memoryGiB of the installation.
+                      minimum: 1
+                      maximum: 1024
+                    maxSleepMicroseconds:
+                      type: integer
+                      description: How long a core may sleep while few packets arrive, which delays them as long; absent means that it never sleeps.
+                      minimum: 1
+                      maximum: 10000
+                    nic:
+                      type: object
+                      description: A NIC that DPDK drives and that carries only the tunnels; absent means that they use the NIC of the node's address, through the kernel.
+                      properties:
+                        pciAddress:
+                          type: string
+                          description: The NIC's PCI address, for example 0000:3b:00.0.
+                          maxLength: 64
+                          x-kubernetes-validations:
+                            - rule: self.matches('^[0-9a-f]{4,8}:[0-9a-f]{2}:[01][0-9a-f][.][0-7]$')
+                              message: "is not a PCI address: write it as lspci -D prints it, for example 0000:3b:00.0"
+                        interface:
+                          type: string
+                          description: An interface without addresses that DPDK reads through the kernel, for nodes that have no NIC for DPDK.
+                          maxLength: 64
+                          x-kubernetes-validations:
+                            - rule: self.matches('^[A-Za-z0-9][A-Za-z0-9._-]{0,14}$') && self != 'lo'
+                              message: "is not the name of a node's NIC: write at most 15 letters, digits, dots, dashes and underscores, for example eth1 or enp3s0"
+                        prefixLength:
+                          type: integer
+                          description: The prefix length with which the NIC gets spec.tunnel.address.
+                          minimum: 1
+                          maximum: 127
+                        mtu:
+                          type: integer
+                          description: The NIC's MTU in bytes; absent means 1500.
+                          minimum: 1280
+                          maximum: 9702
+                        queues:
+                          type: integer
+                          description: The number of receive queues, which the cores share among them; absent means 1.
+                          minimum: 1
+                          maximum: 64
+                      required:
+                        - prefixLength
+                      x-kubernetes-validations:
+                        - rule: has(self.pciAddress) != has(self.interface)
+                          message: "names no NIC or two: write either pciAddress or interface"
+                        - rule: has(self.pciAddress) || !(has(self.mtu) || has(self.queues))
+                          message: "mtu and queues need pciAddress: remove them, or name the NIC by its PCI address"
+                  required:
+                    - cores
+              x-kubernetes-validations:
+                - rule: "!has(self.dpdk) || !has(self.dpdk.nic) || (has(self.tunnel) && has(self.tunnel.address))"
+                  message: "dpdk.nic needs an address: write it into tunnel.address"
+                - rule: "!has(self.dpdk) || !has(self.dpdk.nic) || !has(self.tunnel) || !has(self.tunnel.address) || self.tunnel.address.contains(':') || self.dpdk.nic.prefixLength <= 31"
+                  message: "dpdk.nic.prefixLength is too long for the IPv4 address in tunnel.address: write at most 31"
+                - rule: "!has(self.dpdk) || !has(self.hardwareOffload) || self.hardwareOffload != 'Enabled'"
+                  message: "dpdk and hardwareOffload: Enabled exclude each other: remove one of them"
             status:
               type: object
               description: The observed state, written by the node's agent; attachments are written by the controller.
@@ -376,6 +449,26 @@ spec:
                     - Enabled
                     - Disabled
                     - RestartNeeded
+                dpdk:
+                  type: object
+                  description: How Open vSwitch uses DPDK; absent while it does not.
+                  properties:
+                    version:
+                      type: string
+                      description: The version of DPDK.
+                      maxLength: 63
+                    cores:
+                      type: array
+                      description: The CPUs that poll for packets; absent if Open vSwitch is not the bundled one.
+                      maxItems: 64
+                      items:
+                        type: integer
+                        minimum: 0
+                      x-kubernetes-list-type: atomic
+                    nic:
+                      type: string
+                      description: The PCI address or the interface of the NIC that DPDK drives.
+                      maxLength: 64
                 serviceLink:
                   type: integer
                   description: The permanent number from which the node's addresses in Vpcs with servicesForNodes follow; the controller writes it.

@@ -78,6 +78,11 @@ export class DebianPrograms {
     return this.#tree;
   }
 
+  /** The folder of the shared libraries, within the packages and within an image. */
+  get libraryFolder(): string {
+    return this.#libraries;
+  }
+
   /** Copies a folder beside the libraries, with the plugins that a program opens while it runs. */
   async copyPlugins(root: string, name: string, only?: readonly string[]): Promise<void> {
     const folder = join(this.#libraries, name);

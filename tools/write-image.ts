@@ -5,6 +5,7 @@ import { copyFile, stat } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { bgpImage } from './bgp-image.ts';
 import { type Architecture, ownArchitecture } from './debian-programs.ts';
+import { dpdkImage } from './dpdk-image.ts';
 import type { BuiltImage } from './image-cache.ts';
 import { writeImageIndex } from './image-index.ts';
 import { bundledOvn, ovnImage } from './ovn-image.ts';
@@ -29,6 +30,7 @@ for (const [stem, build] of Object.entries({
   'subnetes-ovn-image': ovnImage,
   'subnetes-bgp-image': bgpImage,
   ...(ovn === bundledOvn ? {} : { [`subnetes-ovn-${ovn}-image`]: otherOvn }),
+  'subnetes-dpdk-image': dpdkImage,
 })) {
   const images: BuiltImage[] = [];
   for (const architecture of architectures) images.push(await build(console.log, architecture));

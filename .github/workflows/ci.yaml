@@ -94,7 +94,7 @@ jobs:
           registry=ghcr.io/${GITHUB_REPOSITORY_OWNER,,}
           skopeo login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
           helm registry login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
-          for image in subnetes subnetes-ovn subnetes-bgp; do
+          for image in subnetes subnetes-ovn subnetes-bgp subnetes-dpdk; do
             skopeo copy --all "oci-archive:$image-image-$version.tar" "docker://$registry/$image:$version"
           done
           helm push "subnetes-chart-$version.tgz" "oci://$registry/charts"

@@ -92,6 +92,13 @@ agent:
 bgp:
   image: ""
 
+# Open vSwitch on nodes whose NodeNetwork has spec.dpdk. An empty image means that of the programs, with -dpdk before the tag.
+# Each of its pods gets memoryGiB in huge pages of 2Mi or 1Gi; None is ordinary memory, for trials.
+dpdk:
+  image: ""
+  hugePageSize: 2Mi
+  memoryGiB: 2
+
 # error, warn, info or debug; empty means info.
 logLevel: ""
 

@@ -2,6 +2,7 @@
 #   docker build -f operator/install/Dockerfile --target subnetes -t subnetes:VERSION .
 #   docker build -f operator/install/Dockerfile --target subnetes-ovn -t subnetes-ovn:VERSION .
 #   docker build -f operator/install/Dockerfile --target subnetes-bgp -t subnetes-bgp:VERSION .
+#   docker build -f operator/install/Dockerfile --target subnetes-dpdk -t subnetes-dpdk:VERSION .
 # No program of the target runs, so --platform needs no emulator.
 FROM --platform=$BUILDPLATFORM golang:1.26-trixie AS go
 
@@ -29,6 +30,14 @@ RUN --mount=type=cache,target=/root/.cache,sharing=locked node --import tsx tool
 
 FROM scratch AS subnetes-bgp
 COPY --from=subnetes-bgp-files /image /
+ENV PATH=/usr/sbin:/usr/bin:/sbin:/bin
+
+FROM build AS subnetes-dpdk-files
+ARG TARGETARCH
+RUN --mount=type=cache,target=/root/.cache,sharing=locked node --import tsx tools/image-folder.ts subnetes-dpdk $TARGETARCH /image
+
+FROM scratch AS subnetes-dpdk
+COPY --from=subnetes-dpdk-files /image /
 ENV PATH=/usr/sbin:/usr/bin:/sbin:/bin
 
 FROM build AS subnetes-files

@@ -12,6 +12,7 @@ import { configJob } from './config-job.ts';
 import { type Manifest, toYaml } from './manifest.ts';
 import { installation } from './objects.ts';
 import { type BundledOvnSettings, bundledDatabase, bundledOvn } from './ovn.ts';
+import { dpdkDefaults } from './ovn-dpdk.ts';
 import { nodePaths, programDefaults } from './programs.ts';
 import { type InstallSettings, leaseSettings } from './settings.ts';
 import { valuesSchema } from './values-schema.ts';
@@ -25,6 +26,11 @@ const marked: InstallSettings = {
   imagePullSecrets: mark('optional', 'imagePullSecrets'),
   cni: { binDir: mark('text', 'cni.binDir'), confDir: mark('text', 'cni.confDir') },
   bgp: { image: mark('text', 'bgp.image') },
+  dpdk: {
+    image: mark('text', 'dpdk.image'),
+    hugePageSize: mark('text', 'dpdk.hugePageSize'),
+    memoryGiB: mark('text', 'dpdk.memoryGiB'),
+  },
   insecureOvsdbTcp: true,
   logLevel: mark('text', 'logLevel'),
   metrics: { address: mark('text', 'metrics.address') },
@@ -46,6 +52,9 @@ const markedOvn = (datapath: 'Kernel' | 'Userspace'): BundledOvnSettings => ({
   datapath,
 });
 
+const imageBeside = (part: string): string =>
+  `{{ (.Values.${part}).image | default (printf "%s-${part}:%s" (splitList "@" .Values.image.repository | first) (.Values.image.tag | default .Chart.AppVersion | toString | splitList "@" | first)) }}`;
+
 /** Expressions that are more than the value itself. */
 const expressions: Readonly<Record<string, string>> = {
   // Kubernetes would expand $(NAME) in the value of a variable.
@@ -54,8 +63,10 @@ const expressions: Readonly<Record<string, string>> = {
   image: '{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}',
   'ovn.image': '{{ .Values.ovn.image | default (printf "subnetes-ovn:%s" .Chart.AppVersion) }}',
   // In parentheses: the values that `helm upgrade --reuse-values` takes from an earlier release have no `bgp`.
-  'bgp.image':
-    '{{ (.Values.bgp).image | default (printf "%s-bgp:%s" (splitList "@" .Values.image.repository | first) (.Values.image.tag | default .Chart.AppVersion | toString | splitList "@" | first)) }}',
+  'bgp.image': imageBeside('bgp'),
+  'dpdk.image': imageBeside('dpdk'),
+  'dpdk.hugePageSize': `{{ (.Values.dpdk).hugePageSize | default "${dpdkDefaults.hugePageSize}" }}`,
+  'dpdk.memoryGiB': `{{ (.Values.dpdk).memoryGiB | default ${dpdkDefaults.memoryGiB} }}`,
   'metrics.address':
     '{{ if contains ":" .Values.metrics.address }}[{{ .Values.metrics.address }}]{{ else }}{{ .Values.metrics.address }}{{ end }}',
 };
@@ -195,6 +206,10 @@ function ovn(): string {
       .replace(
         /^( *)- matchExpressions:\n.*\.Values\.ovn\.databaseSelector.*\n.*\n(.*\n.*)$/m,
         (_, indent: string, last: string) => selectorTerm(indent, last),
+      )
+      .replace(
+        /^ +limits:\n +hugepages-.*$/m,
+        '{{- if ne ((.Values.dpdk).hugePageSize | toString) "None" }}\n$&\n{{- end }}',
       )
       .replace(
         '--nodes={{ .Values.node }}',
@@ -339,6 +354,10 @@ An empty image means subnetes-ovn with the version of the chart; datapath is Ker
       {
         bgp: { image: '' },
       },
+    ),
+    section(
+      'Open vSwitch on nodes whose NodeNetwork has spec.dpdk. An empty image means that of the programs, with -dpdk before the tag.\nEach of its pods gets memoryGiB in huge pages of 2Mi or 1Gi; None is ordinary memory, for trials.',
+      { dpdk: { image: '', ...dpdkDefaults } },
     ),
     section('error, warn, info or debug; empty means info.', { logLevel: '' }),
     section(

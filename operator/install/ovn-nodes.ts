@@ -14,12 +14,12 @@ import { apiServerEnvironment, nodePaths } from './programs.ts';
 import type { BundledOvnSettings } from './settings.ts';
 
 /** A rollout goes to the next node only when this script succeeds. */
-const readyBy = (script: string) => ({
+export const readyBy = (script: string) => ({
   readinessProbe: { exec: { command: [`/usr/lib/subnetes/${script}`] }, periodSeconds: 5, timeoutSeconds: 10 },
 });
 
 /** A daemon that crashes on its first packets is Ready for a moment. */
-const minReadySeconds = 3;
+export const minReadySeconds = 3;
 
 /** Open vSwitch of each node. */
 export function openVSwitch(settings: BundledOvnSettings): NodeProgram {

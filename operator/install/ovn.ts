@@ -7,6 +7,7 @@
 import type { Manifest } from './manifest.ts';
 import { central } from './ovn-central.ts';
 import { certificates } from './ovn-certificates.ts';
+import { dpdkSwitch } from './ovn-dpdk.ts';
 import { keeper } from './ovn-keeper.ts';
 import { openVSwitch, ovnController, removal } from './ovn-nodes.ts';
 import { daemonSet } from './ovn-workloads.ts';
@@ -28,6 +29,7 @@ export function bundledOvn(settings: BundledOvnSettings, install: InstallSetting
     ...keeper(settings, install),
     ...certificates(settings, install),
     ...[central, openVSwitch, ovnController].map((program) => daemonSet(program(settings), install)),
+    daemonSet(dpdkSwitch(install), install),
   ];
 }
 

@@ -74,6 +74,15 @@ export interface InstallSettings {
     /** Container image of the BGP speaker; default: that of the programs, with `-bgp` before the tag. */
     readonly image?: string;
   };
+  /** The pods of the bundled Open vSwitch on nodes whose NodeNetwork has `spec.dpdk`. */
+  readonly dpdk?: {
+    /** Default: the image of the programs, with `-dpdk` before the tag. */
+    readonly image?: string;
+    /** Default `2Mi`. `None` is ordinary memory, for trials. */
+    readonly hugePageSize?: '2Mi' | '1Gi' | 'None';
+    /** The huge pages of each pod; default 2. */
+    readonly memoryGiB?: number;
+  };
   /** Default `info`. */
   readonly logLevel?: 'error' | 'warn' | 'info' | 'debug';
   readonly metrics?: {
@@ -104,6 +113,12 @@ export type LeaseSetting = keyof typeof leaseSettings;
 
 /** The image when the settings name none. */
 export const defaultImage = `subnetes:${packageFile.version}`;
+
+/** An image that lies beside that of the programs, with the same tag. */
+export function imageBeside({ image = defaultImage }: InstallSettings, suffix: string): string {
+  const [, repository, tag = packageFile.version] = /^([^@]*?)(?::([^:/@]+))?(?:@.*)?$/.exec(image) ?? [];
+  return `${repository}-${suffix}:${tag}`;
+}
 
 /** The flags that {@link readSettings} reads. */
 export const settingsHelp = `Prints the installation of one cluster; all flags are optional:

@@ -2,7 +2,6 @@
  * The BGP speaker: a DaemonSet of its own, so that a restart of the agent touches no session. Its pods run only on nodes that the controller has
  * labelled for a BGPPeer. They share a folder with the agent, and have no token.
  */
-import packageFile from '../../package.json' with { type: 'json' };
 import { speakerLabel, systemNamespace } from '../../src/api/group.ts';
 import { speakerFolder } from '../../src/node/bgp/frr-config.ts';
 import { installationLabels, type Manifest } from './manifest.ts';
@@ -16,7 +15,7 @@ import {
   onEveryNode,
   pullSecrets,
 } from './programs.ts';
-import { defaultImage, type InstallSettings } from './settings.ts';
+import { type InstallSettings, imageBeside } from './settings.ts';
 
 /** The name of the DaemonSet and of its component. */
 export const speakerName = 'bgp';
@@ -28,10 +27,7 @@ export const speakerScript = '/usr/lib/subnetes/speaker.sh';
 export const speakerCapabilities = ['NET_ADMIN', 'NET_BIND_SERVICE', 'NET_RAW', 'SYS_ADMIN'] as const;
 
 /** The image of the speaker. By default it lies beside that of the programs, with the same tag. */
-export function speakerImage({ image = defaultImage, bgp }: InstallSettings): string {
-  const [, repository, tag = packageFile.version] = /^([^@]*?)(?::([^:/@]+))?(?:@.*)?$/.exec(image) ?? [];
-  return bgp?.image ?? `${repository}-bgp:${tag}`;
-}
+export const speakerImage = (settings: InstallSettings): string => settings.bgp?.image ?? imageBeside(settings, 'bgp');
 
 /** The DaemonSet. */
 export function speaker(settings: InstallSettings): Manifest {

@@ -74,6 +74,11 @@ export const valuesShape: Shape = object<ValuesFile>({
     updateStrategy: kubernetesShapes.DaemonSetUpdateStrategy,
   }),
   bgp: object<Part<'bgp'>>({ image: { ...text, example: 'the whole name, as registry.example/subnetes-bgp:0.2.0' } }),
+  dpdk: object<Part<'dpdk'>>({
+    image: { ...text, example: 'the whole name, as registry.example/subnetes-dpdk:0.2.0' },
+    hugePageSize: oneOf('2Mi', '1Gi', 'None'),
+    memoryGiB: { type: 'integer', minimum: 1 },
+  }),
   logLevel: oneOf('error', 'warn', 'info', 'debug'),
   metrics: object<Part<'metrics'>>({ address: text, labels, podMonitor: switched, prometheusRule: switched }),
   crds: switched,

@@ -1,6 +1,6 @@
 /** Takes the condition NetworkUnavailable back from nodes whose agent was away: without a controller they would never get new pods again. */
 
-import { speakerLabel } from '../../src/api/group.ts';
+import { dpdkLabel, speakerLabel } from '../../src/api/group.ts';
 import { type KubeClient, KubeError, type KubeObject } from '../../src/kube/index.ts';
 import type { Log } from '../../src/log.ts';
 import { writtenAnnotations } from '../../src/model/hybrid-annotations.ts';
@@ -11,14 +11,14 @@ type Node = KubeObject & {
   readonly status?: { readonly conditions?: readonly { readonly type: string; readonly reason?: string }[] };
 };
 
-/** Removes the condition where the controller has set it, the label of BGP speakers, and our annotations of the hybrid overlay. */
+/** Removes the condition where the controller has set it, the labels of BGP speakers and of DPDK, and our annotations of the hybrid overlay. */
 export async function removeNodeConditions(client: KubeClient, log: Log, signal: AbortSignal): Promise<void> {
   for (;;) {
     const { items } = await client.list<Node>(sources.Node.type, { signal });
     const marked = items.filter(
       ({ metadata, status }) =>
         status?.conditions?.some(isOurs) ||
-        metadata.labels?.[speakerLabel] !== undefined ||
+        [speakerLabel, dpdkLabel].some((key) => metadata.labels?.[key] !== undefined) ||
         writtenAnnotations(metadata.annotations).length > 0,
     );
     if (marked.length === 0) return;
@@ -30,7 +30,7 @@ export async function removeNodeConditions(client: KubeClient, log: Log, signal:
         await client.patch(
           sources.Node.type,
           { name: metadata.name },
-          { metadata: { labels: { [speakerLabel]: null }, annotations }, status: { conditions } },
+          { metadata: { labels: { [speakerLabel]: null, [dpdkLabel]: null }, annotations }, status: { conditions } },
           options,
         );
         log.info('removed our condition and label from a Node', { node: metadata.name });

@@ -56,6 +56,9 @@ export const balancedLabel = `${group}/balanced-by-ovn`;
  */
 export const narrowedMessage = 'Agents watch only the IPs and EndpointSlices that their nodes need.';
 
+/** The label of the Nodes whose NodeNetwork has `spec.dpdk`. The controller writes it. */
+export const dpdkLabel = `${group}/dpdk`;
+
 /** The label of Linux nodes that another network plugin serves, whatever its value. Nothing of Subnetes runs there. */
 export const foreignLabel = `${group}/foreign`;
 

@@ -668,7 +668,8 @@ export const reasonEntries = [
     type: 'Ready',
     status: 'True',
     kinds: ['NodeNetwork'],
-    meaning: 'Open vSwitch applies a change of spec.hardwareOffload when it starts, and has not been restarted since.',
+    meaning:
+      'Open vSwitch applies a change of spec.hardwareOffload or spec.dpdk when it starts, and has not been restarted since.',
     cure: 'Restart ovs-vswitchd on the node.',
   },
   {
@@ -1170,6 +1171,43 @@ export const reasonEntries = [
     endedBy: 'person',
     meaning: 'Another Subnet has the VNI. The pods work, but the Subnet is not stretched.',
     cure: 'Choose another VNI, or remove evpn from one of the two.',
+  },
+  {
+    reason: 'DPDKPending',
+    type: 'Ready',
+    status: 'False',
+    kinds: ['NodeNetwork'],
+    endedBy: 'time',
+    meaning: 'Open vSwitch is switching to DPDK or back.',
+    cure: 'Wait a moment. If this stays, see kubectl -n subnetes-system describe pods -l app.kubernetes.io/component=openvswitch-dpdk.',
+  },
+  {
+    reason: 'HugePagesMissing',
+    type: 'Ready',
+    status: 'False',
+    kinds: ['NodeNetwork'],
+    endedBy: 'person',
+    meaning: 'The node, or the pod of openvswitch-dpdk, has too few huge pages for spec.dpdk.',
+    cure: 'Reserve huge pages on the node and restart its kubelet, or lower spec.dpdk.memoryGiB.',
+  },
+  {
+    reason: 'NICNotUsable',
+    type: 'Ready',
+    status: 'False',
+    kinds: ['NodeNetwork'],
+    endedBy: 'person',
+    meaning: 'The NIC of spec.dpdk.nic does not exist, the kernel uses it, or DPDK cannot drive it.',
+    cure: 'Correct spec.dpdk.nic, or bind the NIC to vfio-pci.',
+  },
+  {
+    reason: 'DPDKUnavailable',
+    type: 'Ready',
+    status: 'False',
+    kinds: ['NodeNetwork'],
+    endedBy: 'person',
+    meaning:
+      'The node cannot use DPDK as spec.dpdk asks, because of its Open vSwitch, its CPUs, its uplinks or encryption.',
+    cure: 'Do what the message says, or remove spec.dpdk.',
   },
   {
     reason: 'MTUTooSmall',

@@ -30,6 +30,10 @@ export interface NodeNetworkSpecProps {
    * Enabled: Open vSwitch hands flows to NICs that can forward them, from its next start on; absent means Disabled, unless an administrator has configured Open vSwitch otherwise.
    */
   readonly hardwareOffload?: 'Enabled' | 'Disabled';
+  /**
+   * Makes the bundled Open vSwitch of this node forward with DPDK; adding or removing it interrupts the node's pods, so drain the node first.
+   */
+  readonly dpdk?: NodeNetworkDPDKProps;
 }
 
 /**
@@ -76,6 +80,54 @@ export interface NodeNetworkBGPSettingsProps {
    * The node's AS number, which goes before that of its BGPPeers.
    */
   readonly localASN?: number;
+}
+
+/**
+ * Makes the bundled Open vSwitch of this node forward with DPDK; adding or removing it interrupts the node's pods, so drain the node first.
+ */
+export interface NodeNetworkDPDKProps {
+  /**
+   * The numbers of the CPUs that poll for packets, each with one thread.
+   */
+  readonly cores: readonly number[];
+  /**
+   * The memory for packets on each NUMA node that has one of the cores; absent means an equal share of dpdk.memoryGiB of the installation.
+   */
+  readonly memoryGiB?: number;
+  /**
+   * How long a core may sleep while few packets arrive, which delays them as long; absent means that it never sleeps.
+   */
+  readonly maxSleepMicroseconds?: number;
+  /**
+   * A NIC that DPDK drives and that carries only the tunnels; absent means that they use the NIC of the node's address, through the kernel.
+   */
+  readonly nic?: NodeNetworkDPDKNICProps;
+}
+
+/**
+ * A NIC that DPDK drives and that carries only the tunnels; absent means that they use the NIC of the node's address, through the kernel.
+ */
+export interface NodeNetworkDPDKNICProps {
+  /**
+   * The NIC's PCI address, for example 0000:3b:00.0.
+   */
+  readonly pciAddress?: string;
+  /**
+   * An interface without addresses that DPDK reads through the kernel, for nodes that have no NIC for DPDK.
+   */
+  readonly interface?: string;
+  /**
+   * The prefix length with which the NIC gets spec.tunnel.address.
+   */
+  readonly prefixLength: number;
+  /**
+   * The NIC's MTU in bytes; absent means 1500.
+   */
+  readonly mtu?: number;
+  /**
+   * The number of receive queues, which the cores share among them; absent means 1.
+   */
+  readonly queues?: number;
 }
 
 /** What a {@link NodeNetwork} is made of. */

@@ -75,6 +75,7 @@ export interface CoreObject {
     readonly podIP?: string;
     readonly podIPs?: readonly { readonly ip: string }[];
     readonly daemonEndpoints?: object;
+    readonly allocatable?: Readonly<Record<string, string>>;
     readonly addresses?: readonly { readonly type: string; readonly address: string }[];
     readonly conditions?: readonly { readonly type: string; readonly status: string }[];
   };
@@ -179,3 +180,9 @@ export const podIPv4Of = ({ spec, status }: CoreObject): string | undefined =>
     : isIPv4(status?.podIP)
       ? status?.podIP
       : status?.podIPs?.find(({ ip }) => isIPv4(ip))?.ip;
+
+/** The entries of a Node's `status.allocatable` for huge pages that it has. */
+export const hugePagesOf = ({ status }: Pick<CoreObject, 'status'>): readonly (readonly [string, string])[] =>
+  Object.entries(status?.allocatable ?? {}).filter(
+    ([name, size]) => name.startsWith('hugepages-') && `${size}` !== '0',
+  );

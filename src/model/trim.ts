@@ -1,7 +1,7 @@
 /** Removes the unused fields of pods, namespaces, nodes and StatefulSets as they arrive, to save memory. */
 import type { KubeObject } from '../kube/resource.ts';
 import { hybridAnnotationsOf } from './hybrid-annotations.ts';
-import { type Container, type CoreObject, isDevice, podCidrOf, podIPv4Of } from './kubernetes-objects.ts';
+import { type Container, type CoreObject, hugePagesOf, isDevice, podCidrOf, podIPv4Of } from './kubernetes-objects.ts';
 import { orphanFinalizer } from './stateful-sets.ts';
 
 /** Owners of pods for which addresses are kept. */
@@ -14,6 +14,7 @@ export function trimmed(object: KubeObject): KubeObject {
   const { apiVersion, kind, spec, status } = object as KubeObject & CoreObject;
   const containers = (list: readonly Container[] | undefined) => list?.map(readFields);
   const [podCIDR, podIP] = [podCidrOf(object as CoreObject), podIPv4Of(object as CoreObject)];
+  const hugePages = hugePagesOf(object as CoreObject);
   const small = {
     apiVersion,
     kind,
@@ -33,6 +34,7 @@ export function trimmed(object: KubeObject): KubeObject {
       phase: status?.phase,
       addresses: status?.addresses,
       daemonEndpoints: status?.daemonEndpoints,
+      ...(hugePages.length > 0 ? { allocatable: Object.fromEntries(hugePages) } : {}),
       conditions: status?.conditions?.filter(({ type }) => type === 'Ready'),
       ...(podIP ? { podIP } : {}),
     },

@@ -3,6 +3,7 @@
  * ovn-controller's or another program's, and is neither compared nor written: `Interface.ofport`, `ovn-installed` in
  * `Interface.external_ids`, and bridges and ports without the agent's stamp (ovn-controller creates br-int).
  */
+import { dpdkKeys } from '../model/dpdk.ts';
 import type { Ownership } from '../reconcile/ownership.ts';
 import type { VswitchTables } from './tables.ts';
 
@@ -115,7 +116,7 @@ export const vswitch: Ownership = {
         external_ids: [
           ...chassisKeys,
           ...Object.values(evpnKeys),
-          ...[bridgeMappingsKey, detectedDatapathKey, registrationKey, hardwareOffloadNoteKey],
+          ...[bridgeMappingsKey, detectedDatapathKey, registrationKey, hardwareOffloadNoteKey, dpdkKeys.wanted],
         ],
         other_config: [hardwareOffloadKey],
       },
@@ -154,7 +155,7 @@ export const vswitch: Ownership = {
 /** What the agent replicates of the database: no statistics of interfaces, which change every five seconds. */
 export const vswitchTables = {
   Open_vSwitch: {
-    columns: ['external_ids', 'other_config', 'ovs_version', 'bridges', 'iface_types'],
+    columns: ['external_ids', 'other_config', 'ovs_version', 'bridges', 'iface_types', 'system_type', 'dpdk_version'],
     indexes: ['external_ids:subnetes-owner'],
   },
   Bridge: {

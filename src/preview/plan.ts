@@ -11,6 +11,7 @@ import { type PrefixChange, prefixChanges } from './bgp.ts';
 import { type Action, type Comparison, compare, type PlanOptions, ready } from './comparison.ts';
 import { anyNode } from './complete.ts';
 import type { ManifestObject } from './documents.ts';
+import { dpdkChanges, dpdkNotes } from './dpdk.ts';
 import { interfaceChanges } from './interface-changes.ts';
 import { peerChanges } from './peer-changes.ts';
 import { type ClusterPolicy, type PodNetwork, podNetwork } from './pod-network.ts';
@@ -77,7 +78,7 @@ export function plan(
 
 /** The differences between the two worlds. */
 export function planOf({ before, after, actions, refused, notes: own }: Comparison, tick?: Tick): Plan {
-  const notes = [...own, ...newOmissions(before, after)];
+  const notes = [...own, ...newOmissions(before, after), ...dpdkNotes(before.world, after.world)];
   const unchanged = refused.map(({ refusal: { path, message }, ...change }) => ({
     ...change,
     problem: { reason: 'InvalidField', message: `refused, nothing changes: ${path} ${message}` },
@@ -177,6 +178,7 @@ function laterEffects(before: Simulation, after: Simulation, key: string): reado
     ...(was && is ? ruleChanges(before.world, after.world, was, is) : []),
     ...(was && is ? peerChanges(before.world, after.world, key) : []),
     ...interfaceChanges(before.world, after.world, key),
+    ...dpdkChanges(before.world, after.world, key),
   ];
 }
 

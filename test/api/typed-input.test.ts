@@ -312,6 +312,16 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
       bgp: { localASN: 65101 },
       providerNetworks: [{ name: 'ext', interface: 'eth1', shared: true }],
     },
+    {
+      tunnel: { address: '10.0.0.1' },
+      dpdk: {
+        cores: [2, 3],
+        memoryGiB: 1,
+        maxSleepMicroseconds: 50,
+        nic: { pciAddress: '0000:3b:00.0', prefixLength: 24, mtu: 9000, queues: 2 },
+      },
+    },
+    { tunnel: { address: 'fd00::1' }, dpdk: { cores: [0], nic: { interface: 'eth1', prefixLength: 64 } } },
   ],
   NodeNames: [
     { names: { '*.example.org': ['198.51.100.7', '2001:db8::7'] }, expired: { '*.example.org': ['198.51.100.8'] } },

@@ -282,6 +282,14 @@ export const features: Readonly<Record<string, Feature>> = {
       'to a multicast group': undefined,
     }),
   },
+  // docs/devices.md: the pod's kernel has no such interface, so every path of eth0 stays.
+  'a vhost-user socket': {
+    fromStart: true,
+    traceOnly: true,
+    objects: (namespace) => [
+      `NetworkAttachment ${namespace}/socket {podSelector: {}, interface: net3, subnet: storage, device: {vhostUser: {volume: sockets}}}`,
+    ],
+  },
   'a virtual IP': {
     traceOnly: true,
     objects: (namespace, _, place) => [`IP ${namespace}/virtual {subnet: ${place}, virtual: {podSelector: {}}}`],

@@ -53,6 +53,10 @@ const elsewhere: Partial<Record<Reason, Elsewhere>> = {
   NodeNotConfigured: agentReport,
   MTUTooSmall: agentReport,
   ForeignDevice: { needs: 'a node', test: 'e2e/hybrid-overlay.test.ts' },
+  DPDKPending: { needs: 'a node', test: 'node/dpdk.test.ts' },
+  DPDKUnavailable: { needs: 'a node', test: 'node/dpdk.test.ts' },
+  HugePagesMissing: { needs: 'a node', test: 'operator/ovn/dpdk-setup.test.ts' },
+  NICNotUsable: { needs: 'a node', test: 'operator/ovn/dpdk-setup.test.ts' },
 };
 
 const ofKinds: Partial<Record<Reason, Entry>> = {

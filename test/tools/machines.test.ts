@@ -106,7 +106,7 @@ describe('on another machine', () => {
         'subnetes.js install --context kind-subnetes',
       ]);
       const dockerfile = await readFile(join(repository, 'operator/install/Dockerfile'), 'utf8');
-      for (const target of ['subnetes', 'subnetes-ovn', 'subnetes-bgp']) {
+      for (const target of ['subnetes', 'subnetes-ovn', 'subnetes-bgp', 'subnetes-dpdk']) {
         const stages = `image-folder.ts ${target} $TARGETARCH /image\n\nFROM scratch AS ${target}\nCOPY --from=${target}-files /image /\n`;
         assert.ok(dockerfile.includes(stages), target);
       }

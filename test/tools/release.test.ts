@@ -39,6 +39,7 @@ describe('a release', function () {
     const images = new Set([...stdout.matchAll(/ image: "?([^"\s]+)/g)].map(([, image]) => image));
     assert.deepEqual([...images].sort(), [
       `registry.example/team/subnetes-bgp:${version}`,
+      `registry.example/team/subnetes-dpdk:${version}`,
       `registry.example/team/subnetes-ovn:${version}`,
       `registry.example/team/subnetes:${version}`,
     ]);

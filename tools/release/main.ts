@@ -8,6 +8,7 @@ import { cachePath } from '../cached-folder.ts';
 import { run } from '../command.ts';
 import { bundleCommand } from '../command-bundle.ts';
 import { sha256Of } from '../download.ts';
+import { dpdkImage } from '../dpdk-image.ts';
 import { writeImageIndex } from '../image-index.ts';
 import { imageNodeVersion } from '../node-binary.ts';
 import { ovnImage } from '../ovn-image.ts';
@@ -46,6 +47,7 @@ for (const { stem, build, minified } of [
   { stem: 'subnetes-image', build: productImage, minified: inPrograms },
   { stem: 'subnetes-ovn-image', build: ovnImage, minified: [] },
   { stem: 'subnetes-bgp-image', build: bgpImage, minified: [] },
+  { stem: 'subnetes-dpdk-image', build: dpdkImage, minified: [] },
 ]) {
   const images = await Promise.all([build(console.log, 'amd64'), build(console.log, 'arm64')]);
   const archives = images.map(({ archive }) => archive);

@@ -1191,6 +1191,111 @@ spec:
           hostPath:
             path: /run/ovn
             type: DirectoryOrCreate
+---
+apiVersion: apps/v1
+kind: DaemonSet
+metadata:
+  name: openvswitch-dpdk
+  namespace: subnetes-system
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: openvswitch-dpdk
+spec:
+  selector:
+    matchLabels:
+      app.kubernetes.io/part-of: subnetes
+      app.kubernetes.io/component: openvswitch-dpdk
+  minReadySeconds: 3
+  updateStrategy:
+    type: RollingUpdate
+    rollingUpdate:
+      maxUnavailable: 1
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/part-of: subnetes
+        app.kubernetes.io/component: openvswitch-dpdk
+    spec:
+{{- if .Values.imagePullSecrets }}
+      imagePullSecrets:
+{{- toYaml .Values.imagePullSecrets | nindent 8 }}
+{{- end }}
+      hostNetwork: true
+      dnsPolicy: Default
+      terminationGracePeriodSeconds: 15
+      priorityClassName: system-node-critical
+      nodeSelector:
+        kubernetes.io/os: linux
+        subnetes.io/dpdk: "true"
+      affinity:
+        nodeAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            nodeSelectorTerms:
+              - matchExpressions:
+                  - key: kubernetes.io/os
+                    operator: In
+                    values:
+                      - linux
+                  - key: subnetes.io/foreign
+                    operator: DoesNotExist
+      tolerations:
+        - operator: Exists
+      automountServiceAccountToken: false
+      hostPID: true
+      containers:
+        - name: ovs-vswitchd
+          image: {{ (.Values.dpdk).image | default (printf "%s-dpdk:%s" (splitList "@" .Values.image.repository | first) (.Values.image.tag | default .Chart.AppVersion | toString | splitList "@" | first)) }}
+          command:
+            - /usr/lib/subnetes/switch-dpdk.sh
+          env:
+            - name: NODE_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: spec.nodeName
+            - name: NODE_ADDRESS
+              valueFrom:
+                fieldRef:
+                  fieldPath: status.hostIP
+            - name: DATAPATH
+              value: userspace
+            - name: HUGE_PAGE_SIZE
+              value: {{ (.Values.dpdk).hugePageSize | default "2Mi" }}
+            - name: MEMORY
+              value: {{ (.Values.dpdk).memoryGiB | default 2 }}Gi
+          volumeMounts:
+            - name: openvswitch-sockets
+              mountPath: /run/openvswitch
+            - name: boot
+              mountPath: /run/subnetes-openvswitch
+          readinessProbe:
+            exec:
+              command:
+                - /usr/lib/subnetes/switch-dpdk-ready.sh
+            periodSeconds: 5
+            timeoutSeconds: 10
+          resources:
+            requests:
+              cpu: "1"
+              memory: 256Mi
+{{- if ne ((.Values.dpdk).hugePageSize | toString) "None" }}
+            limits:
+              hugepages-{{ (.Values.dpdk).hugePageSize | default "2Mi" }}: {{ (.Values.dpdk).memoryGiB | default 2 }}Gi
+{{- end }}
+          securityContext:
+            privileged: true
+{{- if .Values.image.pullPolicy }}
+          imagePullPolicy: {{ .Values.image.pullPolicy }}
+{{- end }}
+          terminationMessagePolicy: FallbackToLogsOnError
+      volumes:
+        - name: openvswitch-sockets
+          hostPath:
+            path: /run/openvswitch
+            type: DirectoryOrCreate
+        - name: boot
+          hostPath:
+            path: /run/subnetes-openvswitch
+            type: DirectoryOrCreate
 {{- else }}
 apiVersion: v1
 kind: ServiceAccount
@@ -2385,6 +2490,111 @@ spec:
         - name: sockets
           hostPath:
             path: /run/ovn
+            type: DirectoryOrCreate
+---
+apiVersion: apps/v1
+kind: DaemonSet
+metadata:
+  name: openvswitch-dpdk
+  namespace: subnetes-system
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: openvswitch-dpdk
+spec:
+  selector:
+    matchLabels:
+      app.kubernetes.io/part-of: subnetes
+      app.kubernetes.io/component: openvswitch-dpdk
+  minReadySeconds: 3
+  updateStrategy:
+    type: RollingUpdate
+    rollingUpdate:
+      maxUnavailable: 1
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/part-of: subnetes
+        app.kubernetes.io/component: openvswitch-dpdk
+    spec:
+{{- if .Values.imagePullSecrets }}
+      imagePullSecrets:
+{{- toYaml .Values.imagePullSecrets | nindent 8 }}
+{{- end }}
+      hostNetwork: true
+      dnsPolicy: Default
+      terminationGracePeriodSeconds: 15
+      priorityClassName: system-node-critical
+      nodeSelector:
+        kubernetes.io/os: linux
+        subnetes.io/dpdk: "true"
+      affinity:
+        nodeAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            nodeSelectorTerms:
+              - matchExpressions:
+                  - key: kubernetes.io/os
+                    operator: In
+                    values:
+                      - linux
+                  - key: subnetes.io/foreign
+                    operator: DoesNotExist
+      tolerations:
+        - operator: Exists
+      automountServiceAccountToken: false
+      hostPID: true
+      containers:
+        - name: ovs-vswitchd
+          image: {{ (.Values.dpdk).image | default (printf "%s-dpdk:%s" (splitList "@" .Values.image.repository | first) (.Values.image.tag | default .Chart.AppVersion | toString | splitList "@" | first)) }}
+          command:
+            - /usr/lib/subnetes/switch-dpdk.sh
+          env:
+            - name: NODE_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: spec.nodeName
+            - name: NODE_ADDRESS
+              valueFrom:
+                fieldRef:
+                  fieldPath: status.hostIP
+            - name: DATAPATH
+              value: userspace
+            - name: HUGE_PAGE_SIZE
+              value: {{ (.Values.dpdk).hugePageSize | default "2Mi" }}
+            - name: MEMORY
+              value: {{ (.Values.dpdk).memoryGiB | default 2 }}Gi
+          volumeMounts:
+            - name: openvswitch-sockets
+              mountPath: /run/openvswitch
+            - name: boot
+              mountPath: /run/subnetes-openvswitch
+          readinessProbe:
+            exec:
+              command:
+                - /usr/lib/subnetes/switch-dpdk-ready.sh
+            periodSeconds: 5
+            timeoutSeconds: 10
+          resources:
+            requests:
+              cpu: "1"
+              memory: 256Mi
+{{- if ne ((.Values.dpdk).hugePageSize | toString) "None" }}
+            limits:
+              hugepages-{{ (.Values.dpdk).hugePageSize | default "2Mi" }}: {{ (.Values.dpdk).memoryGiB | default 2 }}Gi
+{{- end }}
+          securityContext:
+            privileged: true
+{{- if .Values.image.pullPolicy }}
+          imagePullPolicy: {{ .Values.image.pullPolicy }}
+{{- end }}
+          terminationMessagePolicy: FallbackToLogsOnError
+      volumes:
+        - name: openvswitch-sockets
+          hostPath:
+            path: /run/openvswitch
+            type: DirectoryOrCreate
+        - name: boot
+          hostPath:
+            path: /run/subnetes-openvswitch
             type: DirectoryOrCreate
 {{- end }}
 {{- end }}

@@ -4,19 +4,21 @@ import { mainInterface } from '../../../src/model/pod-ip.ts';
 import { podFlows } from '../../../src/node/egress/node-egress.ts';
 import { routesOfSandbox } from '../../../src/node/egress/pod-routes.ts';
 import { local } from '../../../src/node/facts.ts';
+import { switchedDatapath } from '../../../src/node/host/dpdk.ts';
 import { vpcOfPod } from '../../../src/node/node-links/node-links.ts';
 import { lacksTbf } from '../../../src/node/pods/ceilings.ts';
 import { sandboxKey } from '../../../src/node/pods/sandbox.ts';
 import { isMigrationTarget, mayBeKnownOtherwise } from '../../../src/node/pods/sandbox-ip.ts';
 import { addressCheckPorts } from '../../../src/node/uplinks/address-checks.ts';
 import { CniError, cniCodes } from '../../cni/spec.ts';
+import { Retrigger } from '../host/retrigger.ts';
 import { StoreAssignments } from '../pods/assignments.ts';
 import { CniConfiguration } from '../pods/cni-configuration.ts';
 import { CniServer } from '../pods/cni-server.ts';
 import { LinkRepair } from '../pods/link-repair.ts';
 import { shieldLink } from '../pods/link-shield.ts';
 import { hostInterfaces, releaseOrphans } from '../pods/orphans.ts';
-import { announce } from '../pods/pod-link.ts';
+import { announce, refitPodLink } from '../pods/pod-link.ts';
 import type { Sandbox } from '../pods/sandbox.ts';
 import { PodSandboxes } from '../pods/sandboxes.ts';
 import { Served } from '../pods/served.ts';
@@ -41,16 +43,21 @@ export function pods(core: Core): Task {
   let server: CniServer | undefined;
   const listenAgain = async () => server?.listenAgain();
   const configuration = new CniConfiguration({ folder, socket, plugin, served, listenAgain, log });
-  const sandboxesOn = (datapath: typeof host.facts.datapath) =>
+  const refit = refitting(core);
+  const sandboxes = () =>
     new PodSandboxes({
       node,
       ports,
       assignments,
-      datapath,
+      // A node can switch to DPDK and back while the agent runs.
+      get datapath() {
+        return host.facts.datapath;
+      },
       nodeRoot,
       vhostUser: {
         folder: join(dirname(socket), vhostFolder),
-        isSupported: () => datapath === 'Userspace' && store.world.get('OpenVSwitch', local)?.vhostUser === true,
+        isSupported: () =>
+          host.facts.datapath === 'Userspace' && store.world.get('OpenVSwitch', local)?.vhostUser === true,
       },
       prepare: (sandbox) => prepare(core, sandbox),
       runsMachine: ({ namespace, name }) =>
@@ -71,7 +78,7 @@ export function pods(core: Core): Task {
     async recall() {
       // Links that an earlier version created have no shield.
       for (const { hostInterface } of ports.list()) await shieldLink(hostInterface);
-      const listening = new CniServer({ path: socket, sandboxes: sandboxesOn(host.facts.datapath), log });
+      const listening = new CniServer({ path: socket, sandboxes: sandboxes(), log });
       await listening.listen();
       server = listening;
     },
@@ -84,8 +91,25 @@ export function pods(core: Core): Task {
       assignments.changed();
       if (readiness.canServe) configuration.offer();
     },
-    stop: () => Promise.all([server?.close(), checks.stop(), configuration.stop(), links.stop()]),
+    stop: () => Promise.all([server?.close(), checks.stop(), configuration.stop(), links.stop(), refit.stop()]),
   };
+}
+
+/** Fits the links of running pods to the datapath to which the node has switched. Also after a start: it may have switched meanwhile. */
+function refitting({ followed, ports, host, log }: Core): Retrigger {
+  const due = new Retrigger(
+    async () => {
+      for (const each of ports.list())
+        if (each.vhostSocket === undefined) await refitPodLink(each, host.facts.datapath);
+    },
+    { onError: (error) => log.warn('cannot fit the links of pods to the datapath; retrying', { error }) },
+  );
+  followed.add(
+    'switched datapath',
+    (world) => switchedDatapath(world.get('OpenVSwitch', local)),
+    () => due.raise(),
+  );
+  return due;
 }
 
 function addressChecks({ store, facts, followed, database, log }: Core): AddressChecks {
@@ -107,7 +131,9 @@ function addressChecks({ store, facts, followed, database, log }: Core): Address
 }
 
 /** Resolves when the containers of a pod may use an interface whose port is in place. */
-async function prepare({ store, ports, kernel }: Core, sandbox: Sandbox): Promise<void> {
+async function prepare({ store, ports, kernel, host }: Core, sandbox: Sandbox): Promise<void> {
+  // The node may have switched during this ADD.
+  if (switchedDatapath(store.world.get('OpenVSwitch', local))) await refitPodLink(sandbox, host.facts.datapath);
   // ovs-vswitchd has just removed the qdisc, and the pod's other interfaces may have got a routing table of their own only now.
   const all = ports.list().filter(({ containerId }) => containerId === sandbox.containerId);
   const owners = [

@@ -9,6 +9,7 @@ import {
   hasEndedAsPlanned,
   kinds,
   type NetworkConfig,
+  type NodeNetwork,
   type RemoteCluster,
   systemNamespace,
   type VpcPeering,
@@ -27,11 +28,12 @@ import { daemonSets, type NodeObject, nodes } from '../cluster/cluster-facts.ts'
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
 import { isOwn, mayHoldDatabases } from '../cluster/node-states.ts';
 import { UsageError } from '../errors.ts';
-import { isIdleSpeaker, type Rollout, rolloutOf } from '../install/apply.ts';
+import { isIdle, type Rollout, rolloutOf } from '../install/apply.ts';
 import { settingsInForce } from '../install/installed-settings.ts';
 import { doing, type Format, type Level, marked, result } from '../report.ts';
 import { type BGPStatus, bgpLines, bgpOf } from './bgp-status.ts';
 import { remoteClusterLines } from './cluster-status.ts';
+import { type DpdkStatus, dpdkLines, dpdkOf } from './dpdk-status.ts';
 import { type EncryptionStatus, encryptionLines, encryptionOf } from './encryption-status.ts';
 import { type HybridStatus, hybridLines, hybridOf, hybridRefusalOf } from './hybrid-status.ts';
 import { processesOf } from './processes.ts';
@@ -78,6 +80,8 @@ export interface Status {
   readonly bgp?: readonly BGPStatus[];
   /** Absent without a RemoteCluster. */
   readonly remoteClusters?: readonly ClusterEntry[];
+  /** Absent if no node uses it. */
+  readonly dpdk?: readonly DpdkStatus[];
   readonly nodesNotReady: readonly { readonly name: string; readonly message: string }[];
   readonly objects: { readonly total: number; readonly notReady: number; readonly expired: number };
   /** The first objects that are not Ready. */
@@ -136,12 +140,12 @@ export async function readStatus(api: Api): Promise<Status> {
   const nodeList = allNodes.filter(isOwn);
   const workloads = [...controllers, ...agents]
     .map(rolloutOf)
-    .filter((each) => each.name !== removalName && !isIdleSpeaker(each));
+    .filter((each) => each.name !== removalName && !isIdle(each));
   const programs =
     workloads.length > 0 ? workloads : await processesOf(api, lease as Lease | undefined, nodeList.length);
   if (programs.length === 0)
     throw new UsageError(`Subnetes is not installed in this cluster (${api.server}): run "subnetes install"`);
-  const { total, notReady, expired, problems, peers, remoteClusters } = await readObjects(api);
+  const { total, notReady, expired, problems, dpdk, peers, remoteClusters } = await readObjects(api);
   const clusters = record?.summaries;
   const database = {
     ...databaseOf(config as Observed | undefined),
@@ -174,6 +178,7 @@ export async function readStatus(api: Api): Promise<Status> {
     ...(hybridOverlay ? { hybridOverlay } : {}),
     ...(peers.length > 0 ? { bgp: bgpOf(peers) } : {}),
     ...(remoteClusters.length > 0 ? { remoteClusters } : {}),
+    ...(dpdk.length > 0 ? { dpdk } : {}),
     nodesNotReady,
     objects: { total, notReady, expired },
     problems,
@@ -216,6 +221,7 @@ function lagOf(lease: Observed | undefined): DatabaseLag {
 
 async function readObjects(api: Api) {
   const problems: Problem[] = [];
+  const dpdk: DpdkStatus[] = [];
   const peers: BGPPeer[] = [];
   const remotes: RemoteCluster[] = [];
   const peerings: VpcPeering[] = [];
@@ -230,6 +236,7 @@ async function readObjects(api: Api) {
       if (page === undefined) break;
       next = page.next;
       total += page.items.length;
+      if (type.kind === 'NodeNetwork') dpdk.push(...dpdkOf(page.items as unknown as readonly NodeNetwork[]));
       if (type.kind === 'BGPPeer') peers.push(...(page.items as unknown as readonly BGPPeer[]));
       if (type.kind === 'RemoteCluster') remotes.push(...(page.items as unknown as readonly RemoteCluster[]));
       if (type.kind === 'VpcPeering') peerings.push(...(page.items as unknown as readonly VpcPeering[]));
@@ -251,7 +258,7 @@ async function readObjects(api: Api) {
     }
   }
   const remoteClusters = remotes.map((each) => clusterEntry(each, peerings));
-  return { total, notReady, expired, problems, peers, remoteClusters };
+  return { total, notReady, expired, problems, dpdk, peers, remoteClusters };
 }
 
 /** The state as one screen of text. */
@@ -273,6 +280,7 @@ export function screen(status: Status): string {
     ...(status.hybridOverlay ? hybridLines(status.hybridOverlay) : []),
     ...bgpLines(status.bgp ?? []),
     ...remoteClusterLines(status.remoteClusters ?? []),
+    ...dpdkLines(status.dpdk ?? []),
     ...nodesNotReady.map(({ name, message }) => line(false, `node ${name} is not Ready: ${message}`)),
     line(
       objects.notReady === 0,

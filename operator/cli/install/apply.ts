@@ -2,6 +2,7 @@
 
 import { setTimeout as delay } from 'node:timers/promises';
 import type { ResourceType } from '../../../src/kube/index.ts';
+import { dpdkProgram } from '../../../src/model/dpdk.ts';
 import type { Manifest } from '../../install/manifest.ts';
 import { speakerName } from '../../install/speaker.ts';
 import { type Api, type Outcome, resourceOf } from '../cluster/api.ts';
@@ -91,5 +92,5 @@ export function rolloutOf(object: Manifest): Rollout {
   return { kind, name: metadata.name, ready, wanted, done: seen && updated >= wanted && ready >= wanted };
 }
 
-/** Whether it is the DaemonSet of BGP speakers while no BGPPeer selects a node. Commands leave it out then. */
-export const isIdleSpeaker = ({ name, wanted }: Rollout): boolean => name === speakerName && wanted === 0;
+/** Whether it is the DaemonSet of BGP or of DPDK while no node needs it. Commands leave it out then. */
+export const isIdle = ({ name, wanted }: Rollout): boolean => [speakerName, dpdkProgram].includes(name) && wanted === 0;

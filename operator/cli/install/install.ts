@@ -3,6 +3,7 @@
 import { readFile } from 'node:fs/promises';
 import packageFile from '../../../package.json' with { type: 'json' };
 import { systemNamespace } from '../../../src/api/index.ts';
+import { dpdkProgram } from '../../../src/model/dpdk.ts';
 import { hostPort } from '../../../src/net/text.ts';
 import { installationLabels, type Manifest, toYaml } from '../../install/manifest.ts';
 import { installation } from '../../install/objects.ts';
@@ -111,7 +112,8 @@ async function apply(api: Api, settings: InstallSettings, plan: Plan, signal: Ab
   if (await deleteUninstallation(api)) progress('ok', 'the objects of an earlier uninstallation are deleted');
   // The controllers end while the databases and their certificates are missing, and Kubernetes starts them again ever later.
   const needsDatabases = ({ kind, metadata }: Manifest): boolean =>
-    kind === 'NetworkConfig' || ['controller', 'agent', speakerName].includes(metadata.labels?.[componentLabel] ?? '');
+    kind === 'NetworkConfig' ||
+    ['controller', 'agent', speakerName, dpdkProgram].includes(metadata.labels?.[componentLabel] ?? '');
   const applied: Applied[] = [];
   const allAreForeign = nodes.length > 0 && !nodes.some(isOwn);
   const rollouts = new Rollouts(api, nodes, patience);

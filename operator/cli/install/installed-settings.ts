@@ -1,10 +1,12 @@
 /** The settings that an installation leaves in the cluster, from which the next one, and the uninstallation, start. */
 import packageFile from '../../../package.json' with { type: 'json' };
 import { systemNamespace } from '../../../src/api/index.ts';
+import { dpdkProgram } from '../../../src/model/dpdk.ts';
 import { installationLabels, type Manifest } from '../../install/manifest.ts';
 import { ovnPrograms } from '../../install/ovn.ts';
+import { dpdkDefaults, dpdkImageName } from '../../install/ovn-dpdk.ts';
 import { nodePaths } from '../../install/programs.ts';
-import type { BundledOvnSettings, InstallSettings } from '../../install/settings.ts';
+import { type BundledOvnSettings, defaultImage, type InstallSettings } from '../../install/settings.ts';
 import type { Api } from '../cluster/api.ts';
 import { configMaps } from '../cluster/cluster-facts.ts';
 import { ovnVersionIn, present } from './values.ts';
@@ -14,7 +16,7 @@ const name = 'install-settings';
 /** Reads the settings of the last installation; an image with the tag of its version gets the tag of this one. */
 export async function lastSettings(api: Pick<Api, 'find'>): Promise<InstallSettings> {
   const { settings, version } = await read(api);
-  const { image, ovn, bgp } = settings;
+  const { image, ovn, bgp, dpdk } = settings;
   const upgraded = (name: string): string => {
     const end = `${version}${ovnVersionIn(name)}`;
     if (version === '' || !name.endsWith(`:${end}`)) return name;
@@ -24,6 +26,7 @@ export async function lastSettings(api: Pick<Api, 'find'>): Promise<InstallSetti
     ...settings,
     ...(image === undefined ? {} : { image: upgraded(image) }),
     ...(bgp?.image === undefined ? {} : { bgp: { image: upgraded(bgp.image) } }),
+    ...(dpdk?.image === undefined ? {} : { dpdk: { ...dpdk, image: upgraded(dpdk.image) } }),
     ...(ovn?.image === undefined ? {} : { ovn: { ...ovn, image: upgraded(ovn.image) } }),
   };
 }
@@ -78,8 +81,9 @@ async function readPrograms(api: Pick<Api, 'find'>): Promise<Kept> {
     api.find(daemonSets, 'agent', systemNamespace),
     api.find(daemonSets, ovnPrograms.central, systemNamespace),
     api.find(deployments, ovnPrograms.keeper, systemNamespace),
+    api.find(daemonSets, dpdkProgram, systemNamespace),
   ]);
-  const [controller, agent, central, keeper] = workloads.map(podsOf);
+  const [controller, agent, central, keeper, dpdk] = workloads.map(podsOf);
   const { image, args = [] } = controller?.containers[0] ?? {};
   const ofAgent = agent?.containers[0]?.args ?? [];
   const folder = (flag: string, usual: string) =>
@@ -93,8 +97,20 @@ async function readPrograms(api: Pick<Api, 'find'>): Promise<Kept> {
       confDir: folder('--cni-conf-dir', nodePaths.configurations),
     },
     ovn: central && bundledOvnOf(central, keeper),
+    dpdk: dpdk && dpdkOf(dpdk, image),
   });
   return { settings, version: /:(\d+\.\d+\.\d+[\w.-]*)$/.exec(image ?? '')?.[1] ?? '' };
+}
+
+/** What differs from the defaults. */
+function dpdkOf({ containers: [first] }: PodSpec, image = defaultImage) {
+  const variable = (name: string) => first?.env?.find((each) => each.name === name)?.value;
+  const unless = <T>(value: T, usual: T) => (value === usual ? undefined : value);
+  return {
+    image: unless(first?.image, dpdkImageName({ image })),
+    hugePageSize: unless(variable('HUGE_PAGE_SIZE'), dpdkDefaults.hugePageSize),
+    memoryGiB: unless(Number.parseInt(variable('MEMORY') ?? '', 10) || undefined, dpdkDefaults.memoryGiB),
+  };
 }
 
 /** `undefined` if the DaemonSet is not one that an installation made. Earlier releases have no keeper. */

@@ -15,7 +15,7 @@ import { reached } from '../cluster/temporary-pods.ts';
 import { type Observation, type Patience, type Trouble, waitUntil } from '../cluster/waiting.ts';
 import { UsageError } from '../errors.ts';
 import { progress } from '../report.ts';
-import { isIdleSpeaker, type Rollout, rolloutOf, workloadKinds } from './apply.ts';
+import { isIdle, type Rollout, rolloutOf, workloadKinds } from './apply.ts';
 import { reportedProblem } from './own-conditions.ts';
 
 /** A Deployment or DaemonSet, as far as it is read. */
@@ -65,7 +65,7 @@ export class Rollouts {
     // The nodes' programs need the databases, and the databases are replaced after them.
     for (const manifest of workloads) {
       const rollout = await this.#wait(manifest, manifest === central ? 'ready' : 'current');
-      if (isIdleSpeaker(rollout)) continue;
+      if (isIdle(rollout)) continue;
       progress('ok', stateOf(rollout));
       this.#finished.push(rollout);
     }

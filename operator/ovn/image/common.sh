@@ -13,6 +13,15 @@ step() {
   /usr/bin/node /usr/lib/subnetes/steps.js "$@"
 }
 
+# await NAME [COMMAND]: a step that may wait for as long as the pod lives. When the pod ends meanwhile, COMMAND runs and the container exits.
+await() {
+  /usr/bin/node /usr/lib/subnetes/steps.js "$1" &
+  waiter=$!
+  trap "kill $waiter || true; ${2:-true}; exit 0" TERM INT
+  wait $waiter
+  trap - TERM INT
+}
+
 # serve STOP COMMAND…: runs a daemon until it ends; when the pod ends, STOP ends the daemon
 serve() {
   stop=$1

@@ -5,7 +5,7 @@ stop() {
   step stop-switch || terminate
 }
 
-step prepare-switch
+await prepare-switch
 /usr/lib/subnetes/encryption-guard.sh
 beside step configure-switch
 serve stop ovs-vswitchd $logging --monitor --unixctl=/run/openvswitch/ovs-vswitchd.ctl unix:/run/openvswitch/db.sock

@@ -1,6 +1,7 @@
 /** What the start scripts of the OVN image do before, beside and after their daemons: `steps.js NAME`. A step exits when it is done, so no node pays for its memory. */
 import { renewCertificate } from './chassis-certificate.ts';
 import { awaitController, prepareController } from './controller.ts';
+import { configureDpdk, leaveDpdk, prepareDpdk, stopDpdk } from './dpdk.ts';
 import { removeAll } from './removal.ts';
 import { configureSwitch, prepareSwitch, stopSwitch } from './switch.ts';
 import { configureDatabase, outliveSwitch, prepareDatabase } from './switch-database.ts';
@@ -10,8 +11,12 @@ const steps: Readonly<Record<string, () => Promise<unknown>>> = {
   'configure-database': configureDatabase,
   'outlive-switch': outliveSwitch,
   'prepare-switch': prepareSwitch,
-  'configure-switch': configureSwitch,
+  'configure-switch': () => configureSwitch(),
   'stop-switch': stopSwitch,
+  'prepare-dpdk': prepareDpdk,
+  'configure-dpdk': configureDpdk,
+  'stop-dpdk': stopDpdk,
+  'leave-dpdk': leaveDpdk,
   'prepare-controller': prepareController,
   'await-controller': awaitController,
   'renew-certificate': renewCertificate,

@@ -46,15 +46,17 @@ function addressOf(line: string): { readonly address: string; readonly options: 
   return { address, options: [...(family === 'inet6' ? ['nodad'] : []), ...options].join(' ') };
 }
 
-/** Makes the NIC that has the node's address a port of the bridge. */
-export async function takeNic(nodeAddress: string): Promise<void> {
-  const nic = linesOf(await ownIp(['-o', 'address', 'show', 'scope', 'global']))
+const nicWith = async (nodeAddress: string): Promise<string | undefined> =>
+  linesOf(await ownIp(['-o', 'address', 'show', 'scope', 'global']))
     .map((line) => line.split(/\s+/))
     .find(([, , , address]) => address?.startsWith(`${nodeAddress}/`))?.[1];
+
+/** Makes the NIC that has the node's address a port of the bridge. */
+export async function takeNic(nodeAddress: string): Promise<void> {
+  const nic = await nicWith(nodeAddress);
   if (nic === undefined || nic === nicBridge) return;
   const mac = (await readFile(`/sys/class/net/${nic}/address`, 'utf8')).trim();
-  // The userspace datapath passes on unfinished checksums, and can't cut packets that the NIC has put together.
-  for (const offload of ['tx', 'rx', 'gro', 'lro']) await succeeds(run('ethtool', ['-K', nic, offload, 'off']));
+  await stopOffloads(nic);
   await vsctl(
     ...['--may-exist', 'add-br', nicBridge],
     ...[
@@ -70,16 +72,38 @@ export async function takeNic(nodeAddress: string): Promise<void> {
   );
   await writeFile(taken, `${nic}\n`);
   await moveAddresses(nic, nicBridge);
-  // The kernel gets a copy of each packet of the NIC, and would answer it a second time.
-  const chain = `chain card { type filter hook ingress device "${nic}" priority -500; policy drop; }`;
-  await run('nft', [`table ${table}\ndelete table ${table}\ntable ${table} {\n${chain}\n}\n`]);
+  await shieldNic(nic);
   console.log(`the addresses of ${nic} are on ${nicBridge}`);
 }
 
+/** The userspace datapath passes on unfinished checksums, and can't cut packets that the NIC has put together. */
+export async function stopOffloads(nic: string): Promise<void> {
+  for (const offload of ['tx', 'rx', 'gro', 'lro']) await succeeds(run('ethtool', ['-K', nic, offload, 'off']));
+}
+
+/** For the kernel's datapath, after {@link takeNic} and {@link returnNic}. LRO stays off, as on every node that forwards. */
+export async function restoreOffloads(nodeAddress: string): Promise<void> {
+  const nic = await nicWith(nodeAddress);
+  if (nic === undefined) return;
+  for (const offload of ['tx', 'rx', 'gro']) await succeeds(run('ethtool', ['-K', nic, offload, 'on']));
+}
+
+/** The kernel gets a copy of each packet of the NIC, and would answer it a second time. */
+export async function shieldNic(nic: string): Promise<void> {
+  const chain = `chain card { type filter hook ingress device "${nic}" priority -500; policy drop; }`;
+  await run('nft', [`table ${table}\ndelete table ${table}\ntable ${table} {\n${chain}\n}\n`]);
+}
+
+/** Lets the kernel hear the NIC again. */
+export const unshieldNic = (): Promise<boolean> => succeeds(run('nft', [`delete table ${table}`]));
+
+/** Whether the bridge has the addresses of the node's NIC. */
+export const isNicTaken = (): boolean => existsSync(taken);
+
 /** Gives the NIC its addresses back. The database may have exited already. */
 export async function returnNic(): Promise<void> {
-  if (!existsSync(taken)) return;
-  await succeeds(run('nft', [`delete table ${table}`]));
+  if (!isNicTaken()) return;
+  await unshieldNic();
   const nic = (await readFile(taken, 'utf8')).trim();
   await moveAddresses(nicBridge, nic);
   await rm(taken, { force: true });

@@ -10,7 +10,7 @@ export async function removeAll(): Promise<void> {
   if (await hasForeignSwitch()) console.log("the node's own Open vSwitch stays");
   else await removeSwitch();
   await removeIn('/var/lib/subnetes', /^(ovn|openvswitch|chassis)$/);
-  await removeIn(bootFolder, /^(booted|flows|flows\.new|forwards|held)$/);
+  await removeIn(bootFolder, /^(booted|flows|flows\.new|forwards|held|yielded)$/);
   await writeFile('/tmp/done', '');
   console.log('the node is clean');
 }

@@ -1,8 +1,11 @@
 /** The steps around the database server of a node's Open vSwitch. */
 import { existsSync } from 'node:fs';
 import { rm, writeFile } from 'node:fs/promises';
+import { dpdkKeys } from '../../../src/model/dpdk.ts';
+import { isNicTaken, returnNic } from './nic.ts';
 import {
   answers,
+  appctl,
   appears,
   bootFolder,
   controls,
@@ -10,6 +13,7 @@ import {
   datapathType,
   refuseForeignSwitch,
   run,
+  setting,
   succeeds,
   until,
   vsctl,
@@ -32,7 +36,7 @@ export async function prepareDatabase(): Promise<void> {
   const [root] = found?.rows ?? [];
   const ids = new Map(root?.external_ids[1]);
   // Before anybody can read the database: the agent takes the datapath from here.
-  ids.set('ovn-bridge-datapath-type', datapathType());
+  ids.set('ovn-bridge-datapath-type', ids.has(dpdkKeys.running) ? 'netdev' : datapathType());
   // The machine has joined under another name. Its certificate is good only for the chassis of that name.
   if (ids.has('hostname') && process.env.NODE_NAME && ids.get('hostname') !== process.env.NODE_NAME)
     for (const key of ['system-id', 'hostname', 'ovn-remote']) ids.delete(key);
@@ -81,4 +85,13 @@ export async function configureDatabase(): Promise<void> {
 }
 
 /** Without its database ovs-vswitchd answers no OpenFlow request, so it could not save its flows. */
-export const outliveSwitch = (): Promise<boolean> => until(async () => !(await answers(controls.switch)), 20);
+export async function outliveSwitch(): Promise<void> {
+  // That of the pod with DPDK is not ending.
+  if ((await setting('Open_vSwitch', '.', `external_ids:${dpdkKeys.claim}`)) !== '') {
+    if (!isNicTaken()) return;
+    // Without its database it forwards nothing for the node, which would never hear of the pod that replaces this one.
+    await returnNic();
+    await succeeds(appctl(controls.switch, 'exit'));
+  }
+  await until(async () => !(await answers(controls.switch)), 20);
+}

@@ -1,6 +1,7 @@
 /** The steps around ovs-vswitchd. */
 import { existsSync } from 'node:fs';
 import { rm, writeFile } from 'node:fs/promises';
+import { awaitTurn } from './dpdk-handover.ts';
 import { hasFlows, holdDatapath, saveFlows, takeOver } from './flows.ts';
 import { returnNic, takeNic } from './nic.ts';
 import {
@@ -27,10 +28,16 @@ const held = `${bootFolder}/held`;
 
 /** Before the daemon starts. */
 export async function prepareSwitch(): Promise<void> {
-  for (const file of [forwards, held]) await rm(file, { force: true });
   await appears(booted);
   await appears(databaseSocket);
   await refuseForeignSwitch();
+  await awaitTurn();
+  await readySwitch();
+}
+
+/** When no other ovs-vswitchd runs. */
+export async function readySwitch(): Promise<void> {
+  for (const file of [forwards, held]) await rm(file, { force: true });
   const [version] = /\S+$/m.exec(await run('ovs-vswitchd', ['--version'])) ?? [];
   await vsctl('--no-wait', 'set', 'Open_vSwitch', '.', `ovs_version=${version}`);
   // The datapath of an earlier ovs-vswitchd still forwards the connections that it knows.
@@ -41,8 +48,8 @@ export async function prepareSwitch(): Promise<void> {
   await rm(controls.switch, { force: true });
 }
 
-/** While the daemon starts, until it forwards. */
-export async function configureSwitch(): Promise<void> {
+/** While the daemon starts, until it forwards. @param connectNic gives the userspace datapath its way to the other nodes */
+export async function configureSwitch(connectNic = () => takeNic(process.env.NODE_ADDRESS ?? '')): Promise<void> {
   await appears(controls.switch);
   // An ovn-controller that finds no br-int creates it, and answers no packets for seconds.
   const bridge = ['set', 'Bridge', 'br-int', `datapath_type=${datapathType()}`, 'fail_mode=secure'];
@@ -50,7 +57,7 @@ export async function configureSwitch(): Promise<void> {
   if (datapathType() === 'netdev') {
     // This connection tracker, unlike the kernel's, drops the acknowledgement with which a server answers a reused port.
     await appctl(controls.switch, 'dpctl/ct-disable-tcp-seq-chk');
-    await takeNic(process.env.NODE_ADDRESS ?? '');
+    await connectNic();
   } else if (existsSync(held)) await takeOver();
   await outlast(trouble);
   await writeFile(forwards, '');

@@ -346,7 +346,7 @@ export const specFields: { readonly [K in KindName]: string } = {
   FlowExport:
     'activeTimeoutSeconds address collectors content key matchExpressions matchLabels nodeSelector operator port protocol sampling values vpcs',
   NodeNetwork:
-    'address bgp encapsulation externalAddress gateway hardwareOffload interface localASN name providerNetworks shared tunnel',
+    'address bgp cores dpdk encapsulation externalAddress gateway hardwareOffload interface localASN maxSleepMicroseconds memoryGiB mtu name nic pciAddress prefixLength providerNetworks queues shared tunnel',
   NodeNames: 'expired names',
   NodeKey: 'address generation keys publicKey',
   NodeFlows: 'intervalMilliseconds',

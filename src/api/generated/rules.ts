@@ -1223,9 +1223,48 @@ const tree121: RuleTree = {
   items: tree120,
 };
 const tree122: RuleTree = { nullHint: true, fields: { localASN: tree107 } };
-const tree123: RuleTree = { fields: { tunnel: tree119, providerNetworks: tree121, bgp: tree122 } };
-const tree124: RuleTree = { fields: { names: tree48, expired: tree48 } };
-const tree125: RuleTree = {
+const tree123: RuleTree = {
+  rules: [
+    {
+      rule: "self.matches('^[0-9a-f]{4,8}:[0-9a-f]{2}:[01][0-9a-f][.][0-7]$')",
+      message: 'is not a PCI address: write it as lspci -D prints it, for example 0000:3b:00.0',
+    },
+  ],
+};
+const tree124: RuleTree = {
+  rules: [
+    {
+      rule: 'has(self.pciAddress) != has(self.interface)',
+      message: 'names no NIC or two: write either pciAddress or interface',
+    },
+    {
+      rule: 'has(self.pciAddress) || !(has(self.mtu) || has(self.queues))',
+      message: 'mtu and queues need pciAddress: remove them, or name the NIC by its PCI address',
+    },
+  ],
+  nullHint: true,
+  fields: { pciAddress: tree123, interface: tree103 },
+};
+const tree125: RuleTree = { nullHint: true, fields: { nic: tree124 } };
+const tree126: RuleTree = {
+  rules: [
+    {
+      rule: '!has(self.dpdk) || !has(self.dpdk.nic) || (has(self.tunnel) && has(self.tunnel.address))',
+      message: 'dpdk.nic needs an address: write it into tunnel.address',
+    },
+    {
+      rule: "!has(self.dpdk) || !has(self.dpdk.nic) || !has(self.tunnel) || !has(self.tunnel.address) || self.tunnel.address.contains(':') || self.dpdk.nic.prefixLength <= 31",
+      message: 'dpdk.nic.prefixLength is too long for the IPv4 address in tunnel.address: write at most 31',
+    },
+    {
+      rule: "!has(self.dpdk) || !has(self.hardwareOffload) || self.hardwareOffload != 'Enabled'",
+      message: 'dpdk and hardwareOffload: Enabled exclude each other: remove one of them',
+    },
+  ],
+  fields: { tunnel: tree119, providerNetworks: tree121, bgp: tree122, dpdk: tree125 },
+};
+const tree127: RuleTree = { fields: { names: tree48, expired: tree48 } };
+const tree128: RuleTree = {
   rules: [
     {
       rule: "!self.address.contains(':')",
@@ -1240,7 +1279,7 @@ const tree125: RuleTree = {
   ],
   fields: { name: tree5, address: tree36, mac: tree67, cidrs: tree12 },
 };
-const tree126: RuleTree = {
+const tree129: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.address == a.address))',
@@ -1251,9 +1290,9 @@ const tree126: RuleTree = {
       message: 'holds two entries with the same name: give each its own',
     },
   ],
-  items: tree125,
+  items: tree128,
 };
-const tree127: RuleTree = {
+const tree130: RuleTree = {
   rules: [
     {
       rule: 'has(self.agent) || has(self.endpoints)',
@@ -1280,9 +1319,9 @@ const tree127: RuleTree = {
     },
   ],
   nullHint: true,
-  fields: { subnet: tree17, endpoints: tree126 },
+  fields: { subnet: tree17, endpoints: tree129 },
 };
-const tree128: RuleTree = {
+const tree131: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
@@ -1299,9 +1338,9 @@ const tree128: RuleTree = {
     },
   ],
 };
-const tree129: RuleTree = { fields: { service: tree18 } };
-const tree130: RuleTree = { fields: { collectors: tree12, namespaceSelector: tree31 } };
-const tree131: RuleTree = {
+const tree132: RuleTree = { fields: { service: tree18 } };
+const tree133: RuleTree = { fields: { collectors: tree12, namespaceSelector: tree31 } };
+const tree134: RuleTree = {
   rules: [
     {
       rule: "self.matches('^(ssl|tcp):([A-Za-z0-9._-]+|\\\\[[0-9a-fA-F:.]+\\\\]):[0-9]{1,5}$') || self.matches('^unix:/[^ ]+$')",
@@ -1316,9 +1355,9 @@ const tree131: RuleTree = {
     },
   ],
 };
-const tree132: RuleTree = { items: tree131 };
-const tree133: RuleTree = { nullHint: true, fields: { northbound: tree132, southbound: tree132, tlsSecret: tree24 } };
-const tree134: RuleTree = {
+const tree135: RuleTree = { items: tree134 };
+const tree136: RuleTree = { nullHint: true, fields: { northbound: tree135, southbound: tree135, tlsSecret: tree24 } };
+const tree137: RuleTree = {
   rules: [
     {
       rule: '!has(self.podCidrs) || !(self.podCidrs + self.joinCidrs).all(c, isCIDR(c)) || self.podCidrs.all(a, self.joinCidrs.all(b, !cidr(a).containsCIDR(b) && !cidr(b).containsCIDR(a)))',
@@ -1349,19 +1388,19 @@ const tree134: RuleTree = {
     },
   ],
   fields: {
-    hybridOverlay: tree127,
-    clusterName: tree128,
+    hybridOverlay: tree130,
+    clusterName: tree131,
     podCidrs: tree2,
     joinCidrs: tree2,
     nodeLocalCidrs: tree12,
     serviceCidrs: tree2,
     clusterServices: tree19,
-    dns: tree129,
-    mirroring: tree130,
-    database: tree133,
+    dns: tree132,
+    mirroring: tree133,
+    database: tree136,
   },
 };
-const tree135: RuleTree = {
+const tree138: RuleTree = {
   rules: [
     { rule: 'has(self.pod) != has(self.from)', message: 'write exactly one of pod and from' },
     {
@@ -1372,13 +1411,13 @@ const tree135: RuleTree = {
   nullHint: true,
   fields: { pod: tree24, namespace: tree17, from: tree36, to: tree36 },
 };
-const tree136: RuleTree = {
+const tree139: RuleTree = {
   rules: [{ rule: 'has(self.sinceSeconds) || has(self.follow)', message: 'write follow: true, sinceSeconds, or both' }],
   nullHint: true,
   fields: { follow: tree9, namespace: tree17, pod: tree24, vpc: tree17 },
 };
-const tree137: RuleTree = { nullHint: true, fields: { namespace: tree17, name: tree24 } };
-const tree138: RuleTree = {
+const tree140: RuleTree = { nullHint: true, fields: { namespace: tree17, name: tree24 } };
+const tree141: RuleTree = {
   rules: [
     {
       rule: 'has(self.flows) ? !has(self.packet) && !has(self.object) : has(self.packet) != has(self.object)',
@@ -1386,7 +1425,7 @@ const tree138: RuleTree = {
     },
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another Inspection" }],
-  fields: { packet: tree135, flows: tree136, object: tree137 },
+  fields: { packet: tree138, flows: tree139, object: tree140 },
 };
 
 /** The CEL rules of each kind, at the place in the object where they are evaluated. */
@@ -1501,8 +1540,8 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
   },
   BGPPeer: { fields: { spec: tree115 } },
   FlowExport: { fields: { spec: tree118 } },
-  NodeNetwork: { fields: { spec: tree123 } },
-  NodeNames: { fields: { spec: tree124 } },
+  NodeNetwork: { fields: { spec: tree126 } },
+  NodeNames: { fields: { spec: tree127 } },
   NodeKey: {},
   NodeFlows: {},
   NetworkConfig: {
@@ -1512,7 +1551,7 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
         message: 'the name of the only NetworkConfig is default: write metadata.name: default',
       },
     ],
-    fields: { spec: tree134 },
+    fields: { spec: tree137 },
   },
-  Inspection: { fields: { spec: tree138 } },
+  Inspection: { fields: { spec: tree141 } },
 };

@@ -2385,6 +2385,10 @@ export interface NodeNetworkSpec {
    * Enabled: Open vSwitch hands flows to NICs that can forward them, from its next start on; absent means Disabled, unless an administrator has configured Open vSwitch otherwise.
    */
   readonly hardwareOffload?: 'Enabled' | 'Disabled';
+  /**
+   * Makes the bundled Open vSwitch of this node forward with DPDK; adding or removing it interrupts the node's pods, so drain the node first.
+   */
+  readonly dpdk?: NodeNetworkDPDK;
 }
 
 /**
@@ -2434,6 +2438,54 @@ export interface NodeNetworkBGPSettings {
 }
 
 /**
+ * Makes the bundled Open vSwitch of this node forward with DPDK; adding or removing it interrupts the node's pods, so drain the node first.
+ */
+export interface NodeNetworkDPDK {
+  /**
+   * The numbers of the CPUs that poll for packets, each with one thread.
+   */
+  readonly cores: readonly number[];
+  /**
+   * The memory for packets on each NUMA node that has one of the cores; absent means an equal share of dpdk.memoryGiB of the installation.
+   */
+  readonly memoryGiB?: number;
+  /**
+   * How long a core may sleep while few packets arrive, which delays them as long; absent means that it never sleeps.
+   */
+  readonly maxSleepMicroseconds?: number;
+  /**
+   * A NIC that DPDK drives and that carries only the tunnels; absent means that they use the NIC of the node's address, through the kernel.
+   */
+  readonly nic?: NodeNetworkDPDKNIC;
+}
+
+/**
+ * A NIC that DPDK drives and that carries only the tunnels; absent means that they use the NIC of the node's address, through the kernel.
+ */
+export interface NodeNetworkDPDKNIC {
+  /**
+   * The NIC's PCI address, for example 0000:3b:00.0.
+   */
+  readonly pciAddress?: string;
+  /**
+   * An interface without addresses that DPDK reads through the kernel, for nodes that have no NIC for DPDK.
+   */
+  readonly interface?: string;
+  /**
+   * The prefix length with which the NIC gets spec.tunnel.address.
+   */
+  readonly prefixLength: number;
+  /**
+   * The NIC's MTU in bytes; absent means 1500.
+   */
+  readonly mtu?: number;
+  /**
+   * The number of receive queues, which the cores share among them; absent means 1.
+   */
+  readonly queues?: number;
+}
+
+/**
  * The observed state, written by the node's agent; attachments are written by the controller.
  */
 export interface NodeNetworkStatus {
@@ -2477,6 +2529,10 @@ export interface NodeNetworkStatus {
    * How Open vSwitch runs now; RestartNeeded: it applies spec.hardwareOffload when it is restarted; absent while the spec says nothing.
    */
   readonly hardwareOffload?: 'Enabled' | 'Disabled' | 'RestartNeeded';
+  /**
+   * How Open vSwitch uses DPDK; absent while it does not.
+   */
+  readonly dpdk?: NodeNetworkDPDKStatus;
   /**
    * The permanent number from which the node's addresses in Vpcs with servicesForNodes follow; the controller writes it.
    */
@@ -2639,6 +2695,24 @@ export interface NodeNetworkVersions {
    * The version of the kernel.
    */
   readonly kernel?: string;
+}
+
+/**
+ * How Open vSwitch uses DPDK; absent while it does not.
+ */
+export interface NodeNetworkDPDKStatus {
+  /**
+   * The version of DPDK.
+   */
+  readonly version?: string;
+  /**
+   * The CPUs that poll for packets; absent if Open vSwitch is not the bundled one.
+   */
+  readonly cores?: readonly number[];
+  /**
+   * The PCI address or the interface of the NIC that DPDK drives.
+   */
+  readonly nic?: string;
 }
 
 /**

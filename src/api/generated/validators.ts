@@ -25169,6 +25169,34 @@ const schema26 = {
           additionalProperties: false,
         },
         hardwareOffload: { type: 'string', enum: ['Enabled', 'Disabled'] },
+        dpdk: {
+          type: 'object',
+          properties: {
+            cores: {
+              type: 'array',
+              minItems: 1,
+              maxItems: 64,
+              uniqueItems: true,
+              items: { type: 'integer', minimum: 0, maximum: 1023 },
+            },
+            memoryGiB: { type: 'integer', minimum: 1, maximum: 1024 },
+            maxSleepMicroseconds: { type: 'integer', minimum: 1, maximum: 10000 },
+            nic: {
+              type: 'object',
+              properties: {
+                pciAddress: { type: 'string', maxLength: 64 },
+                interface: { type: 'string', maxLength: 64 },
+                prefixLength: { type: 'integer', minimum: 1, maximum: 127 },
+                mtu: { type: 'integer', minimum: 1280, maximum: 9702 },
+                queues: { type: 'integer', minimum: 1, maximum: 64 },
+              },
+              required: ['prefixLength'],
+              additionalProperties: false,
+            },
+          },
+          required: ['cores'],
+          additionalProperties: false,
+        },
       },
       required: [],
       additionalProperties: false,
@@ -25277,7 +25305,8 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
               key1 === 'gateway' ||
               key1 === 'providerNetworks' ||
               key1 === 'bgp' ||
-              key1 === 'hardwareOffload'
+              key1 === 'hardwareOffload' ||
+              key1 === 'dpdk'
             )
           ) {
             const err5 = {
@@ -25771,8 +25800,565 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
+        if (data3.dpdk !== undefined) {
+          const data17 = data3.dpdk;
+          if (data17 && typeof data17 == 'object' && !Array.isArray(data17)) {
+            if (data17.cores === undefined) {
+              const err34 = {
+                instancePath: instancePath + '/spec/dpdk',
+                schemaPath: '#/properties/spec/properties/dpdk/required',
+                keyword: 'required',
+                params: { missingProperty: 'cores' },
+                message: "must have required property '" + 'cores' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err34];
+              } else {
+                vErrors.push(err34);
+              }
+              errors++;
+            }
+            for (const key5 in data17) {
+              if (!(key5 === 'cores' || key5 === 'memoryGiB' || key5 === 'maxSleepMicroseconds' || key5 === 'nic')) {
+                const err35 = {
+                  instancePath: instancePath + '/spec/dpdk',
+                  schemaPath: '#/properties/spec/properties/dpdk/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key5 },
+                  message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err35];
+                } else {
+                  vErrors.push(err35);
+                }
+                errors++;
+              }
+            }
+            if (data17.cores !== undefined) {
+              const data18 = data17.cores;
+              if (Array.isArray(data18)) {
+                if (data18.length > 64) {
+                  const err36 = {
+                    instancePath: instancePath + '/spec/dpdk/cores',
+                    schemaPath: '#/properties/spec/properties/dpdk/properties/cores/maxItems',
+                    keyword: 'maxItems',
+                    params: { limit: 64 },
+                    message: 'must NOT have more than 64 items',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err36];
+                  } else {
+                    vErrors.push(err36);
+                  }
+                  errors++;
+                }
+                if (data18.length < 1) {
+                  const err37 = {
+                    instancePath: instancePath + '/spec/dpdk/cores',
+                    schemaPath: '#/properties/spec/properties/dpdk/properties/cores/minItems',
+                    keyword: 'minItems',
+                    params: { limit: 1 },
+                    message: 'must NOT have fewer than 1 items',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err37];
+                  } else {
+                    vErrors.push(err37);
+                  }
+                  errors++;
+                }
+                const len1 = data18.length;
+                for (let i1 = 0; i1 < len1; i1++) {
+                  const data19 = data18[i1];
+                  if (!(typeof data19 == 'number' && !(data19 % 1) && !isNaN(data19) && isFinite(data19))) {
+                    const err38 = {
+                      instancePath: instancePath + '/spec/dpdk/cores/' + i1,
+                      schemaPath: '#/properties/spec/properties/dpdk/properties/cores/items/type',
+                      keyword: 'type',
+                      params: { type: 'integer' },
+                      message: 'must be integer',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err38];
+                    } else {
+                      vErrors.push(err38);
+                    }
+                    errors++;
+                  }
+                  if (typeof data19 == 'number' && isFinite(data19)) {
+                    if (data19 > 1023 || isNaN(data19)) {
+                      const err39 = {
+                        instancePath: instancePath + '/spec/dpdk/cores/' + i1,
+                        schemaPath: '#/properties/spec/properties/dpdk/properties/cores/items/maximum',
+                        keyword: 'maximum',
+                        params: { comparison: '<=', limit: 1023 },
+                        message: 'must be <= 1023',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err39];
+                      } else {
+                        vErrors.push(err39);
+                      }
+                      errors++;
+                    }
+                    if (data19 < 0 || isNaN(data19)) {
+                      const err40 = {
+                        instancePath: instancePath + '/spec/dpdk/cores/' + i1,
+                        schemaPath: '#/properties/spec/properties/dpdk/properties/cores/items/minimum',
+                        keyword: 'minimum',
+                        params: { comparison: '>=', limit: 0 },
+                        message: 'must be >= 0',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err40];
+                      } else {
+                        vErrors.push(err40);
+                      }
+                      errors++;
+                    }
+                  }
+                }
+                let i2 = data18.length;
+                let j0;
+                if (i2 > 1) {
+                  const indices0 = {};
+                  for (; i2--; ) {
+                    const item0 = data18[i2];
+                    if (!(typeof item0 == 'number' && !(item0 % 1) && !isNaN(item0) && isFinite(item0))) {
+                      continue;
+                    }
+                    if (typeof indices0[item0] == 'number') {
+                      j0 = indices0[item0];
+                      const err41 = {
+                        instancePath: instancePath + '/spec/dpdk/cores',
+                        schemaPath: '#/properties/spec/properties/dpdk/properties/cores/uniqueItems',
+                        keyword: 'uniqueItems',
+                        params: { i: i2, j: j0 },
+                        message: 'must NOT have duplicate items (items ## ' + j0 + ' and ' + i2 + ' are identical)',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err41];
+                      } else {
+                        vErrors.push(err41);
+                      }
+                      errors++;
+                      break;
+                    }
+                    indices0[item0] = i2;
+                  }
+                }
+              } else {
+                const err42 = {
+                  instancePath: instancePath + '/spec/dpdk/cores',
+                  schemaPath: '#/properties/spec/properties/dpdk/properties/cores/type',
+                  keyword: 'type',
+                  params: { type: 'array' },
+                  message: 'must be array',
+                };
+                if (vErrors === null) {
+                  vErrors = [err42];
+                } else {
+                  vErrors.push(err42);
+                }
+                errors++;
+              }
+            }
+            if (data17.memoryGiB !== undefined) {
+              const data20 = data17.memoryGiB;
+              if (!(typeof data20 == 'number' && !(data20 % 1) && !isNaN(data20) && isFinite(data20))) {
+                const err43 = {
+                  instancePath: instancePath + '/spec/dpdk/memoryGiB',
+                  schemaPath: '#/properties/spec/properties/dpdk/properties/memoryGiB/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err43];
+                } else {
+                  vErrors.push(err43);
+                }
+                errors++;
+              }
+              if (typeof data20 == 'number' && isFinite(data20)) {
+                if (data20 > 1024 || isNaN(data20)) {
+                  const err44 = {
+                    instancePath: instancePath + '/spec/dpdk/memoryGiB',
+                    schemaPath: '#/properties/spec/properties/dpdk/properties/memoryGiB/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 1024 },
+                    message: 'must be <= 1024',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err44];
+                  } else {
+                    vErrors.push(err44);
+                  }
+                  errors++;
+                }
+                if (data20 < 1 || isNaN(data20)) {
+                  const err45 = {
+                    instancePath: instancePath + '/spec/dpdk/memoryGiB',
+                    schemaPath: '#/properties/spec/properties/dpdk/properties/memoryGiB/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 1 },
+                    message: 'must be >= 1',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err45];
+                  } else {
+                    vErrors.push(err45);
+                  }
+                  errors++;
+                }
+              }
+            }
+            if (data17.maxSleepMicroseconds !== undefined) {
+              const data21 = data17.maxSleepMicroseconds;
+              if (!(typeof data21 == 'number' && !(data21 % 1) && !isNaN(data21) && isFinite(data21))) {
+                const err46 = {
+                  instancePath: instancePath + '/spec/dpdk/maxSleepMicroseconds',
+                  schemaPath: '#/properties/spec/properties/dpdk/properties/maxSleepMicroseconds/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err46];
+                } else {
+                  vErrors.push(err46);
+                }
+                errors++;
+              }
+              if (typeof data21 == 'number' && isFinite(data21)) {
+                if (data21 > 10000 || isNaN(data21)) {
+                  const err47 = {
+                    instancePath: instancePath + '/spec/dpdk/maxSleepMicroseconds',
+                    schemaPath: '#/properties/spec/properties/dpdk/properties/maxSleepMicroseconds/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 10000 },
+                    message: 'must be <= 10000',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err47];
+                  } else {
+                    vErrors.push(err47);
+                  }
+                  errors++;
+                }
+                if (data21 < 1 || isNaN(data21)) {
+                  const err48 = {
+                    instancePath: instancePath + '/spec/dpdk/maxSleepMicroseconds',
+                    schemaPath: '#/properties/spec/properties/dpdk/properties/maxSleepMicroseconds/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 1 },
+                    message: 'must be >= 1',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err48];
+                  } else {
+                    vErrors.push(err48);
+                  }
+                  errors++;
+                }
+              }
+            }
+            if (data17.nic !== undefined) {
+              const data22 = data17.nic;
+              if (data22 && typeof data22 == 'object' && !Array.isArray(data22)) {
+                if (data22.prefixLength === undefined) {
+                  const err49 = {
+                    instancePath: instancePath + '/spec/dpdk/nic',
+                    schemaPath: '#/properties/spec/properties/dpdk/properties/nic/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'prefixLength' },
+                    message: "must have required property '" + 'prefixLength' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err49];
+                  } else {
+                    vErrors.push(err49);
+                  }
+                  errors++;
+                }
+                for (const key6 in data22) {
+                  if (
+                    !(
+                      key6 === 'pciAddress' ||
+                      key6 === 'interface' ||
+                      key6 === 'prefixLength' ||
+                      key6 === 'mtu' ||
+                      key6 === 'queues'
+                    )
+                  ) {
+                    const err50 = {
+                      instancePath: instancePath + '/spec/dpdk/nic',
+                      schemaPath: '#/properties/spec/properties/dpdk/properties/nic/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key6 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err50];
+                    } else {
+                      vErrors.push(err50);
+                    }
+                    errors++;
+                  }
+                }
+                if (data22.pciAddress !== undefined) {
+                  const data23 = data22.pciAddress;
+                  if (typeof data23 === 'string') {
+                    if (data23.length > 64) {
+                      const err51 = {
+                        instancePath: instancePath + '/spec/dpdk/nic/pciAddress',
+                        schemaPath: '#/properties/spec/properties/dpdk/properties/nic/properties/pciAddress/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 64 },
+                        message: 'must NOT have more than 64 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err51];
+                      } else {
+                        vErrors.push(err51);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err52 = {
+                      instancePath: instancePath + '/spec/dpdk/nic/pciAddress',
+                      schemaPath: '#/properties/spec/properties/dpdk/properties/nic/properties/pciAddress/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err52];
+                    } else {
+                      vErrors.push(err52);
+                    }
+                    errors++;
+                  }
+                }
+                if (data22.interface !== undefined) {
+                  const data24 = data22.interface;
+                  if (typeof data24 === 'string') {
+                    if (data24.length > 64) {
+                      const err53 = {
+                        instancePath: instancePath + '/spec/dpdk/nic/interface',
+                        schemaPath: '#/properties/spec/properties/dpdk/properties/nic/properties/interface/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 64 },
+                        message: 'must NOT have more than 64 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err53];
+                      } else {
+                        vErrors.push(err53);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err54 = {
+                      instancePath: instancePath + '/spec/dpdk/nic/interface',
+                      schemaPath: '#/properties/spec/properties/dpdk/properties/nic/properties/interface/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err54];
+                    } else {
+                      vErrors.push(err54);
+                    }
+                    errors++;
+                  }
+                }
+                if (data22.prefixLength !== undefined) {
+                  const data25 = data22.prefixLength;
+                  if (!(typeof data25 == 'number' && !(data25 % 1) && !isNaN(data25) && isFinite(data25))) {
+                    const err55 = {
+                      instancePath: instancePath + '/spec/dpdk/nic/prefixLength',
+                      schemaPath: '#/properties/spec/properties/dpdk/properties/nic/properties/prefixLength/type',
+                      keyword: 'type',
+                      params: { type: 'integer' },
+                      message: 'must be integer',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err55];
+                    } else {
+                      vErrors.push(err55);
+                    }
+                    errors++;
+                  }
+                  if (typeof data25 == 'number' && isFinite(data25)) {
+                    if (data25 > 127 || isNaN(data25)) {
+                      const err56 = {
+                        instancePath: instancePath + '/spec/dpdk/nic/prefixLength',
+                        schemaPath: '#/properties/spec/properties/dpdk/properties/nic/properties/prefixLength/maximum',
+                        keyword: 'maximum',
+                        params: { comparison: '<=', limit: 127 },
+                        message: 'must be <= 127',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err56];
+                      } else {
+                        vErrors.push(err56);
+                      }
+                      errors++;
+                    }
+                    if (data25 < 1 || isNaN(data25)) {
+                      const err57 = {
+                        instancePath: instancePath + '/spec/dpdk/nic/prefixLength',
+                        schemaPath: '#/properties/spec/properties/dpdk/properties/nic/properties/prefixLength/minimum',
+                        keyword: 'minimum',
+                        params: { comparison: '>=', limit: 1 },
+                        message: 'must be >= 1',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err57];
+                      } else {
+                        vErrors.push(err57);
+                      }
+                      errors++;
+                    }
+                  }
+                }
+                if (data22.mtu !== undefined) {
+                  const data26 = data22.mtu;
+                  if (!(typeof data26 == 'number' && !(data26 % 1) && !isNaN(data26) && isFinite(data26))) {
+                    const err58 = {
+                      instancePath: instancePath + '/spec/dpdk/nic/mtu',
+                      schemaPath: '#/properties/spec/properties/dpdk/properties/nic/properties/mtu/type',
+                      keyword: 'type',
+                      params: { type: 'integer' },
+                      message: 'must be integer',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err58];
+                    } else {
+                      vErrors.push(err58);
+                    }
+                    errors++;
+                  }
+                  if (typeof data26 == 'number' && isFinite(data26)) {
+                    if (data26 > 9702 || isNaN(data26)) {
+                      const err59 = {
+                        instancePath: instancePath + '/spec/dpdk/nic/mtu',
+                        schemaPath: '#/properties/spec/properties/dpdk/properties/nic/properties/mtu/maximum',
+                        keyword: 'maximum',
+                        params: { comparison: '<=', limit: 9702 },
+                        message: 'must be <= 9702',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err59];
+                      } else {
+                        vErrors.push(err59);
+                      }
+                      errors++;
+                    }
+                    if (data26 < 1280 || isNaN(data26)) {
+                      const err60 = {
+                        instancePath: instancePath + '/spec/dpdk/nic/mtu',
+                        schemaPath: '#/properties/spec/properties/dpdk/properties/nic/properties/mtu/minimum',
+                        keyword: 'minimum',
+                        params: { comparison: '>=', limit: 1280 },
+                        message: 'must be >= 1280',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err60];
+                      } else {
+                        vErrors.push(err60);
+                      }
+                      errors++;
+                    }
+                  }
+                }
+                if (data22.queues !== undefined) {
+                  const data27 = data22.queues;
+                  if (!(typeof data27 == 'number' && !(data27 % 1) && !isNaN(data27) && isFinite(data27))) {
+                    const err61 = {
+                      instancePath: instancePath + '/spec/dpdk/nic/queues',
+                      schemaPath: '#/properties/spec/properties/dpdk/properties/nic/properties/queues/type',
+                      keyword: 'type',
+                      params: { type: 'integer' },
+                      message: 'must be integer',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err61];
+                    } else {
+                      vErrors.push(err61);
+                    }
+                    errors++;
+                  }
+                  if (typeof data27 == 'number' && isFinite(data27)) {
+                    if (data27 > 64 || isNaN(data27)) {
+                      const err62 = {
+                        instancePath: instancePath + '/spec/dpdk/nic/queues',
+                        schemaPath: '#/properties/spec/properties/dpdk/properties/nic/properties/queues/maximum',
+                        keyword: 'maximum',
+                        params: { comparison: '<=', limit: 64 },
+                        message: 'must be <= 64',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err62];
+                      } else {
+                        vErrors.push(err62);
+                      }
+                      errors++;
+                    }
+                    if (data27 < 1 || isNaN(data27)) {
+                      const err63 = {
+                        instancePath: instancePath + '/spec/dpdk/nic/queues',
+                        schemaPath: '#/properties/spec/properties/dpdk/properties/nic/properties/queues/minimum',
+                        keyword: 'minimum',
+                        params: { comparison: '>=', limit: 1 },
+                        message: 'must be >= 1',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err63];
+                      } else {
+                        vErrors.push(err63);
+                      }
+                      errors++;
+                    }
+                  }
+                }
+              } else {
+                const err64 = {
+                  instancePath: instancePath + '/spec/dpdk/nic',
+                  schemaPath: '#/properties/spec/properties/dpdk/properties/nic/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err64];
+                } else {
+                  vErrors.push(err64);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err65 = {
+              instancePath: instancePath + '/spec/dpdk',
+              schemaPath: '#/properties/spec/properties/dpdk/type',
+              keyword: 'type',
+              params: { type: 'object' },
+              message: 'must be object',
+            };
+            if (vErrors === null) {
+              vErrors = [err65];
+            } else {
+              vErrors.push(err65);
+            }
+            errors++;
+          }
+        }
       } else {
-        const err34 = {
+        const err66 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -25780,17 +26366,17 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err34];
+          vErrors = [err66];
         } else {
-          vErrors.push(err34);
+          vErrors.push(err66);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data17 = data.status;
-      if (!(data17 && typeof data17 == 'object' && !Array.isArray(data17))) {
-        const err35 = {
+      const data28 = data.status;
+      if (!(data28 && typeof data28 == 'object' && !Array.isArray(data28))) {
+        const err67 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -25798,15 +26384,15 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err35];
+          vErrors = [err67];
         } else {
-          vErrors.push(err35);
+          vErrors.push(err67);
         }
         errors++;
       }
     }
   } else {
-    const err36 = {
+    const err68 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -25814,9 +26400,9 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err36];
+      vErrors = [err68];
     } else {
-      vErrors.push(err36);
+      vErrors.push(err68);
     }
     errors++;
   }

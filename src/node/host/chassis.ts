@@ -4,6 +4,7 @@
  */
 
 import { defaultName } from '../../api/index.ts';
+import { dpdkKeys } from '../../model/dpdk.ts';
 import { hybridHasVxlanPort } from '../../model/hybrid-overlay.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { formatAddress, parseAddress } from '../../net/address.ts';
@@ -29,6 +30,7 @@ import { entry } from '../rows.ts';
 import { chassisMacs } from '../uplinks/chassis-macs.ts';
 import { hardwareOffload } from '../uplinks/hardware-offload.ts';
 import { bridgeMappings } from '../uplinks/uplink.ts';
+import { wantedDpdk } from './dpdk.ts';
 import { guardedPorts, tunnelPermit } from './tunnel-guard.ts';
 
 /** `ovn-encap-type` of each encapsulation. */
@@ -121,6 +123,7 @@ export function translateChassis(world: World<AgentInputs>): Translation {
         ...setting(detectedDatapathKey, host.datapathDetected ? datapathType : undefined),
         ...setting(hardwareOffloadKey, offload.setting, 'other_config'),
         ...setting(hardwareOffloadNoteKey, offload.note),
+        ...setting(dpdkKeys.wanted, wantedDpdk(world, host.node)),
       ],
     },
   };

@@ -26,6 +26,8 @@ const isVxlanUsual = (world: World<AgentInputs>): boolean => configOf(world)?.sp
 
 /** Why tunnel packets from or to the node could pass the guards, as sentences; `undefined` if they cannot. */
 export function bypassOf(world: World<AgentInputs>, node: string): string | undefined {
+  if (world.get('OpenVSwitch', local)?.dpdk?.running !== undefined)
+    return 'DPDK sends tunnel packets past WireGuard. Remove spec.dpdk from the NodeNetwork.';
   if (world.get('Host', local)?.datapath === 'Userspace')
     return "The userspace datapath sends tunnel packets past WireGuard. Use the kernel's datapath.";
   if (world.get('NodeNetwork', node)?.spec.tunnel?.encapsulation === 'VXLAN' && !isVxlanUsual(world))

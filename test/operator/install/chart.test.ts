@@ -85,6 +85,11 @@ describe('the Helm chart', function () {
       networkConfig: { podCidrs: ['10.1.0.0/16'] },
     },
     'OVN as pods on nodes that a selector chooses': { ovn: { databaseSelector: 'example.com/pool=true,ssd' } },
+    'DPDK with large pages': {
+      ovn: { databaseSelector: 'a' },
+      dpdk: { image: 'dpdk:1', hugePageSize: '1Gi', memoryGiB: 8 },
+    },
+    'DPDK without huge pages': { ovn: { databaseSelector: 'a' }, dpdk: { hugePageSize: 'None' } },
     'one controller': { controller: { replicas: 1 } },
     'no kinds': { crds: { enabled: false } },
   }))

@@ -20,7 +20,7 @@ interface PodTemplate {
 describe('the manifests of the bundled OVN', () => {
   it('mount only volumes that their pods have', () => {
     const sets = bundledOvn({ databaseNodes: [node(1)] }).filter(({ kind }) => kind === 'DaemonSet');
-    assert.equal(sets.length, 3);
+    assert.equal(sets.length, 4);
     for (const { metadata, spec } of sets) {
       const { containers, volumes } = (spec as PodTemplate).template.spec;
       const names = volumes.map(({ name }) => name).sort();

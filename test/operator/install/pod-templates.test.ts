@@ -30,7 +30,7 @@ describe('every pod template', () => {
   );
 
   it('pulls its images as the settings say', () => {
-    assert.equal(pods.length, 11);
+    assert.equal(pods.length, 12);
     for (const { name, pod } of pods) {
       assert.deepEqual(pod.imagePullSecrets, settings.imagePullSecrets, name);
       for (const container of pod.containers) assert.equal(container.imagePullPolicy, 'Always', name);
@@ -39,7 +39,8 @@ describe('every pod template', () => {
 
   it('is for nodes with Linux, also those that a cloud provider has not initialized', () => {
     for (const { name, pod } of pods) {
-      const more = name === 'DaemonSet/bgp' ? { 'subnetes.io/bgp-speaker': 'true' } : {};
+      const label = { 'DaemonSet/bgp': 'bgp-speaker', 'DaemonSet/openvswitch-dpdk': 'dpdk' }[name];
+      const more = label === undefined ? {} : { [`subnetes.io/${label}`]: 'true' };
       assert.deepEqual(pod.nodeSelector, { 'kubernetes.io/os': 'linux', ...more }, name);
       const taint = 'node.cloudprovider.kubernetes.io/uninitialized';
       assert.ok(

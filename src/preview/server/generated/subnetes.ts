@@ -851,6 +851,24 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
       },
       bgp: { type: 'object', properties: { localASN: { type: 'integer' } } },
       hardwareOffload: { type: 'string', enum: ['Enabled', 'Disabled'] },
+      dpdk: {
+        type: 'object',
+        properties: {
+          cores: { type: 'array', items: { type: 'integer' }, keys: [] },
+          memoryGiB: { type: 'integer' },
+          maxSleepMicroseconds: { type: 'integer' },
+          nic: {
+            type: 'object',
+            properties: {
+              pciAddress: { type: 'string' },
+              interface: { type: 'string' },
+              prefixLength: { type: 'integer' },
+              mtu: { type: 'integer' },
+              queues: { type: 'integer' },
+            },
+          },
+        },
+      },
     },
   },
   NodeNames: {

@@ -1,0 +1,48 @@
+/**
+ * ovs-vswitchd with DPDK: a DaemonSet of its own, on the nodes that the controller has labelled for `spec.dpdk`. It works on the database of the
+ * node's usual pod of Open vSwitch (operator/ovn/steps/dpdk-handover.ts).
+ */
+import { dpdkLabel } from '../../src/api/group.ts';
+import { dpdkProgram } from '../../src/model/dpdk.ts';
+import { minReadySeconds, readyBy } from './ovn-nodes.ts';
+import { folderVolume, type NodeProgram, ovnContainer, ovnPaths } from './ovn-workloads.ts';
+import { linuxNodes, nodePaths } from './programs.ts';
+import { type InstallSettings, imageBeside } from './settings.ts';
+
+/** What the settings leave open. */
+export const dpdkDefaults = { hugePageSize: '2Mi', memoryGiB: 2 } as const;
+
+/** The image. */
+export const dpdkImageName = (settings: InstallSettings): string =>
+  settings.dpdk?.image ?? imageBeside(settings, 'dpdk');
+
+/** The program. */
+export function dpdkSwitch(settings: InstallSettings): NodeProgram {
+  const { hugePageSize, memoryGiB } = { ...dpdkDefaults, ...settings.dpdk };
+  const memory = `${memoryGiB}Gi`;
+  const own = { image: dpdkImageName(settings), datapath: 'Userspace' } as const;
+  const container = ovnContainer(own, 'ovs-vswitchd', ['switch-dpdk.sh'], ['openvswitch-sockets', 'boot']);
+  return {
+    name: dpdkProgram,
+    minReadySeconds,
+    pod: {
+      nodeSelector: { ...linuxNodes, [dpdkLabel]: 'true' },
+      // It finds the sockets of pods, firmware and newly bound NICs through /proc/1/root. A volume would lack the sockets that are older than it.
+      hostPID: true,
+      containers: [
+        {
+          ...container,
+          env: [...container.env, { name: 'HUGE_PAGE_SIZE', value: hugePageSize }, { name: 'MEMORY', value: memory }],
+          ...readyBy('switch-dpdk-ready.sh'),
+          resources: {
+            requests: { cpu: '1', memory: '256Mi' },
+            // No limit for CPU time: a thread that is throttled loses packets.
+            ...(hugePageSize === 'None' ? {} : { limits: { [`hugepages-${hugePageSize}`]: memory } }),
+          },
+          securityContext: { privileged: true },
+        },
+      ],
+      volumes: [folderVolume('openvswitch-sockets', nodePaths.openVSwitch), folderVolume('boot', ovnPaths.boot)],
+    },
+  };
+}

@@ -1,0 +1,137 @@
+/** What Open vSwitch must be told for `spec.dpdk` on one machine, or why it can't be done there. Pure. Source: ovs-vswitchd.conf.db(5). */
+import type { DpdkProblem, DpdkSettings } from '../../../src/model/dpdk.ts';
+
+/** The node and the pod, as far as the settings concern them. */
+export interface DpdkMachine {
+  readonly node: string;
+  /** The NUMA node of each CPU that is online. */
+  readonly cpus: ReadonlyMap<number, number>;
+  /** `dpdk.hugePageSize` and `dpdk.memoryGiB` of the installation: what the pod has. */
+  readonly pageSize: string;
+  readonly podGiB: number;
+  /** Free huge pages of that size, in MiB, by NUMA node. */
+  readonly freeMiB: ReadonlyMap<number, number>;
+  /** Absent: the node has no such NIC, or the settings name none. */
+  readonly nic?: NicFacts | undefined;
+  /** Whether the node encrypts its tunnels. */
+  readonly isEncrypted: boolean;
+}
+
+/** A NIC. */
+export interface NicFacts {
+  /** Of a PCI device: whether it is an Ethernet controller, and the driver to which it is bound. */
+  readonly isEthernet: boolean;
+  readonly driver?: string | undefined;
+  /** Why the kernel needs it, such as `has the address 192.0.2.5/24`. */
+  readonly use?: string | undefined;
+}
+
+/** Values for the database. */
+export interface DpdkSetup {
+  /** Of `Open_vSwitch.other_config`. */
+  readonly config: Readonly<Partial<Record<(typeof dpdkConfigKeys)[number], string>>>;
+}
+
+/** Why there is no setup. */
+export type Refusal = Omit<DpdkProblem, 'settings'>;
+
+/** The keys of `other_config` that a setup can have. */
+export const dpdkConfigKeys = [
+  'dpdk-init',
+  'dpdk-extra',
+  'dpdk-socket-limit',
+  'pmd-cpu-mask',
+  'pmd-sleep-max',
+] as const;
+
+/** Drivers under which DPDK gets a PCI device. That of NVIDIA shares it with the kernel. */
+const drivers: readonly (string | undefined)[] = ['vfio-pci', 'uio_pci_generic', 'igb_uio', 'mlx5_core'];
+
+/** The setup. */
+export function dpdkSetup(settings: DpdkSettings, machine: DpdkMachine): DpdkSetup | Refusal {
+  const { cores, nic, maxSleepMicroseconds: sleep } = settings;
+  const { node, cpus, pageSize, podGiB } = machine;
+  const unavailable = (message: string): Refusal => ({ reason: 'DPDKUnavailable', message });
+  if (machine.isEncrypted)
+    return unavailable('DPDK would send tunnel packets past WireGuard. Remove spec.dpdk, or switch encryption off.');
+  const unknown = cores.find((core) => !cpus.has(core));
+  if (unknown !== undefined)
+    return unavailable(
+      `Node ${node} has no CPU ${unknown} online. Write numbers from 0 to ${Math.max(...cpus.keys())} into spec.dpdk.cores, as lscpu -e lists them.`,
+    );
+  const sockets = [...new Set(cores.map((core) => cpus.get(core) ?? 0))];
+  const eachGiB = settings.memoryGiB ?? Math.max(1, Math.floor(podGiB / sockets.length));
+  const refusal = memoryRefusal(sockets, eachGiB, machine) ?? (nic && nicRefusal(nic, machine));
+  if (refusal) return refusal;
+  // Without a list, DPDK takes every device that it has a driver for, also those that are meant for pods.
+  const devices = nic?.pciAddress === undefined ? '--no-pci' : `-a ${nic.pciAddress}`;
+  // 0 is no limit: DPDK keeps a few of its own structures on the NUMA node of the first CPU.
+  const limits = Array.from({ length: Math.max(...cpus.values()) + 1 }, (_, socket) =>
+    sockets.includes(socket) ? eachGiB * 1024 : 0,
+  );
+  return {
+    config: {
+      // With `true`, a failure would end ovs-vswitchd, and the node's network with it.
+      'dpdk-init': 'try',
+      'pmd-cpu-mask': `0x${cores.reduce((mask, core) => mask | (1n << BigInt(core)), 0n).toString(16)}`,
+      ...(sleep === undefined ? {} : { 'pmd-sleep-max': String(sleep) }),
+      ...(pageSize === 'None'
+        ? // Open vSwitch adds --in-memory, which DPDK refuses beside --no-huge, unless --legacy-mem is written out.
+          { 'dpdk-extra': `${devices} --no-huge --legacy-mem --no-shconf -m ${eachGiB * sockets.length * 1024}` }
+        : // Pages are taken when they are needed. At its start DPDK would take the largest ones, which the pod may not have.
+          { 'dpdk-extra': devices, 'dpdk-socket-limit': limits.join(',') }),
+    },
+  };
+}
+
+/** `Interface.options` of a NIC. */
+export const nicOptionsOf = (nic: NonNullable<DpdkSettings['nic']>): Readonly<Record<string, string>> => ({
+  'dpdk-devargs': nic.pciAddress ?? `net_af_packet0,iface=${nic.interface}`,
+  n_rxq: String(nic.queues ?? 1),
+});
+
+function memoryRefusal(sockets: readonly number[], eachGiB: number, machine: DpdkMachine): Refusal | undefined {
+  const { node, pageSize, podGiB, freeMiB } = machine;
+  const reason = 'HugePagesMissing';
+  if (eachGiB * sockets.length > podGiB) {
+    const needs = `${eachGiB} GiB${sockets.length > 1 ? ` on each of ${sockets.length} NUMA nodes` : ''}`;
+    const lower = eachGiB > 1 ? 'lower spec.dpdk.memoryGiB' : 'choose cores of fewer NUMA nodes';
+    return {
+      reason,
+      message: `spec.dpdk needs ${needs}, and its pod has ${podGiB} GiB. Raise dpdk.memoryGiB of the installation, or ${lower}.`,
+    };
+  }
+  const short = pageSize === 'None' ? undefined : sockets.find((each) => (freeMiB.get(each) ?? 0) < eachGiB * 1024);
+  if (short === undefined) return undefined;
+  return {
+    reason,
+    message: `NUMA node ${short} of node ${node} has ${freeMiB.get(short) ?? 0} MiB of free huge pages of ${pageSize}, and spec.dpdk needs ${eachGiB} GiB there. Reserve more in ${pagesFolder(short, pageSize)}/nr_hugepages, or choose other cores.`,
+  };
+}
+
+/** The size of a huge page in KiB. */
+export const pageKiB = (pageSize: string): number => (pageSize === '1Gi' ? 1_048_576 : 2048);
+
+/** Where the kernel counts the huge pages of a NUMA node. */
+export const pagesFolder = (socket: number, pageSize: string): string =>
+  `/sys/devices/system/node/node${socket}/hugepages/hugepages-${pageKiB(pageSize)}kB`;
+
+function nicRefusal(wanted: NonNullable<DpdkSettings['nic']>, { node, nic }: DpdkMachine): Refusal | undefined {
+  const { pciAddress } = wanted;
+  const name = pciAddress ?? wanted.interface;
+  const refusal = (message: string): Refusal => ({ reason: 'NICNotUsable', message });
+  if (!nic?.isEthernet)
+    return refusal(
+      pciAddress === undefined
+        ? `Node ${node} has no Ethernet interface ${name}. Write one that ip link lists into spec.dpdk.nic.interface.`
+        : `Node ${node} has no NIC at PCI address ${name}. Write one that lspci -D lists into spec.dpdk.nic.pciAddress.`,
+    );
+  if (nic.use !== undefined)
+    return refusal(
+      `NIC ${name} of node ${node} ${nic.use}. Name a NIC that the node does not use, or remove spec.dpdk.nic.`,
+    );
+  if (pciAddress === undefined || drivers.includes(nic.driver)) return undefined;
+  return refusal(
+    `NIC ${name} of node ${node} is bound to ${nic.driver ?? 'no driver'}. Bind it for DPDK: driverctl set-override ${name} vfio-pci`,
+  );
+}

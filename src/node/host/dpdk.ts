@@ -1,0 +1,88 @@
+/** DPDK as the agent sees it: what it asks of the bundled Open vSwitch, and what it reports. The pods do the rest (operator/ovn/steps/dpdk.ts). */
+import type { NodeNetworkDPDKStatus } from '../../api/index.ts';
+import { type DpdkProblem, type DpdkSettings, dpdkProgram, dpdkRestart, dpdkText, parsed } from '../../model/dpdk.ts';
+import type { Finding } from '../../model/verdict.ts';
+import type { World } from '../../store/store.ts';
+import { encryptionState, isEncryptionWanted } from '../../topology/encryption/state.ts';
+import { type AgentInputs, local } from '../facts.ts';
+
+const specText = (world: World<AgentInputs>, node: string): string | undefined =>
+  dpdkText(world.get('NodeNetwork', node)?.spec ?? {});
+
+/** Why the node does not begin to use DPDK. One that uses it keeps it. */
+function obstacle(world: World<AgentInputs>, node: string): string | undefined {
+  const database = world.get('OpenVSwitch', local);
+  if (!database?.isBundled)
+    return database?.vhostUser
+      ? `Node ${node} has an Open vSwitch of its own, which uses DPDK as you have configured it. Remove spec.dpdk: it is for the bundled one.`
+      : `Node ${node} has an Open vSwitch of its own, without DPDK. Install its build with DPDK and set other_config:dpdk-init=true. Remove spec.dpdk: it is for the bundled one.`;
+  if (database.dpdk?.running !== undefined) return undefined;
+  if (isEncryptionWanted(world) || world.derive(encryptionState, '') !== undefined)
+    return 'DPDK would send tunnel packets past WireGuard. Remove spec.dpdk, or switch encryption off in the NetworkConfig.';
+  const [network] = world.get('Host', local)?.datapath === 'System' ? world.all('Uplink') : [];
+  return network === undefined
+    ? undefined
+    : `The uplink of ProviderNetwork ${network} is set up for the kernel's datapath. Take node ${node} out of that ProviderNetwork until it has switched to DPDK.`;
+}
+
+/** The settings that the pod with DPDK may apply. */
+export function wantedDpdk(world: World<AgentInputs>, node: string): string | undefined {
+  const text = specText(world, node);
+  return text !== undefined && obstacle(world, node) === undefined ? text : undefined;
+}
+
+/** Why the node does not forward as `spec.dpdk` says. */
+export function dpdkFinding(world: World<AgentInputs>, node: string): Finding | undefined {
+  const wanted = specText(world, node);
+  const { running, problem: said } = world.get('OpenVSwitch', local)?.dpdk ?? {};
+  if (wanted === undefined)
+    return running === undefined
+      ? undefined
+      : {
+          reason: 'DPDKPending',
+          message: `Node ${node} still uses DPDK: it waits for its pod of ${dpdkProgram} to end.`,
+        };
+  const refusal = obstacle(world, node);
+  if (refusal !== undefined) return { reason: 'DPDKUnavailable', message: refusal };
+  const { settings, reason, message = '' } = parsed<DpdkProblem>(said) ?? {};
+  if (reason !== undefined && settings === (running ?? wanted)) return { reason, message };
+  if (running !== undefined) return undefined;
+  return world.get('Node', node)?.hasHugePages
+    ? {
+        reason: 'DPDKPending',
+        message: `Node ${node} waits for its pod of ${dpdkProgram}. If this stays, see kubectl -n subnetes-system describe pods -l app.kubernetes.io/component=${dpdkProgram}`,
+      }
+    : {
+        reason: 'HugePagesMissing',
+        message: `Node ${node} offers no huge pages, and its pod of ${dpdkProgram} has not started. Reserve them (sysctl vm.nr_hugepages=1024 gives 2 GiB), and restart the kubelet.`,
+      };
+}
+
+/** Says that ovs-vswitchd runs with earlier settings. */
+export function dpdkRestartNote(world: World<AgentInputs>, node: string): string | undefined {
+  const [wanted, running] = [specText(world, node), world.get('OpenVSwitch', local)?.dpdk?.running];
+  return wanted === undefined || running === undefined || wanted === running
+    ? undefined
+    : `ovs-vswitchd still runs without the change of spec.dpdk. Restart it: ${dpdkRestart(node)}`;
+}
+
+/** Why the node lacks its tunnel address, if that belongs to a NIC which DPDK does not drive yet. */
+export const awaitedNic = (world: World<AgentInputs>, node: string): string | undefined =>
+  world.get('NodeNetwork', node)?.spec.dpdk?.nic && (dpdkFinding(world, node)?.message ?? dpdkRestartNote(world, node));
+
+/** `status.dpdk`. It names every field, because it is written as a merge patch. */
+export function dpdkStatus(
+  world: World<AgentInputs>,
+): Readonly<Record<keyof NodeNetworkDPDKStatus, unknown>> | undefined {
+  const { vhostUser, dpdk, dpdkVersion } = world.get('OpenVSwitch', local) ?? {};
+  if (!vhostUser) return undefined;
+  const { cores, nic } = parsed<DpdkSettings>(dpdk?.running) ?? {};
+  return { version: dpdkVersion?.replace(/^DPDK /, '').slice(0, 63), cores, nic: nic?.pciAddress ?? nic?.interface };
+}
+
+/** The datapath to which the pods have switched the node; `undefined` if they never did. */
+export function switchedDatapath(facts: AgentInputs['OpenVSwitch'] | undefined): 'System' | 'Userspace' | undefined {
+  const type = facts?.dpdk?.datapath;
+  if (type === undefined) return undefined;
+  return type === 'netdev' ? 'Userspace' : 'System';
+}

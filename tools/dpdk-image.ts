@@ -1,0 +1,77 @@
+// The container image for nodes with DPDK: that of the bundled OVN, with the ovs-vswitchd of Debian's package for DPDK and drivers for NICs.
+import { copyFile, mkdir, readdir, symlink } from 'node:fs/promises';
+import { basename, join } from 'node:path';
+import { dpdkImageName } from '../operator/install/ovn-dpdk.ts';
+import { nodePaths } from '../operator/install/programs.ts';
+import { type Architecture, DebianPrograms, ownArchitecture } from './debian-programs.ts';
+import { type BuiltImage, cachedImage } from './image-cache.ts';
+import { fillOvnRoot, ovnImage } from './ovn-image.ts';
+
+/** The version of DPDK's libraries in the Debian release of the images. */
+const abi = '25';
+
+/** Debian's package of one of DPDK's libraries. */
+export const dpdkPackage = (name: string): string => `librte-${name}${/\d$/.test(name) ? '-' : ''}${abi}`;
+
+/** docs/dpdk.md lists them. */
+const nicDrivers = ['af-packet', 'bnxt', 'e1000', 'ena', 'i40e', 'iavf', 'ice', 'ixgbe', 'mlx5', 'virtio', 'vmxnet3'];
+
+const daemon = 'usr/lib/openvswitch-switch-dpdk/ovs-vswitchd-dpdk';
+
+/** Beside the libraries: DPDK loads every driver in it. */
+export const driverFolder = `dpdk/pmds-${abi}.0`;
+
+/** Finds or makes the image. */
+export const dpdkImage = async (
+  log: (line: string) => void = () => {},
+  architecture: Architecture = ownArchitecture,
+): Promise<BuiltImage> => {
+  // The name of its archive changes with its content.
+  const base = basename((await ovnImage(log, architecture)).archive);
+  return cachedImage({
+    name: dpdkImageName({}),
+    architecture,
+    log,
+    versions: [base],
+    sources: [new URL(import.meta.url)],
+    fill: (root) => fillDpdkRoot(root, architecture, log),
+  });
+};
+
+/** Fills an empty folder with what is in the image. */
+export async function fillDpdkRoot(
+  root: string,
+  architecture: Architecture = ownArchitecture,
+  log: (line: string) => void = () => {},
+): Promise<void> {
+  await fillOvnRoot(root, architecture, log);
+  const drivers = ['mempool-ring', ...nicDrivers.map((name) => `net-${name}`)].map(dpdkPackage);
+  const debian = await DebianPrograms.unpack(
+    ['openvswitch-switch-dpdk', 'ibverbs-providers', ...drivers],
+    architecture,
+    log,
+  );
+  // Under the usual name, by which the agent knows the process.
+  const usual = join(root, 'usr/lib/openvswitch-switch/ovs-vswitchd');
+  await copyFile(join(debian.tree, daemon), usual);
+  await debian.copyLibraries(root, [usual]);
+  await copyDrivers(debian, root);
+  // What the node has: the sockets of pods, and the firmware that Intel's E810 needs.
+  await mkdir(join(root, nodePaths.state));
+  for (const path of [`${nodePaths.state}/vhost`, '/lib/firmware'])
+    await symlink(`/proc/1/root${path}`, join(root, path));
+}
+
+/** Copies DPDK's drivers among the packages. A program must find one that it links itself in the same file, or it would register twice. */
+export async function copyDrivers(debian: DebianPrograms, root: string, only = /./): Promise<void> {
+  const libraries = debian.libraryFolder;
+  const files = (await readdir(join(debian.tree, libraries, driverFolder))).filter(
+    (name) => name.endsWith(`.so.${abi}`) && only.test(name),
+  );
+  await debian.copyPrograms(
+    root,
+    files.map((name) => join(libraries, name)),
+  );
+  await mkdir(join(root, libraries, driverFolder), { recursive: true });
+  for (const name of files) await symlink(`../../${name}`, join(root, libraries, driverFolder, `${name}.0`));
+}
