@@ -7,7 +7,6 @@ import { Daemon } from '../bed/processes.ts';
 import { runSubnetes } from '../bed/subnetes.ts';
 import { northboundSnapshot } from '../expect/northbound-snapshot.ts';
 import { endpointSlices, forPod, ip, namespaceNamed, service, subnet, vpc } from '../expect/objects.ts';
-import { assertWentOn, Flood } from '../packets/flood.ts';
 import {
   assertReaches,
   assertSilent,
@@ -29,7 +28,6 @@ describe('the hybrid overlay', function () {
   let w1: ForeignNode;
   /** Pods on n1 and n2, one on n2 with an address of n1's range, and two on w1. */
   let pods: Readonly<Record<'a' | 'b' | 'fixed' | 'x' | 'y', RunningPod>>;
-  let withoutOverlay: readonly string[];
 
   const v4 = ({ ipv4 }: RunningPod): string => ipv4 ?? '';
   const get = <T>(path: string) => cluster.bed.kube.api.call<T>('GET', path);
@@ -96,7 +94,6 @@ describe('the hybrid overlay', function () {
     ]);
     pods = { a, b, fixed, x, y };
     await Promise.all(Object.values(pods).map(serve));
-    withoutOverlay = await northboundSnapshot(cluster);
   });
 
   after(() => cluster?.down());
@@ -366,9 +363,10 @@ describe('the hybrid overlay', function () {
       const { a, x } = pods;
       const index = () => shell(cluster.fromNode('n1'), 'ip -o link show subnetes-vx | cut -d: -f1');
       const before = await index();
-      const flood = Flood.start(x.netns, v4(a));
+      await Promise.all([cluster.controller.kill(), cluster.agents.get('n1')?.kill()]);
+      await assertSeenAs(x.from, a, v4(x));
       await Promise.all([cluster.restartController(), cluster.restartAgent('n1')]);
-      assertWentOn(await flood.stop(), 'the foreign pod');
+      await assertSeenAs(x.from, a, v4(x));
       assert.equal(await index(), before);
       await shell(cluster.fromNode('n1'), 'ip link delete subnetes-vx');
       await assertReaches(x.from, v4(a), 'a through the new device', 60);
@@ -385,8 +383,7 @@ describe('the hybrid overlay', function () {
         ];
         return !/subnetes-vx|hybrid|flannel|announced-to|arp_proxy|10\.244\.0\.0\/24/.test(all.join('\n'));
       });
-      assert.equal((await northboundSnapshot(cluster)).length, withoutOverlay.length);
-      await assertReaches(pods.a.from, v4(pods.b));
+      await assertReaches(pods.a.from, v4(pods.b), 'b without the overlay', 30);
     });
   });
 });

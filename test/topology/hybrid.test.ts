@@ -1,12 +1,16 @@
 // Who is connected by the hybrid overlay, which addresses pods get, and who keeps UDP port 4789.
 import assert from 'node:assert/strict';
-import type { HybridOverlayStatus } from '../../src/api/index.ts';
+import type { ClusterOfferSlice, HybridOverlayStatus } from '../../src/api/index.ts';
 import { violations } from '../../src/api/validate.ts';
 import { ipPhase } from '../../src/topology/addressing/ip.ts';
 import { nodesOfPeer } from '../../src/topology/bgp/peers.ts';
+import { exportedPods, servicesOfferedTo } from '../../src/topology/clusterset/offered-exports.ts';
 import { providerNodes } from '../../src/topology/egress/provider-networks.ts';
 import { annotationChanges } from '../../src/topology/hybrid/annotations.ts';
+import { needsLabel } from '../../src/topology/services/balanced-by-ovn.ts';
 import { serviceInVpcs } from '../../src/topology/services/service-vpcs.ts';
+import { pod } from '../laws/objects.ts';
+import { east, eastWith, exported } from './exporting.ts';
 import { campus, History, sketch } from './history.ts';
 import { announced, flannelSays, foreignPod, hybridConfig, ownNode, windowsNode } from './hybrid-world.ts';
 
@@ -203,6 +207,32 @@ describe('the hybrid overlay', () => {
       found.map(({ vpc, routes }) => [vpc, routes[0]?.cluster.length]),
       [['default', 1]],
     );
+  });
+
+  it('lets agents with narrow watches see a foreign endpoint, which OVN cannot choose for a node', () => {
+    const isHidden = (address: string) => {
+      const { world } = hybrid.apply(
+        hybridConfig('agent: Flannel', 'narrowWatches: Enabled'),
+        'Service t/x {clusterIPs: [10.96.0.5], selector: {app: x}, ports: [{port: 80}]}',
+        `EndpointSlice t/x with {labels: {kubernetes.io/service-name: x}, addressType: IPv4, ports: [{port: 80}], endpoints: [{addresses: [${address}]}]}`,
+      ).now;
+      return needsLabel(world, 't/x');
+    };
+    assert.deepEqual(['10.244.1.5', '10.244.21.5'].map(isHidden), [true, false]);
+  });
+
+  it('offers no foreign endpoint to another cluster', () => {
+    const peers = [{ name: 'w1', address: '192.0.2.21', mac: '02:00:00:00:00:21', cidrs: ['10.1.21.0/24'] }];
+    const hybridOverlay = { subnet: 'red', vni: 4096, port: 4789, peers, nodeCidrs: [] };
+    const { world } = eastWith(
+      { ...east[0]!, spec: { ...east[0]!.spec, hybridOverlay: { subnet: 'red' } }, status: { hybridOverlay } },
+      exported('db', ['10.1.0.5', '10.1.21.5']).slice(0, -2),
+      pod('shop', 'db-1', 'w1'),
+    );
+    const addresses = (slices: readonly ClusterOfferSlice[] = []) =>
+      slices.flatMap(({ endpoints }) => endpoints.map(({ address }) => address));
+    assert.deepEqual(addresses(world.derive(exportedPods, 'shop/db').slices), ['10.1.0.5', '10.1.21.5']);
+    assert.deepEqual(addresses(servicesOfferedTo(world, 'west')?.[0]?.slices), ['10.1.0.5']);
   });
 
   describe('shares UDP port 4789 with nobody:', () => {

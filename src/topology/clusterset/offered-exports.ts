@@ -10,7 +10,7 @@ import type { Derivation, World } from '../../store/store.ts';
 import { entriesOf, mostEntries, mostServices } from '../clusters/heard-services.ts';
 import { offerPort, ownExport } from '../services/imports.ts';
 import { agreedPeerings } from '../services/remote-peerings.ts';
-import { outside, placeOf, servingVpcs } from '../services/service-vpcs.ts';
+import { isBehindPeer, outside, placeOf, servingVpcs } from '../services/service-vpcs.ts';
 
 /** The EndpointSlices of a Service, headless or not. */
 export const slicesBehind = (world: World<Inputs>, key: string): readonly EndpointSliceFacts[] =>
@@ -75,7 +75,9 @@ const candidate: Derivation<Inputs, ClusterOfferService | undefined, [cluster: s
     if (peerings.length === 0) return undefined;
     const slices = pods.slices.flatMap((slice) => {
       const ranges = peerings.flatMap(({ vpc, cidrs }) => (vpc === slice.vpc ? cidrs : []));
-      const endpoints = slice.endpoints.filter(({ address }) => isInRanges(ranges, address));
+      const endpoints = slice.endpoints.filter(
+        (each) => isInRanges(ranges, each.address) && !isBehindPeer(world, slice.vpc, each),
+      );
       return endpoints.length === 0 ? [] : [{ ...slice, endpoints }];
     });
     const { cluster: _, ...service } = own;

@@ -5,6 +5,7 @@
 import { balancedLabel } from '../../api/group.ts';
 import { defaultName } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
+import { peerAt } from '../../model/hybrid-overlay.ts';
 import { slicesOfService } from '../../model/indexes.ts';
 import type { ServiceFacts } from '../../model/kubernetes.ts';
 import { keyOf } from '../../model/meta.ts';
@@ -68,6 +69,8 @@ export function needsLabel(world: World<Inputs>, key: string): boolean {
     service.clusterIPs.every((address) => isInRanges(ranges, address)) &&
     // A node refuses connections to a port without endpoints itself.
     world.derive(serviceRoutes, key).every(({ cluster }) => cluster.length > 0) &&
-    world.derive(endpointsOfService, key).every(({ address }) => attachedVpcOf(world, address) === defaultName)
+    world
+      .derive(endpointsOfService, key)
+      .every(({ address }) => attachedVpcOf(world, address) === defaultName && !peerAt(world, address))
   );
 }
