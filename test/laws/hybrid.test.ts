@@ -12,6 +12,7 @@ import type { Store } from '../../src/store/store.ts';
 import { flannelSays } from '../topology/hybrid-world.ts';
 import { idOf, storeOf, translate } from './controller-line.ts';
 import { type AnyObject, config, madeIp, namespace, object, subnet, vpc } from './objects.ts';
+import '../fuzz/seed.ts';
 
 const ranges = fc.constantFrom('10.1.1.0/24', '10.1.2.0/24', '10.1.2.0/25', '10.1.3.0/24', '10.9.0.0/24');
 const addresses = fc.constantFrom('192.0.2.1', '192.0.2.2', '192.0.2.3');
