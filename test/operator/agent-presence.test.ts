@@ -176,4 +176,29 @@ describe('the uninstallation and a node whose agent was away', () => {
       await server.stop();
     }
   });
+
+  it('removes the annotations of the hybrid overlay that the controller wrote, and leaves those of Flannel itself', async () => {
+    const flannels = { 'flannel.alpha.coreos.com/public-ip': '192.0.2.11' };
+    const nodes = new Map<string, object>([
+      ['n1', { ...flannels, 'subnetes.io/announced-to': 'Flannel', other: 'stays' }],
+      ['w1', flannels],
+    ]);
+    const node = (name: string) => ({ metadata: { name, resourceVersion: '7', annotations: nodes.get(name) } });
+    const server = await ScriptedServer.start(({ method, path, body }, response) => {
+      if (method !== 'PATCH')
+        return json(response, 200, { metadata: { resourceVersion: '7' }, items: [...nodes.keys()].map(node) });
+      const name = path.split('/')[4] ?? '';
+      const merged = Object.entries({ ...nodes.get(name), ...JSON.parse(body).metadata.annotations });
+      nodes.set(name, Object.fromEntries(merged.filter(([, value]) => value !== null)));
+      return json(response, 200, node(name));
+    });
+    const client = new KubeClient({ server: server.url });
+    try {
+      await removeNodeConditions(client, silentLog, AbortSignal.timeout(20_000));
+      assert.deepEqual([...nodes.values()], [{ other: 'stays' }, flannels]);
+    } finally {
+      client.close();
+      await server.stop();
+    }
+  });
 });
