@@ -8,6 +8,7 @@ import { createMetrics } from '../../../operator/process/index.ts';
 import { type Log, silentLog } from '../../../src/log.ts';
 import { OvsdbBed } from '../../bed/ovsdb-server.ts';
 import { eventLine, json, refuse, ScriptedServer } from '../../kube/scripted-server.ts';
+import { eventually } from '../../packets/traffic.ts';
 
 describe('a leader that does not reach OVN_Northbound', function () {
   this.timeout(60_000);
@@ -66,6 +67,44 @@ describe('a leader that does not reach OVN_Northbound', function () {
     await server.stop();
     await bed.remove();
   }
+});
+
+describe('a leader that ends in order', function () {
+  this.timeout(120_000);
+
+  it('spares its standby the lists', async () => {
+    const bed = await OvsdbBed.create();
+    const database = await bed.standalone({ file: bed.root.schema('ovn-nb') });
+    const server = await leaseServer();
+    const controllers: Controller[] = [];
+    const said = new Set<string>();
+    const begin = (name: string): Controller => {
+      const controller = new Controller({
+        connection: { server: server.url },
+        database: { northbound: [database.endpoint], southbound: [], tls: undefined, insecureTcp: false },
+        installation: 'test',
+        metrics: createMetrics(name),
+        log: { ...silentLog, info: (text) => void said.add(`${name}: ${text}`) },
+      });
+      controller.run().catch(() => {}); // it rejects when it is stopped
+      controllers.push(controller);
+      return controller;
+    };
+    const says = (line: string) => eventually(line, 60, async () => said.has(line));
+    try {
+      const first = begin('first');
+      await says('first: leading');
+      begin('second');
+      await says('second: watches complete, waiting for the lease');
+      await first.stop();
+      await says('second: leading');
+      assert.equal(server.requests.filter(({ path }) => path.endsWith('/ips')).length, 2, 'one watch of each');
+    } finally {
+      await controllers.at(-1)?.stop();
+      await server.stop();
+      await bed.remove();
+    }
+  });
 });
 
 /** An API server without objects, except one Lease. */
