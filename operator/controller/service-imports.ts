@@ -32,11 +32,17 @@ const UNKNOWN_KIND_MS = 30_000;
 export function serviceImportsStage(context: StageContext): Stage {
   const stage = new Stage('ServiceImports', context);
   const create = async (kind: 'ServiceExport' | 'RemoteCluster', key: string, objects: readonly object[]) => {
-    for (const object of objects)
-      await createIn(context, 'ServiceImport', object).catch((error: unknown) => {
-        if (!(error instanceof KubeError && error.notFound)) throw error;
-        stage.again(kind, key, UNKNOWN_KIND_MS);
-      });
+    // One that is refused holds up no other.
+    const errors: unknown[] = [];
+    for (const object of objects) {
+      try {
+        await createIn(context, 'ServiceImport', object);
+      } catch (error) {
+        if (error instanceof KubeError && error.notFound) return stage.again(kind, key, UNKNOWN_KIND_MS);
+        errors.push(error);
+      }
+    }
+    if (errors.length > 0) throw errors[0];
   };
   return stage
     .add<ExportWork>({

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 import { parseAllDocuments } from 'yaml';
+import { derivedName } from '../../src/model/service-exports.ts';
 import { linkPorts } from '../../src/net/cluster-link.ts';
 import type { RunningPod } from '../bed/cluster.ts';
 import { multiclusterKinds, startClusterSetDns, startControllerManager } from '../bed/multicluster.ts';
@@ -36,7 +37,7 @@ describe('Services of two clusters', function () {
     return answer.stderr + answer.stdout;
   }
 
-  /** What `connect` made in a cluster, with the versions. */
+  /** What `connect` made in a cluster, each with its uid and content. */
   async function made(side: Side): Promise<readonly string[]> {
     const rbac = ['roles', 'rolebindings', 'clusterroles', 'clusterrolebindings'];
     const paths = [
@@ -45,7 +46,9 @@ describe('Services of two clusters', function () {
       ...rbac.map((each) => `/apis/rbac.authorization.k8s.io/v1/${each}`),
     ];
     const lists = await Promise.all(paths.map((path) => get(side, `${path}?labelSelector=subnetes.io/remote-cluster`)));
-    return lists.flatMap(({ items }) => items).map(({ metadata }) => `${metadata.name} ${metadata.resourceVersion}`);
+    return lists
+      .flatMap(({ items }) => items)
+      .map(({ metadata, data }) => JSON.stringify([metadata.name, metadata.uid, data]));
   }
 
   /** The names of what the controller made for imports. */
@@ -179,30 +182,39 @@ describe('Services of two clusters', function () {
     );
     for (const address of addresses) await answeredBy(pods.client, address, pods.east, pods.west);
     await answeredBy(pods.west, (await addressesOfImport(west))[0]!, pods.east, pods.west);
-    await answeredBy(pods.client, (await resolve('prices.market.svc.cluster.local'))[0]!, pods.east);
+    await answeredBy(
+      pods.client,
+      (await get(east, '/api/v1/namespaces/market/services/prices')).spec.clusterIP,
+      pods.east,
+    );
   });
 
   it('are explained by trace, why and status, and the bundle has no token', async () => {
-    await east.says('VpcPeering', 'market-west', 'Ready');
-    await eventually('the export has its endpoint', 60, async () =>
-      JSON.stringify((await get(east, `${standard}/serviceexports/prices`)).status).includes('Exported to west.'),
-    );
-    const [out, named, back, exported, status] = await Promise.all([
-      subnetes(east, 0, 'trace', 'market/client', pods.west.ipv4!, '8080'),
-      subnetes(east, 0, 'trace', 'market/client', clusterSetName('prices')),
-      subnetes(west, 0, 'trace', pods.client.ipv4!, 'market/west-0', '8080'),
-      subnetes(east, 0, 'why', 'svcex', 'prices', '-n', 'market'),
-      runSubnetes(east.cluster.bed.kube.kubeconfig, ['status']),
+    // They tell the present state, in which the link must be up.
+    const says = ({ cluster }: Side, words: RegExp, ...args: readonly string[]) =>
+      eventually(`subnetes ${args.join(' ')} says ${words}`, 60, async () =>
+        words.test((await runSubnetes(cluster.bed.kube.kubeconfig, args)).stdout),
+      );
+    const backends = new RegExp(`sends it to one of ${pods.east.ipv4}:8080, ${pods.west.ipv4}:8080`);
+    await Promise.all([
+      says(
+        east,
+        /client leaves for cluster west through VpcPeering market-west/,
+        'trace',
+        'market/client',
+        pods.west.ipv4!,
+        '8080',
+      ),
+      says(east, backends, 'trace', 'market/client', clusterSetName('prices')),
+      says(west, /reaches market\/west-0 on TCP 8080/, 'trace', pods.client.ipv4!, 'market/west-0', '8080'),
+      says(east, /is Ready\n +Exported to west\./, 'why', 'svcex', 'prices', '-n', 'market'),
+      says(
+        east,
+        /cluster west: clear link, border nodes n1; 1 of 1 peerings Ready; Services: 1 exported, 1 imported/,
+        'status',
+      ),
       subnetes(east, 0, 'bundle', '-w', file('bundle.tar.gz')),
     ]);
-    assert.match(out, /market\/client leaves for cluster west through VpcPeering market-west/);
-    assert.match(named, new RegExp(`sends it to one of ${pods.east.ipv4}:8080, ${pods.west.ipv4}:8080`));
-    assert.match(back, /reaches market\/west-0 on TCP 8080/);
-    assert.match(exported, /is Ready\n +Exported to west\./);
-    assert.match(
-      status.stdout,
-      /cluster west: clear link, border nodes n1; 1 of 1 peerings Ready; Services: 1 exported, 1 imported/,
-    );
     const bundle = gunzipSync(await readFile(file('bundle.tar.gz'))).toString();
     for (const kind of ['RemoteCluster', 'ServiceExport', 'ServiceImport'])
       assert.ok(bundle.includes(`objects/${kind}.json`), kind);
@@ -213,7 +225,6 @@ describe('Services of two clusters', function () {
   });
 
   it('name the pods of a headless Service that only the other cluster has, until its export goes', async () => {
-    const before = await imports(east);
     const metadata = { name: 'members', namespace: 'market' };
     const { name, namespace, uid, ipv4 } = pods.west;
     await west.cluster.apply(
@@ -234,7 +245,56 @@ describe('Services of two clusters', function () {
     for (const each of ['members', 'first.west.members'])
       await eventually(`DNS knows ${each}`, 60, async () => (await resolve(clusterSetName(each))).join() === ipv4);
     await west.cluster.bed.kube.api.call('DELETE', `${standard}/serviceexports/members`);
-    await eventually('its import is gone', 60, async () => (await imports(east)).join() === before.join());
+    await eventually('its import is gone', 60, async () =>
+      (await imports(east)).every((each) => each === 'prices' || each.startsWith(derivedName('prices'))),
+    );
+  });
+
+  it('say when a quota refuses the address of an import, and keep their objects over a restart', async () => {
+    const { api } = east.cluster.bed.kube;
+    const uids = () =>
+      Promise.all(
+        [`${standard}/serviceimports/prices`, `/api/v1/namespaces/market/services/${derivedName('prices')}`].map(
+          async (path) => (await get(east, path)).metadata.uid,
+        ),
+      );
+    const before = await uids();
+    await east.cluster.controller.kill();
+    // The next one need not wait for it to expire.
+    await api.call('DELETE', '/apis/coordination.k8s.io/v1/namespaces/subnetes-system/leases/controller');
+    await east.cluster.restartController();
+    const quota = '/api/v1/namespaces/market/resourcequotas';
+    const hard = { services: '2' };
+    await api.call('POST', quota, { metadata: { name: 'full' }, spec: { hard } });
+    await api.call('PATCH', `${quota}/full/status`, { status: { hard, used: hard } });
+    await eventually('the quota is in force', 60, async () => {
+      const body = { metadata: { name: 'probe' }, spec: { ports: [{ port: 80 }] } };
+      const path = '/api/v1/namespaces/market/services?dryRun=All';
+      return (await east.cluster.bed.kube.server.request('POST', path, { body })).status === 403;
+    });
+    const metadata = { name: 'sticky', namespace: 'market' };
+    await west.cluster.apply(
+      {
+        apiVersion: 'v1',
+        kind: 'Service',
+        metadata,
+        spec: { sessionAffinity: 'ClientIP', ports: [{ port: 80, appProtocol: 'http' }] },
+      },
+      { apiVersion: 'multicluster.x-k8s.io/v1alpha1', kind: 'ServiceExport', metadata },
+    );
+    const having = (reason: string) =>
+      eventually(`the import says ${reason}`, 60, async () => {
+        const object = await get(east, `${standard}/serviceimports/sticky`);
+        return object.status?.conditions?.[0]?.reason === reason && object;
+      });
+    assert.match((await having('Refused')).status.conditions[0].message, /exceeded quota: full/);
+    await api.call('DELETE', `${quota}/full`);
+    const { ips, ports, sessionAffinity } = (await having('Ready')).spec;
+    assert.deepEqual(
+      [ips.length, ports, sessionAffinity],
+      [1, [{ protocol: 'TCP', port: 80, appProtocol: 'http' }], 'ClientIP'],
+    );
+    assert.deepEqual(await uids(), before);
   });
 
   it('answer from the own cluster while the link is down, and from both while the token is revoked', async () => {
