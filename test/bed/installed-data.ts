@@ -66,11 +66,11 @@ async function key(): Promise<string> {
   return hash.digest('hex').slice(0, 16);
 }
 
-/** Removes from a cache folder what was not used for a day, and what runs that were killed left. */
-export async function removeUnused(cache: string): Promise<void> {
+/** Removes from a cache folder what was not used for so many hours, and what runs that were killed left. */
+export async function removeUnused(cache: string, hours = 24): Promise<void> {
   for (const name of await readdir(cache)) {
     const path = join(cache, name);
     const used = (await stat(path).catch(() => undefined))?.mtimeMs ?? Date.now();
-    if (used < Date.now() - 24 * 60 * 60 * 1000) await rm(path, { recursive: true, force: true });
+    if (used < Date.now() - hours * 60 * 60 * 1000) await rm(path, { recursive: true, force: true });
   }
 }

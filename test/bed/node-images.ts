@@ -58,7 +58,8 @@ async function provide(images: NodeImages, folder: string, importThem: Import): 
 /** Keeps the folder of a containerd that has imported the images and has stopped. */
 async function keepImages(of: NodeImages, folder: string): Promise<void> {
   await mkdir(cache, { recursive: true });
-  await removeUnused(cache);
+  // Each build of the product adds hundreds of MiB.
+  await removeUnused(cache, 2);
   const work = await mkdtemp(join(cache, '.new-'));
   try {
     await copyByLinks(folder, join(work, 'containerd'));
