@@ -121,6 +121,17 @@ describe('a peering with another cluster', () => {
     assert.deepEqual(after.rows('VpcPeering/across'), before.rows('VpcPeering/across'));
   });
 
+  it('names the slip if a name is mistyped or the cluster is forgotten', () => {
+    const history = History.of(...campus, named(), ...red, west()).apply(
+      across('gren'),
+      'VpcPeering own {vpc: red, cluster: east, peer: green, peerCidrs: [10.3.0.0/24]}',
+      'VpcPeering forgot {vpc: red, peer: green}',
+    );
+    assert.match(history.says('VpcPeering/across'), /It has one of its Vpc green with Vpc red/);
+    assert.match(history.says('VpcPeering/own'), /east is the name of this cluster/);
+    assert.match(history.says('VpcPeering/forgot'), /recreate this VpcPeering with spec.cluster/);
+  });
+
   it('discards packets for the peer as soon as a consent is gone', () => {
     const before = linked();
     for (const after of [

@@ -165,7 +165,7 @@ export class Listener {
 /** The message quotes no answer of the server, and is the same for each try: it would otherwise be written again and again. */
 function failureOf({ name, own, server, secret }: Source, error: unknown): Finding {
   const status = error instanceof KubeError ? error.status : 0;
-  const stays = 'What was heard of it stays in force.';
+  const stays = 'Its last offer, if one was heard, stays in force.';
   if (status === 401 || status === 403) {
     const refusal = status === 401 ? 'does not accept' : `does not open its RemoteCluster ${own} to`;
     return {

@@ -7,9 +7,10 @@ import { linkPorts } from '../../net/cluster-link.ts';
 import type { World } from '../../store/store.ts';
 import { borderFinding } from '../../topology/clusters/border-nodes.ts';
 import { type ClusterLink, carriers, clusterLink, linkActivity } from '../../topology/clusters/links.ts';
-import { agreement, remote, remoteFinding } from '../../topology/clusters/remote-clusters.ts';
+import { agreement, type Remote, remote, remoteFinding } from '../../topology/clusters/remote-clusters.ts';
 import { remoteNodes } from '../../topology/clusters/remote-nodes.ts';
-import type { RemotePeering } from '../../topology/peerings/remote.ts';
+import { remotePeeringsWith } from '../../topology/peerings/peerings.ts';
+import { clusterName, type RemotePeering } from '../../topology/peerings/remote.ts';
 
 /** Entries of `spec.peerCidrs`. */
 const MOST_PEER_CIDRS = 16;
@@ -17,6 +18,11 @@ const MOST_PEER_CIDRS = 16;
 /** What the RemoteCluster of a peering lacks. */
 export function clusterReference(world: World<Inputs>, cluster: string): Finding | undefined {
   if (world.derive(remote, cluster)) return undefined;
+  if (cluster === world.derive(clusterName, ''))
+    return {
+      reason: 'RefNotFound',
+      message: `${cluster} is the name of this cluster. Recreate this VpcPeering with the name of the other one, or without cluster: kubectl get vclus`,
+    };
   if (!world.get('RemoteCluster', cluster))
     return {
       reason: 'RefNotFound',
@@ -39,8 +45,10 @@ export function linkReady(world: World<Inputs>, peering: RemotePeering, unknownR
   const message = [
     unknownRange,
     leftOut?.message,
-    cidrs.length === 0 ? `Vpc ${vpc} has no Subnet of type Overlay yet. Create one.` : undefined,
-    theirs.length === 0 ? `Vpc ${peer} of cluster ${cluster} offers no Subnet yet. Create one there.` : undefined,
+    cidrs.length === 0 ? `Vpc ${vpc} offers no Subnet of type Overlay. Create one, or correct cidrs.` : undefined,
+    theirs.length === 0
+      ? `Vpc ${peer} of cluster ${cluster} offers no Subnet. Create one there, or correct cidrs of the VpcPeering there.`
+      : undefined,
     unreached &&
       `Cluster ${cluster} does not reach ${formatCidr(unreached)} of Vpc ${vpc}. Add it to peerCidrs of the VpcPeering there, or leave it out with cidrs here.`,
     unasked &&
@@ -66,14 +74,27 @@ function lackOfConsent(world: World<Inputs>, { name, vpc, peer, cluster, cidrs }
   if (cidrs.length === 0)
     return {
       reason: 'WaitingForPeer',
-      message: `Cluster ${cluster} has no VpcPeering for Vpc ${vpc}, which offers no Subnet yet. Create one: this message then shows what that cluster needs.`,
+      message: `Cluster ${cluster} has no VpcPeering for Vpc ${vpc}, which offers no Subnet. Create one, or correct cidrs: this message then shows what that cluster needs.`,
     };
   const spec = { vpc: peer, cluster: other.own, peer: vpc, peerCidrs: cidrs.slice(0, MOST_PEER_CIDRS).map(formatCidr) };
   const mirror = JSON.stringify({ apiVersion, kind: 'VpcPeering', metadata: { name }, spec });
   return {
     reason: 'WaitingForPeer',
-    message: `Cluster ${cluster} has no accepted VpcPeering for Vpc ${vpc}. Its admin consents by applying this there: ${mirror}`,
+    message: `Cluster ${cluster} has no accepted VpcPeering of its Vpc ${peer} with Vpc ${vpc}.${nearMiss(world, other, vpc, peer)} Its admin consents by applying this there: ${mirror}`,
   };
+}
+
+/** A half of the other cluster that waits too and has one of the two names: one of both admins may have mistyped the other. */
+function nearMiss(world: World<Inputs>, { name, heard }: Remote, vpc: string, peer: string): string {
+  const ours = world.derive(remotePeeringsWith, name);
+  const near = heard?.peerings.find(
+    (half) =>
+      (half.vpc === peer || half.peer === vpc) &&
+      !ours.some((each) => each.vpc === half.peer && each.peer === half.vpc),
+  );
+  return near
+    ? ` It has one of its Vpc ${near.vpc} with Vpc ${near.peer}: if that is meant, recreate the half with the wrong name.`
+    : '';
 }
 
 /** Why no packets pass although both clusters consent. */

@@ -1,7 +1,7 @@
 /** What `kubectl get vpeer` shows. */
 import type { Verdict } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { noNetworkConfig, verdict } from '../../model/verdict.ts';
+import { type Finding, noNetworkConfig, verdict } from '../../model/verdict.ts';
 import { formatCidr, overlaps, parseCidr } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
 import { configOf } from '../../topology/addressing/join-network.ts';
@@ -28,7 +28,7 @@ export function report(world: World<Inputs>, name: string): Report | undefined {
   return {
     verdicts: {
       Accepted: verdict('Accepted', world.derive(peeringFinding, name)),
-      ResolvedRefs: verdict('ResolvedRefs', configOf(world) ? peeringReference(world, name) : noNetworkConfig),
+      ResolvedRefs: verdict('ResolvedRefs', configOf(world) ? localReference(world, name) : noNetworkConfig),
       Programmed: found || rows.reason !== 'Programmed' ? rows : withheld,
       Ready: realised(world, `VpcPeering/${name}`, found ? ready(world, found) : withheld),
     },
@@ -38,6 +38,18 @@ export function report(world: World<Inputs>, name: string): Report | undefined {
       // Rows that are held still use it.
       link: found?.link ?? world.get('VpcPeering', name)?.link,
     },
+  };
+}
+
+/** In a cluster that knows others, a missing peer may be a Vpc of one of them. */
+function localReference(world: World<Inputs>, name: string): Finding | undefined {
+  const finding = peeringReference(world, name);
+  const { vpc, peer } = world.get('VpcPeering', name)!.spec;
+  if (!finding || !world.get('Vpc', vpc) || world.get('Vpc', peer) || world.all('RemoteCluster').length === 0)
+    return finding;
+  return {
+    ...finding,
+    message: `If Vpc ${peer} is in another cluster, recreate this VpcPeering with spec.cluster. ${finding.message}`,
   };
 }
 

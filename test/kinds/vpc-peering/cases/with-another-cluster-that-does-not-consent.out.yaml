@@ -14,8 +14,8 @@ reports:
     Accepted: True Accepted
     ResolvedRefs: True ResolvedRefs
     Programmed: True Programmed
-    Ready: 'False WaitingForPeer: Cluster west has no accepted VpcPeering for Vpc red. Its admin consents by applying this there: {"apiVersion":"subnetes.io/v1alpha1","kind":"VpcPeering","metadata":{"name":"red-green"},"spec":{"vpc":"green","cluster":"east","peer":"red","peerCidrs":["10.1.0.0/24"]}}'
-    Reconciling: 'True WaitingForPeer: Cluster west has no accepted VpcPeering for Vpc red. Its admin consents by applying this there: {"apiVersion":"subnetes.io/v1alpha1","kind":"VpcPeering","metadata":{"name":"red-green"},"spec":{"vpc":"green","cluster":"east","peer":"red","peerCidrs":["10.1.0.0/24"]}}'
+    Ready: 'False WaitingForPeer: Cluster west has no accepted VpcPeering of its Vpc green with Vpc red. Its admin consents by applying this there: {"apiVersion":"subnetes.io/v1alpha1","kind":"VpcPeering","metadata":{"name":"red-green"},"spec":{"vpc":"green","cluster":"east","peer":"red","peerCidrs":["10.1.0.0/24"]}}'
+    Reconciling: 'True WaitingForPeer: Cluster west has no accepted VpcPeering of its Vpc green with Vpc red. Its admin consents by applying this there: {"apiVersion":"subnetes.io/v1alpha1","kind":"VpcPeering","metadata":{"name":"red-green"},"spec":{"vpc":"green","cluster":"east","peer":"red","peerCidrs":["10.1.0.0/24"]}}'
     status:
       cidrs:
         - 10.1.0.0/24
