@@ -65,6 +65,11 @@ export async function planBesideFlannel(api: Api, facts: ClusterFacts, given: In
       'Subnetes is installed already, without the hybrid overlay to Flannel: run "subnetes uninstall" first',
     );
   const { cidr, vni, port } = await readNetwork(api, flannel);
+  const installed = facts.networkConfig?.podCidrs;
+  if (installed !== undefined && !installed.includes(cidr))
+    throw new UsageError(
+      `Flannel has the range ${cidr}, and Subnetes is installed with ${installed.join(', ')}: both need the same. Correct Network in Flannel's ${configurationKey}`,
+    );
   const { podCidrs = [cidr], encryption, hybridOverlay } = given.networkConfig ?? {};
   if (podCidrs.join() !== cidr)
     throw new UsageError(

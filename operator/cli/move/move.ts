@@ -7,6 +7,7 @@ import { isOwn, nodeNames } from '../cluster/node-states.ts';
 import { UsageError } from '../errors.ts';
 import { isConfined, nameOfSet, predecessors } from '../install/flannel.ts';
 import { settingsInForce } from '../install/installed-settings.ts';
+import { flannelNames } from '../install/preflight.ts';
 import { type Format, progress, result } from '../report.ts';
 import { commandFor, moveOf, type Need, type Network, networkOf, nextNode, refusalOf, stepOf } from './course.ts';
 import { needsOf } from './own-programs.ts';
@@ -32,13 +33,13 @@ export async function move(name: string | undefined, flags: MoveFlags, signal: A
       );
     const [settings, { flannel, all: sets }] = await Promise.all([settingsInForce(api), predecessors(api)]);
     const needs = await needsOf(api, settings);
+    const loose = flannel && sets.find((set) => !isConfined(set));
+    if (loose !== undefined)
+      throw new UsageError(
+        `DaemonSet ${nameOfSet(loose)} runs on all nodes again, as after an upgrade by the tool that owns it: run "subnetes install --from-flannel"`,
+      );
     if (name !== undefined) {
       if (flannel === undefined) throw new UsageError("Flannel's DaemonSet is gone, so no node can move");
-      const loose = sets.find((set) => !isConfined(set));
-      if (loose !== undefined)
-        throw new UsageError(
-          `DaemonSet ${nameOfSet(loose)} runs on all nodes again, as after an upgrade by the tool that owns it: run "subnetes install --from-flannel"`,
-        );
       const patience = { seconds: flags.timeout, signal };
       await lead({ api, to, flags, settings, sets, vxlanPort: hybridOverlay.port ?? 4789, patience }, name, needs);
     }
@@ -100,11 +101,16 @@ export function overview(
   const next = moving ?? nextNode(all, to, needs);
   if (next !== undefined) return [...lines, `Next: ${commandFor(next, moveOf(next)?.to ?? to)}`].join('\n');
   if (to === 'Flannel') return [...lines, 'No node runs Subnetes. To remove the rest: subnetes uninstall'].join('\n');
+  if (!sets.some(({ metadata }) => flannelNames.includes(metadata.name)))
+    return [...lines, 'No DaemonSet of Flannel runs on Linux, so no node can move.'].join('\n');
   const patch = `kubectl patch networkconfig ${defaultName} --type merge -p '{"spec":{"hybridOverlay":null}}'`;
   const ending = [
     ...sets.map(({ metadata }) => `kubectl delete -n ${metadata.namespace} daemonset/${metadata.name}`),
     ...(all.every(isOwn) && !hasEndpoints ? [patch] : []),
   ];
-  const advice = ending.length === 0 ? '' : ' When you no longer need the way back:';
-  return [...lines, `All nodes have moved.${advice}`, ...ending.map((line) => `  ${line}`)].join('\n');
+  return [
+    ...lines,
+    'All nodes have moved. When you no longer need the way back:',
+    ...ending.map((line) => `  ${line}`),
+  ].join('\n');
 }

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import type { DaemonSetObject, NodeObject } from '../../../operator/cli/cluster/cluster-facts.ts';
 import { refuseForeignNode } from '../../../operator/cli/commands/capture.ts';
 import { embedded } from '../../../operator/cli/embedded.ts';
+import { planBesideFlannel } from '../../../operator/cli/install/flannel.ts';
 import { flannelNetwork } from '../../../operator/cli/install/flannel-configuration.ts';
 import { type Move, type Need, refusalOf, stepOf } from '../../../operator/cli/move/course.ts';
 import { drainPlan, type NodePod } from '../../../operator/cli/move/drain.ts';
@@ -34,6 +35,19 @@ describe("Flannel's configuration", () => {
       port: 4789,
     });
     assert.equal(read(vxlan, flanneld({ env: [{ name: 'FLANNELD_KUBE_SUBNET_MGR', value: 'true' }] })).vni, 1);
+  });
+
+  it('must have the range of an installation that exists', async () => {
+    const pod = { ...usual.spec.template.spec, volumes: [{ configMap: { name: 'cfg' } }] };
+    const api = {
+      listAll: async () => [{ ...usual, spec: { template: { spec: pod } } }],
+      find: async () => ({ data: { 'net-conf.json': JSON.stringify({ Network: '10.42.0.0/16', ...vxlan }) } }),
+    };
+    const facts = { networkConfig: { podCidrs: ['10.244.0.0/16'], hybridOverlay: { agent: 'Flannel' } } };
+    await assert.rejects(
+      planBesideFlannel(api as never, facts as never, {}),
+      /range 10\.42\.0\.0\/16, and Subnetes is installed with 10\.244/,
+    );
   });
 
   it('is refused with the cure where plain VXLAN over IPv4 does not reach it', () => {
@@ -116,6 +130,7 @@ describe('the move of a node', () => {
       /Next: subnetes move db$/,
     );
     assert.match(overview([node('a')], 'Subnetes', needs, [usual]), /daemonset\/kube-flannel-ds\n.*hybridOverlay/);
+    assert.match(overview([node('a')], 'Subnetes', needs, []), /No DaemonSet of Flannel/);
     assert.doesNotMatch(overview([node('a'), windows], 'Subnetes', needs, [usual]), /hybridOverlay/);
     assert.doesNotMatch(overview([node('a')], 'Subnetes', needs, [usual], true), /hybridOverlay/);
   });
