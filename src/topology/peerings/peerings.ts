@@ -103,7 +103,7 @@ const decisions: Derivation<Inputs, Decisions> = {
         vpc: of,
         address: linkAddress(link, end),
         reached: reached.map(({ range }) => range),
-        routed: reached.flatMap(({ range, physical }) => (physical === undefined ? [range] : [])),
+        routed: overlayRanges(reached),
         physical: reached.flatMap(({ range, physical }) =>
           physical === undefined ? [] : [{ subnet: physical, range }],
         ),
@@ -139,10 +139,7 @@ function decideRemote(
     peer,
     link,
     ends: { vpc: linkAddress(link, 'vpc'), border: linkAddress(link, 'peer') },
-    // A Subnet that is refused can stay in force beside another one with its range.
-    cidrs: outermost(
-      offered(world, vpc, cidrs).flatMap(({ range, physical }) => (physical === undefined ? [range] : [])),
-    ),
+    cidrs: overlayRanges(offered(world, vpc, cidrs)),
     peerCidrs: direction.reached.map(({ range }) => range),
     leftOut,
   };
@@ -263,4 +260,13 @@ export function reachesPeer(world: World<Inputs>, vpc: string, other: string, te
       .derive(peersOf, vpc)
       .some((side) => side.vpc === other && side.reached.some((cidr) => contains(cidr, address)))
   );
+}
+
+/** The ranges of overlay Subnets, in their order and each once: a Subnet that is refused can stay in force beside another one with its range. */
+function overlayRanges(
+  offers: readonly { readonly range: Cidr; readonly physical?: string | undefined }[],
+): readonly Cidr[] {
+  const ranges = offers.flatMap(({ range, physical }) => (physical === undefined ? [range] : []));
+  const kept = new Set(outermost(ranges));
+  return ranges.filter((range) => kept.delete(range));
 }
