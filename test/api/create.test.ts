@@ -1533,6 +1533,28 @@ const cases: Readonly<Record<KindName, readonly Case[]>> = {
       spec: { hardwareOffload: 'On' },
       says: ['supported values: "Enabled", "Disabled"'],
     },
+    { title: 'DPDK', spec: { dpdk: { cores: [2, 3] } } },
+    { title: 'DPDK without cores', spec: { dpdk: { cores: [] } }, says: ['spec.dpdk.cores', 'at least 1'] },
+    {
+      title: 'DPDK with hardware offload',
+      spec: { dpdk: { cores: [2] }, hardwareOffload: 'Enabled' },
+      says: ['dpdk and hardwareOffload: Enabled exclude each other'],
+    },
+    {
+      title: 'a NIC for DPDK without an address',
+      spec: { dpdk: { cores: [2], nic: { pciAddress: '0000:3b:00.0', prefixLength: 24 } } },
+      says: ['write it into tunnel.address'],
+    },
+    ...Object.entries({
+      'as lspci -D prints it': { pciAddress: '3b:00.0' },
+      'either pciAddress or interface': { pciAddress: '0000:3b:00.0', interface: 'eth1' },
+      'mtu and queues need pciAddress': { interface: 'eth1', queues: 2 },
+      'write at most 31': { interface: 'eth1', prefixLength: 64 },
+    }).map(([says, nic]) => ({
+      title: `a NIC for DPDK: ${says}`,
+      spec: { tunnel: { address: '172.30.0.11' }, dpdk: { cores: [2], nic: { prefixLength: 24, ...nic } } },
+      says: [says],
+    })),
     { title: "Open vSwitch's own name for it", spec: { 'hw-offload': 'true' }, says: ['unknown field'] },
     { title: 'uplinks of its own', spec: { providerNetworks: [{ name: 'ext', interface: 'eth2' }] } },
     {
