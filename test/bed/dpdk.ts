@@ -63,6 +63,8 @@ export const testpmdPod = (name: string, node: string, command: readonly string[
         image: imageName,
         command,
         resources: { limits },
+        // The driver for interfaces of the kernel sets their flags.
+        securityContext: { capabilities: { add: ['NET_ADMIN'] } },
         volumeMounts: [{ name: 'sockets', mountPath: '/sockets' }],
       },
     ],

@@ -27,6 +27,7 @@
 //   kernel-path   the same, in a guest
 //   flows         FLOW_SECONDS=2 of new connections in FLOW_ROUNDS=5;  FLOOD=50000 connections a second
 //   encryption    ENCRYPTION_SECONDS=3 of TCP in ENCRYPTION_ROUNDS=5, in a guest;  KEY_CHANGES=10 beside AGENTS=200,2000 nodes
+//   dpdk          DPDK_SECONDS=1 for each sort of interface, in DPDK_ROUNDS=5
 
 import { fileURLToPath } from 'node:url';
 import { agentCost } from './agent-cost.ts';
@@ -35,6 +36,7 @@ import { change } from './change.ts';
 import { removeBenchCluster } from './cluster.ts';
 import { cni } from './cni.ts';
 import { dataPath, kernelPath } from './data-path.ts';
+import { dpdk } from './dpdk.ts';
 import { economy } from './economy.ts';
 import { encryption } from './encryption.ts';
 import { firstPacket } from './first-packet.ts';
@@ -74,6 +76,7 @@ const items: Readonly<Record<ItemName, { readonly title: string; readonly measur
   'data-path': { title: 'Packets on the datapath in user space', measure: dataPath },
   flows: { title: 'Watching flows', measure: flows },
   encryption: { title: 'Encryption between nodes', measure: encryption },
+  dpdk: { title: 'Packets with DPDK', measure: dpdk },
 };
 
 const only = process.env.ONLY?.split(',');

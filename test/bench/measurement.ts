@@ -21,6 +21,7 @@ export const itemNames = [
   'data-path',
   'flows',
   'encryption',
+  'dpdk',
 ] as const;
 
 /** The name of an item. */
