@@ -320,6 +320,21 @@ describe('Services of two clusters', function () {
     assert.match(await subnetes(east, 0, 'connect', '--accept', file('west.json')), /are connected/);
   });
 
+  it('are parted, connected again and given new tokens by one admin', async () => {
+    await subnetes(east, 0, 'disconnect', 'west', ...toWest(), '--force');
+    assert.deepEqual(await Promise.all(both.sides.map(made)), [[], []]);
+    await subnetes(east, 0, 'connect', ...toWest(), '--server', otherServer, '--peer-server', otherServer);
+    const tokens = () =>
+      Promise.all(
+        both.sides.map(async (side) => (await get(side, `${system}/secrets/cluster-${side.otherName}`)).data.token),
+      );
+    const before = await tokens();
+    await subnetes(east, 0, 'connect', ...toWest(), '--new-token');
+    for (const token of await tokens()) assert.ok(!before.includes(token));
+    for (const side of both.sides) assert.equal((await made(side)).length, 7);
+    await answeredBy(pods.client, (await addressesOfImport(east))[0]!, pods.east, pods.west);
+  });
+
   it('part with disconnect, and leave nothing when the NetworkConfig goes as in an uninstallation', async () => {
     const [address] = (await addressesOfImport(east)) as [string];
     assert.match(await subnetes(east, 1, 'disconnect', 'west'), /would cut VpcPeering market-west/);
