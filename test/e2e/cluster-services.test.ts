@@ -289,7 +289,7 @@ describe('Services of two clusters', function () {
       });
     assert.match((await having('Refused')).status.conditions[0].message, /exceeded quota: full/);
     await api.call('DELETE', `${quota}/full`);
-    const { ips, ports, sessionAffinity } = (await having('Ready')).spec;
+    const { ips, ports, sessionAffinity } = (await having('NoEndpoints')).spec;
     assert.deepEqual(
       [ips.length, ports, sessionAffinity],
       [1, [{ protocol: 'TCP', port: 80, appProtocol: 'http' }], 'ClientIP'],

@@ -7,6 +7,8 @@ import type { ManifestObject } from '../../src/preview/documents.ts';
 import { plan } from '../../src/preview/plan.ts';
 import { observe, simulate } from '../../src/preview/simulation.ts';
 import { topology } from '../../src/preview/topology.ts';
+import { answerOf } from '../../src/preview/trace/answer.ts';
+import { packetOf } from '../../src/preview/trace/packet.ts';
 import { why } from '../../src/preview/why.ts';
 import { type AnyObject, object, pod, vpc } from '../laws/objects.ts';
 import { border, east, imported, offered, west } from '../topology/exporting.ts';
@@ -50,6 +52,15 @@ describe('another cluster', () => {
     ];
     assert.match(explained(settled(...objects), id), /is Ready/);
     assert.match(explained(settled(...objects, border(false)), id), /NoEndpoints.*why serviceimport db -n shop/s);
+  });
+
+  it('is named by a trace that reaches a local pod of an import', () => {
+    const { world } = simulate(settled(west([offered('db', ['10.2.0.7'])]), ...imported('db'), pod('shop', 'db')));
+    const packet = packetOf(world, 'shop', { pod: 'web', to: '10.96.0.99', protocol: 'TCP', port: 80 });
+    assert.ok('flow' in packet);
+    const trace = { steps: [], ending: { kind: 'output', port: 'shop.db', type: '' } } as const;
+    const { answer } = answerOf(world, 'shop', packet, trace, { acls: [], datapath: () => undefined });
+    assert.match(answer, /here pod shop\/db, on TCP 80\. Other connections .* trace to 10\.2\.0\.7 too\.$/);
   });
 
   it('is lost to the pods in a plan that deletes it or its peering', () => {

@@ -102,7 +102,19 @@ describe('an exported Service', () => {
   it('stays in the offer while it has no pod, so that the import keeps its address', () => {
     const { world } = eastWith(exported('db', []));
     assert.deepEqual(offer(world), { db: [] });
-    assert.match(said(world, 'Ready'), /^True Exported: Exported to west without endpoints/);
+    assert.match(
+      said(world, 'Ready'),
+      /^True Exported: Exported to west without endpoints: the Service has no ready pod/,
+    );
+  });
+
+  it('says so if its pods are outside of the peerCidrs over there, and the import has no endpoint', () => {
+    const narrow = { vpc: 'green', peer: 'red', cidrs: ['10.2.0.0/16'], peerCidrs: ['10.1.9.0/24'] };
+    const { world } = eastWith(exported('db', ['10.1.0.5']), west([], [narrow]));
+    assert.deepEqual(offer(world), { db: [] });
+    assert.match(said(world, 'Ready'), /without endpoints: .* its peerCidrs over there/);
+    const importing = eastWith(west([offered('db', ['10.2.1.7'])]), imported('db')).world;
+    assert.match(readiness(importing), /^NoEndpoints: .* Ask in west: subnetes why serviceexport db -n shop$/);
   });
 
   it('is not named to a cluster that is not peered with its Vpc, or that does not consent', () => {

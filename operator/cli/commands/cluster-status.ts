@@ -3,7 +3,8 @@ import type { Condition } from '../../../src/api/index.ts';
 import { sources } from '../../../src/model/sources.ts';
 import type { ClusterEntry } from '../../../src/preview/clusters.ts';
 import type { Explanation } from '../../../src/preview/why.ts';
-import type { Api } from '../cluster/api.ts';
+import { type Api, unlessForbidden } from '../cluster/api.ts';
+import { UsageError } from '../errors.ts';
 import { marked } from '../report.ts';
 
 const linkText = ({ link, nodes }: ClusterEntry): string =>
@@ -45,10 +46,17 @@ export const remoteClusterFacts = (cluster: ClusterEntry | undefined): readonly 
 /** Whether an id names a ServiceExport or a ServiceImport. */
 export const isOfClusterSet = (id: string): boolean => /^Service(Export|Import)\//.test(id);
 
+const isMissing = async (api: Api, namespace: string): Promise<boolean> =>
+  !(await api.find(sources.Namespace.type, namespace));
+
 /** Explains one by its conditions; `undefined` if it does not exist. */
 export async function explainByConditions(api: Api, id: string): Promise<Explanation | undefined> {
   const [kind, namespace = '', name = ''] = id.split('/');
   const object = await api.find(sources[kind as 'ServiceExport' | 'ServiceImport'].type, name, namespace);
+  if (!object && kind === 'ServiceImport' && (await unlessForbidden(isMissing(api, namespace))))
+    throw new UsageError(
+      `there is no namespace ${namespace}, and the controller creates none for an import: kubectl create namespace ${namespace}`,
+    );
   if (!object) return undefined;
   const { conditions = [] } = (object.status ?? {}) as { readonly conditions?: readonly Condition[] };
   const having = (type: string, status: string) =>

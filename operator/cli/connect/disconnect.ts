@@ -33,7 +33,8 @@ export async function disconnect(peer: string, flags: DisconnectFlags): Promise<
     for (const part of parts) {
       const found = await part.side.forget(part.peer);
       removed ||= found;
-      progress('ok', `${part.side.api.server} ${found ? 'no longer has anything' : 'has nothing'} of ${part.peer}`);
+      const here = part.side.config.spec.clusterName ?? part.side.api.server;
+      progress(found ? 'ok' : 'warning', `${here} ${found ? 'no longer has anything' : 'has nothing'} of ${part.peer}`);
     }
     const rest = other ? '' : ` Its admin removes the other half with: subnetes disconnect ${name ?? 'NAME'}`;
     result(

@@ -2,9 +2,11 @@
 import type { InspectionHop, InspectionStatus } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { describePeer, hybridVpc, peerAt } from '../../model/hybrid-overlay.ts';
+import { familyOf } from '../../net/address.ts';
 import { isWithin } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
 import { portOf } from '../../topology/addressing/ip.ts';
+import { remoteEndpoints } from '../../topology/services/remote-endpoints.ts';
 import { type AgreedPeering, agreedPeering, isLinkUp } from '../../topology/services/remote-peerings.ts';
 import { attachedVpcOf } from '../../topology/services/services.ts';
 import { disconnection, isKnownToPeers } from '../hybrid.ts';
@@ -66,7 +68,11 @@ function endingOf(story: Story): Ending {
   if (receiver) {
     const through =
       packet.to.kind === 'Service' ? `${names.end(packet.to)}, here pod ${names.end(receiver)},` : names.end(packet.to);
-    return { verdict: 'Delivered', text: `${sender} reaches ${through} ${traffic}${thanks}.`, by: allowed };
+    return {
+      verdict: 'Delivered',
+      text: `${sender} reaches ${through} ${traffic}${thanks}.${untraced(story)}`,
+      by: allowed,
+    };
   }
   const [, node] = /^join\/[^/]+\/node\/(.+)$/.exec(port) ?? [];
   if (packet.to.kind === 'Node')
@@ -97,6 +103,18 @@ function hybridDrop({ world, packet: { vpc, from, to }, names }: Story): Ending 
   const holder = to.kind === 'Outside' ? world.all('Node').find(isHolder) : undefined;
   const apart = holder === undefined ? undefined : disconnection({ world }, holder);
   return apart && { verdict: 'Dropped', text: `Dropped: ${apart.message}`, by };
+}
+
+/** A trace follows one endpoint. Those of an import in another cluster take another way, and no selector of a policy means them. */
+function untraced({ world, packet: { to, vpc }, names }: Story): string {
+  const service = to.kind === 'Service' && names.knows('Service', to.key ?? '') && world.get('Service', to.key ?? '');
+  const { endpoint } =
+    (service ? remoteEndpoints(world, service) : []).find(
+      ({ place, endpoint }) => place === vpc && endpoint.ready && endpoint.family === familyOf(to.address),
+    ) ?? {};
+  return endpoint
+    ? ` Other connections go to pods of another cluster, which policies allow only by range: trace to ${endpoint.address} too.`
+    : '';
 }
 
 function left(story: Story, way: string): Ending {

@@ -43,7 +43,7 @@ function byAcl(story: Story, { owner, priority, labels }: AclRow, { pipeline }: 
   }
   if (priority === aclPlaces.isolation.priority)
     return plain(
-      `Dropped by ${names.of('Subnet', key)}: it is Private, and its spec.isolation.allowFrom does not list the Subnet of ${sender}.`,
+      `Dropped by ${names.of('Subnet', key)}: it is Private, and its spec.isolation.allowFrom does not list ${packet.from.kind === 'Outside' ? 'a cidr with' : 'the Subnet of'} ${sender}.`,
       [['Subnet', key]],
     );
   if (pipeline.side === 'ingress' && packet.to.kind === 'Service' && labels.size === 0 && isServed(story))

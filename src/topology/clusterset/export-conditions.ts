@@ -54,11 +54,13 @@ function readiness(world: World<Inputs>, key: string): Verdict {
       'Pending',
       `No other cluster reaches Vpc ${world.derive(exportedPods, key).vpcs.join(', ') || 'of this namespace'}. Ask the network admins of both clusters for a VpcPeering with spec.cluster.`,
     );
+  const cause =
+    unreached !== '' && world.derive(exportedPods, key).slices.length > 0
+      ? 'no ready pod is inside both the cidrs of the VpcPeering here and its peerCidrs over there. Ask the network admins to add its Subnet.'
+      : `the Service has no ready pod. See why: subnetes why service ${key}`;
   const sentences = [
     ...(offered === '' ? [] : [`Exported to ${offered}.`]),
-    ...(unreached === ''
-      ? []
-      : [`Exported to ${unreached} without endpoints: no ready pod has an address in the cidrs of the VpcPeering.`]),
+    ...(unreached === '' ? [] : [`Exported to ${unreached} without endpoints: ${cause}`]),
   ];
   return yes('Exported', sentences.join(' '));
 }

@@ -199,7 +199,19 @@ export function importCondition(world: World<Inputs>, meta: Meta, imported: Impo
   const groups = world.derive(remoteGroups, `${meta.namespace}/${meta.name}`);
   const down = [...new Set(groups.flatMap(({ ready, peering }) => (ready ? [] : [peering])))].join(', ');
   const without = down === '' ? '' : ` The endpoints behind VpcPeering ${down} are not used while its link is down.`;
-  if (isHeadless(imported)) return condition('True', 'Ready', `DNS answers with the addresses of the pods.${without}`);
+  const isServed = world
+    .derive(importedSlices, `${meta.namespace}/${meta.name}`)
+    .some(({ endpoints }) => endpoints?.some(({ conditions }) => conditions?.ready));
+  const cure = `Ask in ${imported.exports.map(({ cluster }) => cluster).join(', ')}: subnetes why serviceexport ${meta.name} -n ${meta.namespace}`;
+  const served = (message: string): StandardCondition =>
+    isServed
+      ? condition('True', 'Ready', `${message}${without}`)
+      : condition(
+          'False',
+          'NoEndpoints',
+          `No cluster has a ready endpoint that this one reaches.${without || ` ${cure}`}`,
+        );
+  if (isHeadless(imported)) return served('DNS answers with the addresses of the pods.');
   const name = derivedName(meta.name);
   const service = derivedService(world, meta);
   if (!service && world.get('Service', derivedKey(meta)))
@@ -213,5 +225,5 @@ export function importCondition(world: World<Inputs>, meta: Meta, imported: Impo
     );
   const vpcs = world.derive(serviceInVpcs, derivedKey(meta)).map(({ vpc }) => vpc);
   const users = vpcs.length === 0 ? 'No pod' : `Pods of Vpc ${vpcs.slice(0, 16).join(', ')}`;
-  return condition('True', 'Ready', `${users} can use it, through Service ${name}.${without}`);
+  return served(`${users} can use it, through Service ${name}.`);
 }

@@ -74,10 +74,10 @@ const candidate: Derivation<Inputs, ClusterOfferService | undefined, [cluster: s
     const peerings = world.derive(agreedPeerings, cluster).filter(({ vpc }) => pods.vpcs.includes(vpc));
     if (peerings.length === 0) return undefined;
     const slices = pods.slices.flatMap((slice) => {
-      const ranges = peerings.flatMap(({ vpc, cidrs }) => (vpc === slice.vpc ? cidrs : []));
-      const endpoints = slice.endpoints.filter(
-        (each) => isInRanges(ranges, each.address) && !isBehindPeer(world, slice.vpc, each),
-      );
+      const own = peerings.filter(({ vpc }) => vpc === slice.vpc);
+      const crosses = ({ address }: ClusterOfferEndpoint): boolean =>
+        own.some(({ cidrs, wanted }) => isInRanges(cidrs, address) && isInRanges(wanted, address));
+      const endpoints = slice.endpoints.filter((each) => crosses(each) && !isBehindPeer(world, slice.vpc, each));
       return endpoints.length === 0 ? [] : [{ ...slice, endpoints }];
     });
     const { cluster: _, ...service } = own;

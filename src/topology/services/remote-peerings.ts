@@ -1,7 +1,7 @@
 /** What Services need to know of the peerings with other clusters. */
 import type { Inputs } from '../../model/facts.ts';
 import type { Cidr } from '../../net/cidr.ts';
-import { isInRanges } from '../../net/cidr.ts';
+import { isInRanges, parseCidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { clusterLink, linkActivity } from '../clusters/links.ts';
 import { remotePeering, remotePeeringsOf } from '../peerings/peerings.ts';
@@ -14,6 +14,8 @@ export interface AgreedPeering {
   readonly peer: string;
   readonly cidrs: readonly Cidr[];
   readonly peerCidrs: readonly Cidr[];
+  /** The `peerCidrs` of the other cluster's half: what it sends here. */
+  readonly wanted: readonly Cidr[];
 }
 
 /** One by its name. Its border nodes can change without a change here. */
@@ -21,9 +23,11 @@ export const agreedPeering: Derivation<Inputs, AgreedPeering | undefined> = {
   name: 'agreedPeering',
   compute(world, name) {
     const own = world.derive(remotePeering, name);
-    if (!own || !world.derive(clusterLink, name)) return undefined;
+    const link = own && world.derive(clusterLink, name);
+    if (!own || !link) return undefined;
+    const wanted = link.mirror.peerCidrs.flatMap((text) => parseCidr(text) ?? []);
     const { cluster, vpc, peer, cidrs, peerCidrs } = own;
-    return { name, cluster, vpc, peer, cidrs, peerCidrs };
+    return { name, cluster, vpc, peer, cidrs, peerCidrs, wanted };
   },
 };
 
