@@ -9,6 +9,12 @@ export const isForeign: Derivation<Inputs, boolean> = {
   compute: (world, node) => hasForeignLabels(world.get('Node', node)?.labels),
 };
 
+/** Whether a node has no Node object. A derivation of its own for the same reason. */
+export const isNodeMissing: Derivation<Inputs, boolean> = {
+  name: 'isNodeMissing',
+  compute: (world, node) => world.get('Node', node) === undefined,
+};
+
 /** All Nodes but the foreign ones, sorted. */
 export const ownNodes: Derivation<Inputs, readonly string[]> = {
   name: 'ownNodes',

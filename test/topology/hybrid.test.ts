@@ -54,6 +54,21 @@ describe('the hybrid overlay', () => {
     assert.deepEqual(peersOf(released), ['n3', 'w1']);
   });
 
+  it('gives the pods of a deleted foreign node no IP, so that its successor is connected', () => {
+    const gone = hybrid.apply(foreignPod('t/x', 'w1', '10.244.21.5')).remove('Node/w1');
+    assert.deepEqual(gone.now.world.all('IP'), []);
+    assert.deepEqual(peersOf(gone.apply(windowsNode(2, announced(2), '10.244.21.0/24'))), ['w2']);
+  });
+
+  it('counts no node as connected that has not followed to another VNI', () => {
+    for (const fields of ['agent: Flannel, vni: 1', 'agent: OVNKubernetes']) {
+      const changed = hybrid.apply(hybridConfig(fields));
+      assert.equal(stateOf(changed)?.connected, '0/1');
+      assert.doesNotMatch(stateOf(changed)?.omitted?.[0]?.message ?? '', /stays connected/);
+      assert.deepEqual(peersOf(changed.apply(hybridConfig())), ['w1']);
+    }
+  });
+
   describe('gives', () => {
     it('100 pods addresses of their nodes’ ranges, and a pod on a foreign node none', () => {
       const pods = Array.from({ length: 100 }, (_, index) => `Pod t/p${index} {nodeName: n${1 + (index % 2)}}`);

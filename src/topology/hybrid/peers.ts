@@ -74,7 +74,7 @@ function wishesOfEndpoints(world: World<Inputs>): readonly Wish[] {
     const outside = cidrs.find((text) => !insideShared(world, text));
     const merged = outermost(cidrs.flatMap((text) => parseCidr(text) ?? [])).map(formatCidr);
     if (outside === undefined) return { name, created: '', peer: { name, address, mac, cidrs: merged.sort(compare) } };
-    const message = `The range ${outside} of endpoint ${own} is not inside ${formatCidr(world.derive(sharedRange, '')!)}, the range of the shared Subnet. Write a part of that range, or widen the Subnet.`;
+    const message = `The range ${outside} of endpoint ${own} is not a smaller part of ${formatCidr(world.derive(sharedRange, '')!)}, the range of the shared Subnet. Write a part of that range, or widen the Subnet.`;
     return { name, created: '', obstacle: { reason: 'NoPodCIDR', message } };
   });
 }
@@ -163,6 +163,8 @@ export const hybridPeers: Derivation<Inputs, Peers | undefined> = {
       if (!range) omitted.push({ name, ...noPodCidr(world, `node ${name}`, world.get('Node', name)?.podCidr) });
     }
     const before = new Map((world.derive(hybridState, '')?.peers ?? []).map((peer) => [peer.name, peer]));
+    // With another VNI our nodes no longer understand a peer that has not followed.
+    const isSameVni = world.derive(hybridState, '')?.vni === settings.vni;
     const wishes = [
       ...wishesOfEndpoints(world),
       ...world.all('Node').flatMap((name) => world.derive(wishOfNode, name) ?? []),
@@ -184,7 +186,7 @@ export const hybridPeers: Derivation<Inputs, Peers | undefined> = {
             .find(Boolean));
     for (const { name, peer: wanted, obstacle: own } of inOrder) {
       const obstacle = wanted ? obstacleOf(wanted) : own;
-      const earlier = before.get(name);
+      const earlier = isSameVni || own?.reason !== 'NotAnnounced' ? before.get(name) : undefined;
       // A wrong edit or an unreadable annotation ends nothing that works.
       const kept = obstacle && earlier && isStillOwn(world, earlier) && !obstacleOf(earlier) ? earlier : undefined;
       const peer = obstacle ? kept : wanted;
