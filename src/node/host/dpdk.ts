@@ -15,7 +15,7 @@ function obstacle(world: World<AgentInputs>, node: string): string | undefined {
   if (!database?.isBundled)
     return database?.vhostUser
       ? `Node ${node} has an Open vSwitch of its own, which uses DPDK as you have configured it. Remove spec.dpdk: it is for the bundled one.`
-      : `Node ${node} has an Open vSwitch of its own, without DPDK. Install its build with DPDK and set other_config:dpdk-init=true. Remove spec.dpdk: it is for the bundled one.`;
+      : `Node ${node} has an Open vSwitch of its own, without DPDK. Remove spec.dpdk: it is for the bundled one. To use DPDK, install your Open vSwitch with it and set other_config:dpdk-init=true.`;
   if (database.dpdk?.running !== undefined) return undefined;
   if (isEncryptionWanted(world) || world.derive(encryptionState, '') !== undefined)
     return 'DPDK would send tunnel packets past WireGuard. Remove spec.dpdk, or switch encryption off in the NetworkConfig.';

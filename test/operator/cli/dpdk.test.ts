@@ -77,6 +77,20 @@ describe('DPDK in an installation', () => {
     assert.equal(planned(on, '{dpdk: {cores: [2]}, gateway: Denied}'), '');
   });
 
+  it('is planned with the nodes that its NIC does not reach, and without a switch of your own Open vSwitch', () => {
+    const other = read(
+      '{apiVersion: v1, kind: Node, metadata: {name: n2}, status: {addresses: [{type: InternalIP, address: 192.0.2.130}]}}',
+    );
+    const notes = (prefixLength: number) => {
+      const spec = `{tunnel: {address: 192.0.2.11}, dpdk: {cores: [2], nic: {interface: eth1, prefixLength: ${prefixLength}}}}`;
+      return String(plan([...cluster('{}'), ...other], read(network(spec))).notes);
+    };
+    assert.match(notes(25), /its pods lose those of n2, whose tunnels/);
+    assert.doesNotMatch(notes(24), /lose/);
+    const own = ', database: {northbound: ["ssl:192.0.2.9:6641"], tlsSecret: mine}';
+    assert.match(planned('{}', '{dpdk: {cores: [2]}}', own), /^NodeNetwork n1: spec.dpdk has no effect/);
+  });
+
   it('has a line of the status for each node, first for those that need a restart', () => {
     const dpdk = { version: '24.11.8', cores: [2, 3], nic: '0000:3b:00.0' };
     const conditions = [{ type: 'Ready', reason: 'RestartNeeded', message: 'Restart it.' }];
