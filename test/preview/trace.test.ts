@@ -133,6 +133,23 @@ describe('the answer about a packet', () => {
     assert.deepEqual(decidedBy, [{ kind: 'NetworkPolicy', namespace: 'shop', name: 'db-only' }]);
   });
 
+  it('blames source ranges only for a drop before load balancing', () => {
+    const toService: Packet = {
+      ...packet('shop/web', 'shop/db'),
+      to: { kind: 'Service', key: 'shop/db', address: '10.96.0.80' },
+    };
+    const acls = [{ owner: 'Vpc/prod', match: 'ip4', priority: 1, action: 'drop', labels: new Map() }];
+    const droppedIn = (stage: string) => {
+      const head = `ingress(dp="d", inport="${portOf('shop/web')}")\n---------`;
+      const trace = readOvnTrace(
+        `${head}\n 9. ${stage} (northd.c:1): (ip4), priority 1001, uuid c338f933\n    drop;\n`,
+      );
+      return answerOf(world, 'shop', toService, trace, { ...rows, acls }).answer;
+    };
+    assert.match(droppedIn('ls_in_acl_eval'), /loadBalancerSourceRanges/);
+    assert.match(droppedIn('ls_in_acl_after_lb_eval'), /has no ready endpoint/);
+  });
+
   it("names the endpoint's port for a Service, because policies see that one", () => {
     const sent = {
       ...packet('shop/web', 'shop/db'),

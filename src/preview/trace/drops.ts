@@ -29,7 +29,7 @@ export function dropReason(story: Story): Ending {
 
 const plain = (text: string, by: readonly Decider[] = []): Ending => ({ verdict: 'Dropped', text, by });
 
-function byAcl(story: Story, { owner, priority, labels }: AclRow, { pipeline }: Step): Ending {
+function byAcl(story: Story, { owner, priority, labels }: AclRow, { pipeline, stage }: Step): Ending {
   const { names, packet } = story;
   const [kind = '', ...rest] = owner.split('/');
   const key = rest.join('/');
@@ -46,7 +46,9 @@ function byAcl(story: Story, { owner, priority, labels }: AclRow, { pipeline }: 
       `Dropped by ${names.of('Subnet', key)}: it is Private, and its spec.isolation.allowFrom does not list ${packet.from.kind === 'Outside' ? 'a cidr with' : 'the Subnet of'} ${sender}.`,
       [['Subnet', key]],
     );
-  if (pipeline.side === 'ingress' && packet.to.kind === 'Service' && labels.size === 0 && isServed(story))
+  // Source ranges count before load balancing. After it, an ACL drops what no load balancer took.
+  const isBeforeBalancing = pipeline.side === 'ingress' && !stage.includes('_after_lb');
+  if (isBeforeBalancing && packet.to.kind === 'Service' && labels.size === 0 && isServed(story))
     return plain(`Dropped by ${names.end(packet.to)}: its loadBalancerSourceRanges leave out ${sender}.`, [
       ['Service', packet.to.key ?? ''],
     ]);
