@@ -4,7 +4,7 @@ import { centralAddress } from '../bed/central.ts';
 import { Cluster, type RunningPod } from '../bed/cluster.ts';
 import { namespaceNamed, subnet, vpc } from '../expect/objects.ts';
 import { assertReaches, Capture, eventually, inNamespace, ping, type Runner } from '../packets/traffic.ts';
-import { sendThroughTunnel } from '../packets/tunnel.ts';
+import { bindingOf, sendThroughTunnel } from '../packets/tunnel.ts';
 
 describe('the trust between nodes', function () {
   this.timeout(180_000);
@@ -24,18 +24,8 @@ describe('the trust between nodes', function () {
   });
   after(() => cluster?.down());
 
-  /** The row of the server's port in OVN_Southbound. */
-  async function binding() {
-    const table = ['--format=csv', '--data=bare', '--no-headings', '--columns=_uuid,datapath,tunnel_key,mac'];
-    const rows = (await cluster.bed.sbctl(...table, 'list', 'Port_Binding')).split('\n');
-    const row = rows.find((each) => each.split(/[ ,"]/).includes(server.ipv4!)) ?? assert.fail(rows.join('\n'));
-    const [uuid = '', datapath = '', port, mac = ''] = row.split(/[ ,"]+/);
-    const network = Number(await cluster.bed.sbctl('get', 'Datapath_Binding', datapath, 'tunnel_key'));
-    return { uuid, network, port: Number(port), mac };
-  }
-
   it("lets a node, or a host with a node's address, send to a pod of a private Vpc with any source, and no other host", async () => {
-    const { network, port, mac } = await binding();
+    const { network, port, mac } = await bindingOf(cluster.bed, server.ipv4!);
     const [n2, n3] = [cluster.bed.node('n2').address.ipv4, cluster.bed.node('n3').address.ipv4];
     const send = (from: Runner, outerSource: string, source: string) =>
       sendThroughTunnel(from, { outerSource, node: n2, network, port, mac, source, target: server.ipv4! });
@@ -62,7 +52,7 @@ describe('the trust between nodes', function () {
     // Honest ones would correct the claim.
     for (const name of ['n2', 'n3']) await bed.node(name).kill('ovn-controller');
     const chassis = await bed.sbctl('--bare', '--columns=_uuid', 'find', 'Chassis', 'name=n3');
-    await bed.sbctl('set', 'Port_Binding', (await binding()).uuid, `chassis=${chassis}`);
+    await bed.sbctl('set', 'Port_Binding', (await bindingOf(cluster.bed, server.ipv4!)).uuid, `chassis=${chassis}`);
     const capture = await Capture.start(bed.node('n3').netns, 'udp port 6081');
     try {
       await eventually('the packets arrive at n3', 30, async () => {

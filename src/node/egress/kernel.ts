@@ -6,18 +6,22 @@ import { cables, chain, ipOf, quoted, set } from '../../kernel/nft.ts';
 import { type Table, table } from '../../kernel/objects.ts';
 import type { World } from '../../store/store.ts';
 import type { AgentInputs } from '../facts.ts';
+import { forgedTunnelRules } from './forged-tunnels.ts';
 import { type NodeEgress, type NodeEgressFamily, nodeEgress } from './node-egress.ts';
 
 /** The table, if the node has interfaces into Vpcs. */
 export function egressKernel(world: World<AgentInputs>, node: string): readonly Table[] | undefined {
   const egress = world.derive(nodeEgress, node);
-  return egress && (egress.interfaces.length === 0 ? [] : [egressTableOf(egress)]);
+  if (!egress) return undefined;
+  const { interfaces } = egress;
+  return interfaces.length === 0 ? [] : [egressTableOf(egress, forgedTunnelRules(world, node, interfaces))];
 }
 
 /** The table. */
-function egressTableOf(egress: NodeEgress): Table {
+function egressTableOf(egress: NodeEgress, first: readonly string[]): Table {
   return table('subnetes', [
     ...chain('forward', 'type filter hook forward priority filter; policy accept;', [
+      ...first,
       // Answers of Services to a node link: their addresses are no Subnet's.
       `iifname ${quoted(egress.interfaces)} oifname ${cables} ct state { established, related } accept`,
       ...apart(egress.interfaces),
