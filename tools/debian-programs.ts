@@ -6,7 +6,7 @@ import { copyFile, lstat, mkdir, readdir, readlink } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import { cachePath, madeOnce } from './cached-folder.ts';
 import { run } from './command.ts';
-import { DebianSuite } from './debian-suite.ts';
+import { archiveOf, DebianSuite } from './debian-suite.ts';
 
 /** Architectures of container images, by the names that Debian and container runtimes share. */
 export type Architecture = 'amd64' | 'arm64';
@@ -43,7 +43,7 @@ export class DebianPrograms {
     suite: ImageSuite = 'trixie',
   ): Promise<DebianPrograms> {
     const key = createHash('sha256')
-      .update([...packages].sort().join(' '))
+      .update([...packages].sort().join(' ') + (archiveOf(suite) ?? ''))
       .digest('hex')
       .slice(0, 12);
     const tree = await madeOnce(cachePath('debian', `${suite}-${architecture}-${key}`), async (unpacked, work) => {

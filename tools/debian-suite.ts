@@ -75,7 +75,10 @@ async function fetchLists(suite: string, architecture: string): Promise<readonly
   for (const name of ['lists/partial', 'cache']) await mkdir(join(folder, name), { recursive: true });
   const sources = join(folder, 'sources.list');
   const keyring = '/usr/share/keyrings/debian-archive-keyring.gpg';
-  await writeFile(sources, `deb [signed-by=${keyring} target=Packages] ${await debianMirror()} ${suite} main\n`);
+  const archive = archiveOf(suite);
+  // The lists of unstable expire after a week. Their signature is checked all the same.
+  const options = `signed-by=${keyring} target=Packages${archive === undefined ? '' : ' check-valid-until=no'}`;
+  await writeFile(sources, `deb [${options}] ${archive ?? (await debianMirror())} ${suite} main\n`);
   // Private sources and lists; an empty status file, so that nothing counts as installed already.
   const apt = [
     `-oDir::Etc::SourceList=${sources}`,
@@ -107,3 +110,18 @@ export async function debianMirror(etc = '/etc', environment: NodeJS.ProcessEnv 
     : null;
   return own?.[1] ?? 'http://deb.debian.org/debian';
 }
+
+/** The earlier state of Debian unstable that DEBIAN_UNSTABLE names. Unstable deletes a version of OVN when the next one arrives. */
+export function archiveOf(suite: string, environment: NodeJS.ProcessEnv = process.env): string | undefined {
+  const archive = suite === 'sid' ? environment.DEBIAN_UNSTABLE?.trim() : undefined;
+  if (!archive) return undefined;
+  if (!/^(https?|file):\S+$/.test(archive))
+    throw new Error(
+      `DEBIAN_UNSTABLE=${archive}: write the URL of a Debian archive, the folder that has dists and pool`,
+    );
+  return archive;
+}
+
+/** Says that a release has another package than the wanted one, and what to do. */
+export const movedOn = (suite: string, found = 'none'): string =>
+  `Debian ${suite} now carries ${found}${suite === 'sid' ? '. Set DEBIAN_UNSTABLE to an archive of an earlier day (docs/decisions/bundled-ovn.md)' : ''}`;

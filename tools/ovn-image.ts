@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { defaultOvnImage } from '../operator/install/ovn.ts';
+import { type BundledOvnVersion, defaultOvnVersion, withOvnVersion } from '../operator/install/ovn-versions.ts';
 import { allocator } from '../operator/ovn/databases/northd.ts';
 import {
   type Architecture,
@@ -13,21 +14,14 @@ import {
   type ImageSuite,
   ownArchitecture,
 } from './debian-programs.ts';
+import { movedOn } from './debian-suite.ts';
 import { type BuiltImage, cachedImage } from './image-cache.ts';
 import { makeRoot } from './image-root.ts';
 import { imageNodeVersion, nodeBinary } from './node-binary.ts';
 import { OvnUnavailableError } from './ovn-root.ts';
 
-/**
- * The versions of OVN that the image can have, with their Debian releases. Only a stable release keeps its packages, so the image with 26.03 can be built
- * only while Debian unstable has that version (docs/decisions/bundled-ovn.md).
- */
-const suites = { '25.03': 'trixie', '26.03': 'sid' } as const satisfies Readonly<Record<string, ImageSuite>>;
-
-export type ImageOvn = keyof typeof suites;
-
-/** The version of the image that an installation gets by default. */
-export const bundledOvn: ImageOvn = '25.03';
+/** The Debian release of each version (docs/decisions/bundled-ovn.md). */
+const suites: Readonly<Record<BundledOvnVersion, ImageSuite>> = { '25.03': 'trixie', '26.03': 'sid' };
 
 /** What of the packages is in the image. */
 const programs: Readonly<Record<string, readonly string[]>> = {
@@ -113,11 +107,11 @@ async function bundle() {
 export async function ovnImage(
   log: (line: string) => void = () => {},
   architecture: Architecture = ownArchitecture,
-  version: ImageOvn = bundledOvn,
+  version: BundledOvnVersion = defaultOvnVersion,
 ): Promise<BuiltImage> {
   const files = (await readdir(scripts)).sort().map((name) => new URL(name, scripts));
   return cachedImage({
-    name: version === bundledOvn ? defaultOvnImage : `${defaultOvnImage}-${version}`,
+    name: withOvnVersion(defaultOvnImage, version),
     architecture,
     log,
     versions: [imageNodeVersion, ...(await bundle()).map(({ text }) => text)],
@@ -128,15 +122,15 @@ export async function ovnImage(
 
 /** Finds or unpacks the packages of the image. @throws OvnUnavailableError when Debian has another version by now */
 export async function ovnPackages(
-  version: ImageOvn,
+  version: BundledOvnVersion,
   architecture: Architecture = ownArchitecture,
   log: (line: string) => void = () => {},
 ): Promise<DebianPrograms> {
   const packages = [...Object.keys(programs), 'libstdc++6', 'libjemalloc2'];
-  const debian = await DebianPrograms.unpack(packages, architecture, log, suites[version]);
+  const suite = suites[version];
+  const debian = await DebianPrograms.unpack(packages, architecture, log, suite);
   const found = (await readdir(join(debian.tree, controlFolder))).find((name) => name.startsWith('ovn-central_'));
-  if (!found?.startsWith(`ovn-central_${version}.`))
-    throw new OvnUnavailableError(version, `Debian ${suites[version]} now carries ${found}`);
+  if (!found?.startsWith(`ovn-central_${version}.`)) throw new OvnUnavailableError(version, movedOn(suite, found));
   return debian;
 }
 
@@ -145,7 +139,7 @@ export async function fillOvnRoot(
   root: string,
   architecture: Architecture = ownArchitecture,
   log: (line: string) => void = () => {},
-  version: ImageOvn = bundledOvn,
+  version: BundledOvnVersion = defaultOvnVersion,
 ): Promise<void> {
   const debian = await ovnPackages(version, architecture, log);
   await makeRoot(root);

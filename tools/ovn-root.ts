@@ -6,7 +6,7 @@ import { chmod, mkdir, open, readdir, rm, symlink, writeFile } from 'node:fs/pro
 import { basename, join } from 'node:path';
 import { cachePath, madeOnce } from './cached-folder.ts';
 import { run, searchPath } from './command.ts';
-import { DebianSuite } from './debian-suite.ts';
+import { DebianSuite, movedOn } from './debian-suite.ts';
 
 /** OVN versions that the suite knows: Debian 12's own, Debian 13's (the default), and the newest of Debian unstable. */
 export type OvnVersion = '23.03' | '25.03' | '26.03';
@@ -115,7 +115,7 @@ async function build(version: OvnVersion, suite: string, unpacked: string, work:
     const packages = files.map((file) => basename(file));
     const ovn = packages.find((file) => file.startsWith('ovn-common_')) ?? '';
     if (!ovn.startsWith(`ovn-common_${version}`)) {
-      throw new OvnUnavailableError(version, `Debian ${suite} now carries ${ovn || 'none'}`);
+      throw new OvnUnavailableError(version, movedOn(suite, ovn || undefined));
     }
     for (const unread of ['doc', 'man', 'locale', 'lintian', 'bash-completion']) {
       await rm(join(unpacked, 'usr', 'share', unread), { recursive: true, force: true });

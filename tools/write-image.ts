@@ -3,12 +3,14 @@
 // OVN=26.03 also writes the image of the bundled OVN with that version.
 import { copyFile, stat } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
+import { defaultOvnVersion, ovnVersions } from '../operator/install/ovn-versions.ts';
 import { bgpImage } from './bgp-image.ts';
 import { type Architecture, ownArchitecture } from './debian-programs.ts';
 import { dpdkImage } from './dpdk-image.ts';
 import type { BuiltImage } from './image-cache.ts';
 import { writeImageIndex } from './image-index.ts';
-import { bundledOvn, ovnImage } from './ovn-image.ts';
+import { ovnImage } from './ovn-image.ts';
+import { OvnUnavailableError } from './ovn-root.ts';
 import { productImage } from './product-image.ts';
 
 const wanted = process.env.ARCH || ownArchitecture;
@@ -16,12 +18,17 @@ if (wanted !== 'amd64' && wanted !== 'arm64' && wanted !== 'all') {
   console.error(`ARCH=${wanted}: write amd64, arm64 or all`);
   process.exit(2);
 }
-const ovn = process.env.OVN || bundledOvn;
-if (ovn !== '25.03' && ovn !== '26.03') {
-  console.error(`OVN=${ovn}: write 25.03 or 26.03`);
+const ovn = ovnVersions.find((each) => each === (process.env.OVN || defaultOvnVersion));
+if (ovn === undefined) {
+  console.error(`OVN=${process.env.OVN}: write ${ovnVersions.join(' or ')}`);
   process.exit(2);
 }
-const otherOvn: typeof ovnImage = (log, architecture) => ovnImage(log, architecture, ovn);
+const otherOvn: typeof ovnImage = (log, architecture) =>
+  ovnImage(log, architecture, ovn).catch((error: unknown) => {
+    if (!(error instanceof OvnUnavailableError)) throw error;
+    console.error(error.message);
+    return process.exit(1);
+  });
 const architectures: readonly Architecture[] = wanted === 'all' ? ['amd64', 'arm64'] : [wanted];
 const suffix = wanted === ownArchitecture ? '' : `-${wanted}`;
 
@@ -29,7 +36,7 @@ for (const [stem, build] of Object.entries({
   'subnetes-image': productImage,
   'subnetes-ovn-image': ovnImage,
   'subnetes-bgp-image': bgpImage,
-  ...(ovn === bundledOvn ? {} : { [`subnetes-ovn-${ovn}-image`]: otherOvn }),
+  ...(ovn === defaultOvnVersion ? {} : { [`subnetes-ovn-${ovn}-image`]: otherOvn }),
   'subnetes-dpdk-image': dpdkImage,
 })) {
   const images: BuiltImage[] = [];

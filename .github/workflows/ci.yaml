@@ -61,6 +61,8 @@ jobs:
           cache: false
       - name: Build the release
         shell: bash
+        env:
+          DEBIAN_UNSTABLE: ${{ vars.DEBIAN_UNSTABLE }}
         run: |
           git config --global safe.directory "$PWD"
           REGISTRY="ghcr.io/${GITHUB_REPOSITORY_OWNER,,}" REPOSITORY="$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" make release
@@ -82,10 +84,11 @@ jobs:
       - uses: actions/download-artifact@v4
         with:
           name: release
-      - name: Check that the tag is the version
+      - name: Check that the tag is the version, and that all images are there
         run: |
           sha256sum --check SHA256SUMS
           test -f "subnetes-${GITHUB_REF_NAME#v}.tgz" || { echo "package.json has another version than $GITHUB_REF_NAME"; exit 1; }
+          test -f "subnetes-ovn-26.03-image-${GITHUB_REF_NAME#v}.tar" || { echo "no image with OVN 26.03: set the variable DEBIAN_UNSTABLE"; exit 1; }
       - name: Publish images, chart and files
         env:
           GH_TOKEN: ${{ github.token }}
@@ -97,5 +100,6 @@ jobs:
           for image in subnetes subnetes-ovn subnetes-bgp subnetes-dpdk; do
             skopeo copy --all "oci-archive:$image-image-$version.tar" "docker://$registry/$image:$version"
           done
+          skopeo copy --all "oci-archive:subnetes-ovn-26.03-image-$version.tar" "docker://$registry/subnetes-ovn:$version-26.03"
           helm push "subnetes-chart-$version.tgz" "oci://$registry/charts"
           gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --verify-tag --notes-file notes.md ./*

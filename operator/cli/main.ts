@@ -2,10 +2,12 @@
  * The command `subnetes`, also `kubectl subnetes`: its commands and flags. Ends with 0 when all is well, 1 when not, 2 for a wrong command line.
  * What a command does is imported when it runs, so that help, completion and mistakes are answered at once.
  */
+
 import { basename } from 'node:path';
 import tab from '@bomb.sh/tab/commander';
 import { Argument, Command, InvalidArgumentError, Option } from 'commander';
 import packageFile from '../../package.json' with { type: 'json' };
+import { defaultOvnVersion, largeClusterOvnVersion, ovnVersions } from '../install/ovn-versions.ts';
 import type { ClusterFlags } from './cluster/kubeconfig.ts';
 import { addClusterCommands } from './cluster-commands.ts';
 import type { DecisionsFlags } from './commands/decisions.ts';
@@ -117,6 +119,12 @@ command('install', 'install or upgrade Subnetes; settings that you omit keep the
       '--ovn <which>',
       'run OVN and Open vSwitch as pods, or use your own (default: bundled, unless --northbound is given)',
     ).choices(['bundled', 'external']),
+  )
+  .addOption(
+    new Option(
+      '--ovn-version <version>',
+      `version of the bundled OVN; ${largeClusterOvnVersion} is faster in large clusters, and there is no way back (default: the installed one, else ${defaultOvnVersion})`,
+    ).choices(ovnVersions),
   )
   .option('--database-nodes <names>', 'one node or three that hold the bundled OVN databases while they exist', list)
   .option(

@@ -1,7 +1,7 @@
 // Item `economy`: what a topology, and each change of it, costs the databases and ovn-northd. Daily changes stand beside a new pod, rare ones beside
 // release 08fcdc4 with the OVN that it bundled. The goals are judged with the OVN for large clusters; the default one is measured too.
 import { join } from 'node:path';
-import { bundledOvn } from '../../tools/ovn-image.ts';
+import { defaultOvnVersion } from '../../operator/install/ovn-versions.ts';
 import type { OvnVersion } from '../../tools/ovn-root.ts';
 import { Northd } from '../bed/northd.ts';
 import { OvsdbBed } from '../bed/ovsdb-server.ts';
@@ -82,7 +82,7 @@ export async function economy(): Promise<readonly Finding[]> {
   };
   const ovn = await largeClusterOvn();
   const large = await today(ovn);
-  const usual = ovn === bundledOvn ? undefined : await today(bundledOvn);
+  const usual = ovn === defaultOvnVersion ? undefined : await today(defaultOvnVersion);
   step('release 08fcdc4');
   const { ControllerLine: line } = (await import(
     join(await builtRelease(2, console.log), 'test/laws/controller-line.ts')
@@ -118,7 +118,7 @@ export async function economy(): Promise<readonly Finding[]> {
     ...goals(daily, 'slowest of Service, endpoint, label, policy'),
     ...goals(ofOneNode, 'slowest of limited pod, Local, hints'),
     ...goals([...rare.keys()], 'a new Subnet'),
-    ...(usual ? [...daily, ...ofOneNode, ...rare.keys()].map((sort) => change(bundledOvn, usual, sort)) : []),
+    ...(usual ? [...daily, ...ofOneNode, ...rare.keys()].map((sort) => change(defaultOvnVersion, usual, sort)) : []),
     {
       ...common(ovn),
       what: "ovn-northd's CPU time for one more pod",

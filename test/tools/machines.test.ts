@@ -8,7 +8,7 @@ import { defaultOvnImage } from '../../operator/install/ovn-workloads.ts';
 import { defaultImage } from '../../operator/install/settings.ts';
 import { speakerImage } from '../../operator/install/speaker.ts';
 import { CommandError, run } from '../../tools/command.ts';
-import { debianMirror } from '../../tools/debian-suite.ts';
+import { archiveOf, debianMirror } from '../../tools/debian-suite.ts';
 
 const repository = fileURLToPath(new URL('../../', import.meta.url));
 
@@ -72,6 +72,15 @@ describe('on another machine', () => {
       await writeFile(join(folder, 'os-release'), 'ID=ubuntu\nID_LIKE=debian\n');
       assert.match(await debianMirror(folder, {}), /\.debian\.org\/debian$/);
       assert.equal(await debianMirror(folder, { DEBIAN_MIRROR: 'http://near.example' }), 'http://near.example');
+    });
+
+    it('takes only unstable from the archive that DEBIAN_UNSTABLE names, which must be one URL', () => {
+      const archive = 'https://old.example/debian/20261001T000000Z';
+      assert.equal(archiveOf('sid', { DEBIAN_UNSTABLE: ` ${archive}\n` }), archive);
+      assert.equal(archiveOf('trixie', { DEBIAN_UNSTABLE: archive }), undefined);
+      assert.equal(archiveOf('sid', { DEBIAN_UNSTABLE: '' }), undefined);
+      for (const text of ['20261001', `[trusted=yes] ${archive}`, `${archive} sid main\ndeb ${archive}`])
+        assert.throws(() => archiveOf('sid', { DEBIAN_UNSTABLE: text }), /write the URL of a Debian archive/);
     });
   });
 

@@ -1,6 +1,7 @@
 // Writes all files of a release into the folder of its argument. release.sh runs it in a new copy of the sources.
 import { mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { largeClusterOvnVersion } from '../../operator/install/ovn-versions.ts';
 import packageFile from '../../package.json' with { type: 'json' };
 import { bgpImage } from '../bgp-image.ts';
 import { dist } from '../bundles.ts';
@@ -11,7 +12,8 @@ import { sha256Of } from '../download.ts';
 import { dpdkImage } from '../dpdk-image.ts';
 import { writeImageIndex } from '../image-index.ts';
 import { imageNodeVersion } from '../node-binary.ts';
-import { ovnImage } from '../ovn-image.ts';
+import { ovnImage, ovnPackages } from '../ovn-image.ts';
+import { OvnUnavailableError } from '../ovn-root.ts';
 import { productImage } from '../product-image.ts';
 import { krewManifest, releaseNotes, writeChart, writePlugin } from './archives.ts';
 import { type Artifact, billOfMaterials, imageComponents, npmComponents } from './sbom.ts';
@@ -43,9 +45,21 @@ const contents = new Map([
   [names.chart, []],
 ]);
 const inPrograms = await npmComponents(JSON.parse(await readFile(dist('sources.json'), 'utf8')) as string[]);
+const largeOvn: typeof ovnImage = (log, architecture) => ovnImage(log, architecture, largeClusterOvnVersion);
+const missing = await Promise.all([
+  ovnPackages(largeClusterOvnVersion, 'amd64'),
+  ovnPackages(largeClusterOvnVersion, 'arm64'),
+]).then(
+  () => undefined,
+  (error: unknown) => {
+    if (error instanceof OvnUnavailableError) return error;
+    throw error;
+  },
+);
 for (const { stem, build, minified } of [
   { stem: 'subnetes-image', build: productImage, minified: inPrograms },
   { stem: 'subnetes-ovn-image', build: ovnImage, minified: [] },
+  ...(missing ? [] : [{ stem: `subnetes-ovn-${largeClusterOvnVersion}-image`, build: largeOvn, minified: [] }]),
   { stem: 'subnetes-bgp-image', build: bgpImage, minified: [] },
   { stem: 'subnetes-dpdk-image', build: dpdkImage, minified: [] },
 ]) {
@@ -69,3 +83,4 @@ for (const name of (await readdir(folder)).sort()) {
   console.log(`release: ${path(name)}, ${((await stat(path(name))).size / 1e6).toFixed(1)} MB`);
 }
 await writeFile(path('SHA256SUMS'), sums.join(''));
+if (missing) console.error(`release: do not publish it, because an image is missing. ${missing.message}`);

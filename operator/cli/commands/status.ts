@@ -36,6 +36,7 @@ import { remoteClusterLines } from './cluster-status.ts';
 import { type DpdkStatus, dpdkLines, dpdkOf } from './dpdk-status.ts';
 import { type EncryptionStatus, encryptionLines, encryptionOf } from './encryption-status.ts';
 import { type HybridStatus, hybridLines, hybridOf, hybridRefusalOf } from './hybrid-status.ts';
+import { ovnAdvice } from './ovn-advice.ts';
 import { processesOf } from './processes.ts';
 
 /** The flags of `subnetes status`. */
@@ -71,6 +72,8 @@ export interface Status {
     readonly clusters?: Both<Summary> | undefined;
     /** Says so if no node may hold the bundled databases. */
     readonly placement?: string | undefined;
+    /** Says so if a newer OVN would serve a cluster of this size faster. */
+    readonly advice?: string | undefined;
   };
   /** Absent while it is off. */
   readonly encryption?: EncryptionStatus;
@@ -145,13 +148,14 @@ export async function readStatus(api: Api): Promise<Status> {
     workloads.length > 0 ? workloads : await processesOf(api, lease as Lease | undefined, nodeList.length);
   if (programs.length === 0)
     throw new UsageError(`Subnetes is not installed in this cluster (${api.server}): run "subnetes install"`);
-  const { total, notReady, expired, problems, dpdk, peers, remoteClusters } = await readObjects(api);
+  const { total, notReady, expired, addresses, problems, dpdk, peers, remoteClusters } = await readObjects(api);
   const clusters = record?.summaries;
   const database = {
     ...databaseOf(config as Observed | undefined),
     lag: lagOf(lease as Observed | undefined),
     clusters,
     placement: placementTrouble(allNodes, settings ?? {}),
+    advice: ovnAdvice((config as Observed | undefined)?.status?.databaseSchema, addresses, settings ?? {}),
   };
   const isSettled = database.ready && database.placement === undefined && activitiesOf(clusters).length === 0;
   const nodesNotReady = nodeList.flatMap(({ metadata, status: state }) => {
@@ -225,7 +229,7 @@ async function readObjects(api: Api) {
   const peers: BGPPeer[] = [];
   const remotes: RemoteCluster[] = [];
   const peerings: VpcPeering[] = [];
-  let [total, notReady, expired] = [0, 0, 0];
+  let [total, notReady, expired, addresses] = [0, 0, 0, 0];
   for (const type of Object.values(kinds)) {
     if (type.kind === 'NetworkConfig' || withoutConditions.includes(type.kind)) continue;
     for (let next: string | undefined = ''; next !== undefined; ) {
@@ -236,6 +240,7 @@ async function readObjects(api: Api) {
       if (page === undefined) break;
       next = page.next;
       total += page.items.length;
+      if (type.kind === 'IP') addresses += page.items.length;
       if (type.kind === 'NodeNetwork') dpdk.push(...dpdkOf(page.items as unknown as readonly NodeNetwork[]));
       if (type.kind === 'BGPPeer') peers.push(...(page.items as unknown as readonly BGPPeer[]));
       if (type.kind === 'RemoteCluster') remotes.push(...(page.items as unknown as readonly RemoteCluster[]));
@@ -258,7 +263,7 @@ async function readObjects(api: Api) {
     }
   }
   const remoteClusters = remotes.map((each) => clusterEntry(each, peerings));
-  return { total, notReady, expired, problems, dpdk, peers, remoteClusters };
+  return { total, notReady, expired, addresses, problems, dpdk, peers, remoteClusters };
 }
 
 /** The state as one screen of text. */
@@ -276,6 +281,7 @@ export function screen(status: Status): string {
     ...(database.placement === undefined ? [] : [line(false, database.placement)]),
     ...clusterLines(database.clusters),
     ...[...activitiesOf(database.clusters), ...stuck(database.lag)].map((text) => line(false, text, 'warning')),
+    ...(database.advice === undefined ? [] : [line(false, database.advice, 'warning')]),
     ...(status.encryption ? encryptionLines(status.encryption) : []),
     ...(status.hybridOverlay ? hybridLines(status.hybridOverlay) : []),
     ...bgpLines(status.bgp ?? []),

@@ -22,8 +22,8 @@ import { type Applied, applyAll } from './apply.ts';
 import { apiServerOf, defaultRanges, detectedNetwork } from './detected-settings.ts';
 import { distributionOf } from './distributions.ts';
 import { confineFlannel, planBesideFlannel } from './flannel.ts';
-import { helmRelease, lastSettings, settingsObject } from './installed-settings.ts';
-import { chooseOvn, type OvnFlags, placeOf } from './ovn-choice.ts';
+import { helmRelease, lastSettings, settingsInForce, settingsObject } from './installed-settings.ts';
+import { chooseOvn, type OvnFlags, ovnVersionFindings, placeOf } from './ovn-choice.ts';
 import { reportedProblem } from './own-conditions.ts';
 import { testPods } from './pod-test.ts';
 import { type Finding, kubernetesVersion, preflight, settingsFindings } from './preflight.ts';
@@ -58,7 +58,7 @@ export async function install(flags: InstallFlags, signal: AbortSignal): Promise
   if (connection === undefined) {
     progress('warning', 'no cluster was asked: the objects hold only what the flags say');
     refuseWrongLease(given);
-    const asksForOvn = (flags.ovn ?? flags.databaseNodes ?? flags.databaseSelector) !== undefined;
+    const asksForOvn = (flags.ovn ?? flags.ovnVersion ?? flags.databaseNodes ?? flags.databaseSelector) !== undefined;
     const ovn = asksForOvn ? chooseOvn(flags, given, undefined, undefined) : undefined;
     const database = { networkConfig: { database: bundledDatabase } };
     return print(flags, await objects(ovn === undefined ? given : { ...merged(given, database), ovn }));
@@ -76,6 +76,7 @@ export async function install(flags: InstallFlags, signal: AbortSignal): Promise
       ...(flannel?.findings ?? []),
       ...preflight(facts, rangesOf(facts, settings)),
       ...settingsFindings(facts, settings),
+      ...ovnVersionFindings(await settingsInForce(api), settings),
       ...(await helmFindings(api)),
       ...(await pullSecretFindings(api, settings)),
       ...(await databaseFindings(api, facts, settings, flags)),

@@ -5,11 +5,12 @@ import { dpdkProgram } from '../../../src/model/dpdk.ts';
 import { installationLabels, type Manifest } from '../../install/manifest.ts';
 import { ovnPrograms } from '../../install/ovn.ts';
 import { dpdkDefaults, dpdkImageName } from '../../install/ovn-dpdk.ts';
+import { ovnVersionIn } from '../../install/ovn-versions.ts';
 import { nodePaths } from '../../install/programs.ts';
 import { type BundledOvnSettings, defaultImage, type InstallSettings } from '../../install/settings.ts';
 import type { Api } from '../cluster/api.ts';
 import { configMaps } from '../cluster/cluster-facts.ts';
-import { ovnVersionIn, present } from './values.ts';
+import { present } from './values.ts';
 
 const name = 'install-settings';
 

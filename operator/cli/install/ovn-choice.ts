@@ -1,15 +1,18 @@
-/** Whether OVN and Open vSwitch come along as pods, and which nodes hold the databases. */
+/** Whether OVN and Open vSwitch come along as pods, in which version, and which nodes hold the databases. */
 import { foreignLabel, type NetworkConfig } from '../../../src/api/index.ts';
-import type { BundledOvnSettings } from '../../install/ovn.ts';
+import { type BundledOvnSettings, defaultOvnImage } from '../../install/ovn.ts';
+import { type BundledOvnVersion, ovnVersionIn, ovnVersionOf, withOvnVersion } from '../../install/ovn-versions.ts';
 import { type InstallSettings, isBundled } from '../../install/settings.ts';
 import type { NodeObject } from '../cluster/cluster-facts.ts';
 import { isLinux, isOwn, mayHoldDatabases } from '../cluster/node-states.ts';
 import { UsageError } from '../errors.ts';
-import { imageIn, ovnVersionIn, refuseWrongSelector } from './values.ts';
+import type { Finding } from './preflight.ts';
+import { imageIn, refuseWrongSelector } from './values.ts';
 
 /** The flags that choose. */
 export interface OvnFlags {
   readonly ovn?: 'bundled' | 'external';
+  readonly ovnVersion?: BundledOvnVersion;
   readonly databaseNodes?: readonly string[];
   readonly databaseSelector?: string;
   readonly datapath?: 'kernel' | 'userspace';
@@ -29,11 +32,22 @@ export function chooseOvn(
   nodes: readonly NodeObject[] | undefined,
   installed: NetworkConfig['spec'] | undefined,
 ): BundledOvnSettings | undefined {
+  if (wantsBundled(flags, settings, installed)) return bundledSettings(flags, settings, nodes, installed);
+  if (flags.ovnVersion !== undefined)
+    throw new UsageError('--ovn-version is for the bundled OVN, and this cluster has its own: leave the flag out');
+  return undefined;
+}
+
+function wantsBundled(
+  flags: OvnFlags,
+  settings: InstallSettings,
+  installed: NetworkConfig['spec'] | undefined,
+): boolean {
   // A values file may hold only the image or the datapath.
   const present = isBundled(settings.ovn) ? settings.ovn : undefined;
   const wanted = flags.ovn ?? (flags.northbound === undefined ? undefined : 'external');
   if (present === undefined && (wanted === 'external' || settings.networkConfig?.database?.northbound !== undefined))
-    return undefined;
+    return false;
   if (present !== undefined && wanted === 'external')
     throw new UsageError(
       "this cluster's OVN databases are bundled and hold its networks: uninstall before you use others",
@@ -43,8 +57,17 @@ export function chooseOvn(
       throw new UsageError(
         'this cluster uses external OVN databases, which hold its networks: uninstall before you use others',
       );
-    return undefined;
+    return false;
   }
+  return true;
+}
+
+function bundledSettings(
+  flags: OvnFlags,
+  settings: InstallSettings,
+  nodes: readonly NodeObject[] | undefined,
+  installed: NetworkConfig['spec'] | undefined,
+): BundledOvnSettings {
   const { databaseNodes: stored, ...rest } = settings.ovn ?? {};
   // A selector alone says that the names are not wanted any more.
   const databaseNodes =
@@ -58,18 +81,37 @@ export function chooseOvn(
   const databaseSelector =
     flags.databaseSelector ?? rest.databaseSelector ?? (nodes ? usualSelector(nodes) : controlPlaneLabel);
   refuseWrongSelector(databaseSelector, '--database-selector');
+  const image = chosenImage(flags, rest.image);
   const chosen: BundledOvnSettings = {
     ...rest,
     ...(databaseNodes === undefined ? {} : { databaseNodes }),
     databaseSelector,
-    ...(flags.registry === undefined
-      ? {}
-      : { image: imageIn(flags.registry, 'subnetes-ovn') + ovnVersionIn(rest.image) }),
+    ...(image === undefined ? {} : { image }),
     ...(flags.datapath === undefined ? {} : { datapath: flags.datapath === 'kernel' ? 'Kernel' : 'Userspace' }),
   };
   if (nodes)
     refuseWithoutPlace(chosen, nodes, flags.fromFlannel === true || installed?.hybridOverlay?.agent === 'Flannel');
   return chosen;
+}
+
+function chosenImage({ registry, ovnVersion }: OvnFlags, given: string | undefined): string | undefined {
+  const image = registry === undefined ? given : imageIn(registry, 'subnetes-ovn') + ovnVersionIn(given);
+  if (ovnVersion === undefined) return image;
+  if (image !== undefined && ovnVersionOf(image) === undefined)
+    throw new UsageError(
+      `the image ${image} does not have the tag of a release: leave out --ovn-version, and write an image with OVN ${ovnVersion} into the value ovn.image`,
+    );
+  return withOvnVersion(image ?? defaultOvnImage, ovnVersion);
+}
+
+/** The check that the bundled OVN does not go back to an older version. */
+export function ovnVersionFindings(installed: InstallSettings, wanted: InstallSettings): readonly Finding[] {
+  const [had, has] = [installed, wanted].map(({ ovn }) =>
+    isBundled(ovn) ? ovnVersionOf(ovn.image ?? defaultOvnImage) : undefined,
+  );
+  if (had === undefined || has === undefined || had <= has) return [];
+  const message = `this cluster has OVN ${had}, whose databases do not go back to ${has}: give --ovn-version ${had}. Use --force only if no pod of ovn-central has run ${had}`;
+  return [{ check: 'image', level: 'error', message }];
 }
 
 const controlPlaneLabel = 'node-role.kubernetes.io/control-plane';

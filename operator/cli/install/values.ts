@@ -45,9 +45,6 @@ export interface ValueFlags {
 export const imageIn = (registry: string, name = 'subnetes'): string =>
   `${registry.replace(/\/+$/, '')}/${name}:${packageFile.version}`;
 
-/** What the tag of an image with another OVN than the default ends in, such as `-26.03`. It must stay, because the databases have that version. */
-export const ovnVersionIn = (image = ''): string => /-\d\d\.\d\d$/.exec(image)?.[0] ?? '';
-
 /** The flags by the names of their values, or of their fields in NetworkConfig. */
 const flagOfField: Readonly<Record<string, string>> = {
   'cni.binDir': '--cni-bin-dir',

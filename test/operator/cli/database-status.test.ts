@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { ovnAdvice } from '../../../operator/cli/commands/ovn-advice.ts';
 import { placementTrouble, screen } from '../../../operator/cli/commands/status.ts';
 
 describe('the bundled databases in "subnetes status"', () => {
@@ -22,6 +23,15 @@ describe('the bundled databases in "subnetes status"', () => {
       'northbound and southbound: removing the member on n3',
       'southbound: waiting for a leader',
     ]);
+  });
+
+  it('come with advice only if the cluster is large and its OVN old', () => {
+    const bundled = { ovn: { databaseSelector: 'a' } };
+    assert.match(ovnAdvice('7.11.0', 5000, bundled) ?? '', /^with 5000 IPs, .* but not in 26\.03: see /);
+    assert.match(ovnAdvice('7.3.0', 5000, {}) ?? '', /: upgrade your OVN$/);
+    assert.equal(ovnAdvice('7.11.0', 4999, bundled), undefined);
+    assert.equal(ovnAdvice('7.18.0', 50_000, bundled), undefined);
+    assert.equal(ovnAdvice(undefined, 50_000, bundled), undefined);
   });
 
   it('need a node that may hold them', () => {

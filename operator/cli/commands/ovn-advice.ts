@@ -1,0 +1,17 @@
+/** Tells the admin of a large cluster in `subnetes status` that a newer OVN would be faster. */
+import { largeClusterOvnVersion } from '../../install/ovn-versions.ts';
+import { type InstallSettings, isBundled } from '../../install/settings.ts';
+
+/** The schema of OVN_Northbound in 25.03, the newest version that is known to compute all flows for a policy. */
+const slowSchema = '7.11.0';
+
+/** From so many IPs on, that takes ovn-northd some tenths of a second. */
+const manyAddresses = 5000;
+
+/** @param schema the version of OVN_Northbound's */
+export function ovnAdvice(schema: string | undefined, addresses: number, { ovn }: InstallSettings): string | undefined {
+  if (addresses < manyAddresses || !schema || schema.localeCompare(slowSchema, 'en', { numeric: true }) > 0)
+    return undefined;
+  const cure = isBundled(ovn) ? 'see "The version of OVN" in docs/scale.md' : 'upgrade your OVN';
+  return `with ${addresses} IPs, each change of a policy holds up new pods in this OVN, but not in ${largeClusterOvnVersion}: ${cure}`;
+}

@@ -1,0 +1,24 @@
+/** The versions that the bundled OVN can have, and how the tag of its image names them. */
+
+export const ovnVersions = ['25.03', '26.03'] as const;
+
+export type BundledOvnVersion = (typeof ovnVersions)[number];
+
+/** The version that an installation gets unless it asks for another (docs/decisions/bundled-ovn.md). */
+export const defaultOvnVersion: BundledOvnVersion = '25.03';
+
+/** The version in which policies and labels do not hold up new pods. */
+export const largeClusterOvnVersion: BundledOvnVersion = '26.03';
+
+/** What the tag of an image with another OVN than the default ends in, such as `-26.03`. It must stay, because the databases have that version. */
+export const ovnVersionIn = (image = ''): string => /-\d\d\.\d\d$/.exec(image)?.[0] ?? '';
+
+/** The version in an image. `undefined` unless its tag is that of a release, as in `subnetes-ovn:0.2.0-26.03`. */
+export function ovnVersionOf(image: string): string | undefined {
+  const tag = /:\d+\.\d+\.\d+(?:-(\d\d\.\d\d))?$/.exec(image);
+  return tag ? (tag[1] ?? defaultOvnVersion) : undefined;
+}
+
+/** The image of the same release with that version. */
+export const withOvnVersion = (image: string, version: BundledOvnVersion): string =>
+  image.slice(0, image.length - ovnVersionIn(image).length) + (version === defaultOvnVersion ? '' : `-${version}`);
