@@ -18,6 +18,7 @@ import { type ClusterPolicy, type PodNetwork, podNetwork } from './pod-network.t
 import { ruleChanges } from './rule-changes.ts';
 import type { SimulatedRow, Simulation } from './simulation.ts';
 import { paced, type Tick } from './tick.ts';
+import { unknownNodeNotes } from './unknown-nodes.ts';
 
 export { type Action, compare, type PlanOptions };
 
@@ -78,7 +79,12 @@ export function plan(
 
 /** The differences between the two worlds. */
 export function planOf({ before, after, actions, refused, notes: own }: Comparison, tick?: Tick): Plan {
-  const notes = [...own, ...newOmissions(before, after), ...dpdkNotes(before.world, after.world)];
+  const notes = [
+    ...own,
+    ...newOmissions(before, after),
+    ...unknownNodeNotes(before.world, after.world),
+    ...dpdkNotes(before.world, after.world),
+  ];
   const unchanged = refused.map(({ refusal: { path, message }, ...change }) => ({
     ...change,
     problem: { reason: 'InvalidField', message: `refused, nothing changes: ${path} ${message}` },

@@ -91,6 +91,16 @@ describe('DPDK in an installation', () => {
     assert.match(planned('{}', '{dpdk: {cores: [2]}}', own), /^NodeNetwork n1: spec.dpdk has no effect/);
   });
 
+  it('is planned with a hint for a node that the cluster does not have', () => {
+    const slip = read(ours('NodeNetwork', 'n11', '{dpdk: {cores: [2]}}'));
+    assert.match(
+      String(plan(cluster('{}'), slip).notes),
+      /^NodeNetwork n11: the cluster has no Node of that name.* mean n1\?$/,
+    );
+    assert.equal(plan([...cluster('{}'), ...slip], slip).notes, undefined);
+    assert.equal(plan([], slip).notes, undefined);
+  });
+
   it('has a line of the status for each node, first for those that need a restart', () => {
     const dpdk = { version: '24.11.8', cores: [2, 3], nic: '0000:3b:00.0' };
     const conditions = [{ type: 'Ready', reason: 'RestartNeeded', message: 'Restart it.' }];
