@@ -8,7 +8,8 @@ import { mainInterface } from '../../src/model/pod-ip.ts';
 import { parseAddress } from '../../src/net/address.ts';
 import { macOf } from '../../src/net/mac.ts';
 import type { ApiServer } from '../bed/api-server.ts';
-import { eachOf, pods } from './cluster.ts';
+import { eventually } from '../packets/traffic.ts';
+import { pods } from './cluster.ts';
 
 /** Pods in one transaction: etcd takes 128 operations. */
 const batch = 64;
@@ -24,27 +25,27 @@ export interface Copy {
   readonly address: string;
 }
 
-/** The keys and values of one copy in etcd. */
-type Entries = (copy: Copy) => readonly (readonly [key: string, value: string])[];
+/** The two objects of one copy: their keys and values in etcd, and their paths in the API. */
+type Entries = (copy: Copy) => readonly { readonly key: string; readonly value: string; readonly path: string }[];
 
 /** Writes copies of a pod of this node, whose IP has its status. No controller may run. */
 export async function copyPods(server: ApiServer, node: string, copies: readonly Copy[]): Promise<void> {
   const entries = await copier(server, node);
   const base64 = (text: string): string => Buffer.from(text).toString('base64');
-  for (let first = 0; first < copies.length; first += atOnce) {
-    const part = copies.slice(first, first + atOnce);
-    const starts = Array.from({ length: Math.ceil(part.length / batch) }, (_, index) => index * batch);
-    await eachOf(starts, 2, async (start) => {
-      const success = part
-        .slice(start, start + batch)
-        .flatMap(entries)
-        .map(([key, value]) => ({ requestPut: { key: base64(key), value: base64(value) } }));
-      const answer = await fetch(`${server.etcdUrl}/v3/kv/txn`, { method: 'POST', body: JSON.stringify({ success }) });
-      const text = await answer.text();
-      if (!answer.ok) throw new Error(`etcd refused copies of a pod: ${text}`);
-    });
-    // A list is answered when the API server's cache has caught up.
-    for (const type of [pods, kinds.IP]) await server.request('GET', `${resourcePath(type)}?labelSelector=none`);
+  for (let first = 0; first < copies.length; first += batch) {
+    const part = copies.slice(first, first + batch).flatMap(entries);
+    const success = part.map(({ key, value }) => ({ requestPut: { key: base64(key), value: base64(value) } }));
+    const answer = await fetch(`${server.etcdUrl}/v3/kv/txn`, { method: 'POST', body: JSON.stringify({ success }) });
+    const text = await answer.text();
+    if (!answer.ok) throw new Error(`etcd refused copies of a pod: ${text}`);
+    if ((first + batch) % atOnce !== 0 && first + batch < copies.length) continue;
+    // Version 0 asks the cache alone. A list would read all objects from etcd while the cache is behind.
+    for (const { path } of part.slice(-2))
+      await eventually(
+        "the API server's cache has the copies",
+        120,
+        async () => (await server.request('GET', `${path}?resourceVersion=0`)).status === 200,
+      );
   }
 }
 
@@ -68,8 +69,16 @@ async function copier(server: ApiServer, node: string): Promise<Entries> {
     const fresh = [own, randomUUID(), name, uid, namespace, address, macOf(parseAddress(address)!), to];
     const renamed = (text: string): string => text.replace(words, (word) => fresh[old.indexOf(word)] ?? word);
     return [
-      [`/registry/pods/${namespace}/${name}`, renamed(podText)],
-      [`/registry/${kinds.IP.group}/ips/${namespace}/${own}`, renamed(ipText)],
+      {
+        key: `/registry/pods/${namespace}/${name}`,
+        value: renamed(podText),
+        path: resourcePath(pods, { namespace, name }),
+      },
+      {
+        key: `/registry/${kinds.IP.group}/ips/${namespace}/${own}`,
+        value: renamed(ipText),
+        path: resourcePath(kinds.IP, { namespace, name: own }),
+      },
     ];
   };
 }
