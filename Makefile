@@ -84,7 +84,7 @@ release: ## build the last commit into dist/release: package, chart, plugin for 
 image: build ## write the container image to dist/subnetes-image.tar, without Docker (about ten seconds)
 	@$(RUN) tools/write-image.ts
 
-bench: build ## measure against baselines of the same run, into docs/bench (about 40 minutes); ONLY=pods,change chooses items, PORTS=… and other sizes stand in test/bench/main.ts
+bench: build ## measure the main figures against baselines of the same run, into docs/bench (under 40 minutes); ONLY=all or ONLY=pods,change chooses items, sizes stand in test/bench/main.ts
 	@$(RUN) tools/setup.ts
 	@$(RUN) test/run/sweep.ts crashed
 	@DATAPATH=userspace $(RUN) test/bench/main.ts

@@ -1,7 +1,8 @@
 // "make bench": how fast Subnetes is, as ratios against ceilings that are measured in the same run. Each item is a file of this folder;
 // results go to docs/bench. No test asserts any of it.
 //
-//   ONLY=pods,change   these items alone; what earlier runs wrote of the others stays
+//   ONLY=pods,change   these items instead of the main ones; what earlier runs wrote of the others stays
+//   ONLY=all           all items
 //   OUT=folder         another folder for the results
 //
 // CONTROLLER_NODE_FLAGS='--cpu-prof --cpu-prof-dir=/tmp/profiles' gives the controller flags of Node.js; the result names them.
@@ -79,13 +80,28 @@ const items: Readonly<Record<ItemName, { readonly title: string; readonly measur
   dpdk: { title: 'Packets with DPDK', measure: dpdk },
 };
 
-const only = process.env.ONLY?.split(',');
-for (const name of only ?? [])
-  if (!(name in items)) throw new Error(`ONLY=${name}: the items are ${Object.keys(items).join(', ')}`);
+/** The items with a figure on the first page. */
+const mainItems: readonly ItemName[] = [
+  'restart',
+  'agents',
+  'economy',
+  'first-packet',
+  'pod-start',
+  'kernel-path',
+  'encryption',
+  'dpdk',
+];
+
+const named = process.env.ONLY?.split(/[\s,]+/).filter(Boolean) ?? [];
+for (const name of named)
+  if (!(name in items) && name !== 'all')
+    throw new Error(`ONLY=${name}: write all, or some of ${itemNames.join(', ')}`);
+const chosen = itemNames.filter((item) =>
+  named.length === 0 ? mainItems.includes(item) : named.includes(item) || named.includes('all'),
+);
 const folder = process.env.OUT ?? fileURLToPath(new URL('../../docs/bench', import.meta.url));
 const results: ItemResult[] = [];
-for (const item of itemNames) {
-  if (only?.includes(item) === false) continue;
+for (const item of chosen) {
   // The items from here on have servers of their own. Those with 50,000 pods would take processor time from them.
   if (itemNames.indexOf(item) > itemNames.indexOf('event-loop')) await removeBenchCluster();
   const { title, measure } = items[item];
@@ -100,7 +116,7 @@ const failed = results.filter(({ failure }) => failure !== undefined);
 process.exit(failed.length === 0 ? 0 : 1);
 
 async function measured(item: ItemName, title: string, measure: Item): Promise<ItemResult> {
-  console.log(`\n${title} …`);
+  console.log(`\n${chosen.indexOf(item) + 1} of ${chosen.length}: ${title} …`);
   const common = { item, title, at: new Date().toISOString(), commit: commit(), machine: machine() };
   const busy = await busyCores();
   const started = performance.now();

@@ -107,7 +107,7 @@ export function summary(results: readonly ItemResult[]): string {
       '- `make bench` measures each figure and its baseline in the same run. Compare the ratios: the other numbers depend on the machine.',
       "- The spread is the lowest and the highest ratio of that run's rounds. A ratio within 5 % of its goal meets it.",
       '- [Large clusters](../scale.md) explains the missed goals, and how far figures from a guest carry over to hardware.',
-      '- [details.md](details.md) has all figures with their dates, commits and sizes, each beside that of the run before.',
+      '- [details.md](details.md) has all figures with their dates, commits and sizes, each beside that of the run before. `make bench ONLY=all` measures them all.',
     ].join('\n'),
     `Measured on: ${machines.join('; and ')}. Made by test/bench; do not edit.`,
   ].join('\n\n')}\n`;
