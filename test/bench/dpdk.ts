@@ -122,9 +122,14 @@ async function start(cluster: Cluster, pod: Pod) {
     await delay(1000);
     return (await counted()) > before + 4 * inFlight;
   }).catch(async (error) => {
-    throw new Error(
-      `${error}\n${await inPod('cat /tmp/log')}\n${await node.appctl('ovs-vswitchd', 'dpctl/dump-flows')}`,
-    );
+    const trace = ['ofproto/trace', 'br-int', `in_port=${ports[1]}`, frame(to, from)] as const;
+    const shown = [
+      inPod('cat /tmp/log'),
+      node.vsctl('--columns=name,ofport,error,status,external_ids', 'list', 'Interface'),
+      node.appctl('ovs-vswitchd', 'dpctl/dump-flows'),
+      node.appctl('ovs-vswitchd', ...trace),
+    ];
+    throw new Error([error, ...(await Promise.all(shown))].join('\n'));
   });
   await inPod(`kill -STOP ${pid}`);
   return {

@@ -47,6 +47,12 @@ export const dpdkConfigKeys = [
 /** Drivers under which DPDK gets a PCI device. That of NVIDIA shares it with the kernel. */
 const drivers: readonly (string | undefined)[] = ['vfio-pci', 'uio_pci_generic', 'igb_uio', 'mlx5_core'];
 
+/**
+ * Without huge pages each of Open vSwitch's 262,144 packet buffers takes a page, which makes 1 GiB. If they don't fit, DPDK can fail with ENOBUFS.
+ * Open vSwitch then tries no smaller pool: it takes the port out of the datapath, and its database shows no error.
+ */
+export const leastOrdinaryMiB = 1280;
+
 /** The setup. */
 export function dpdkSetup(settings: DpdkSettings, machine: DpdkMachine): DpdkSetup | Refusal {
   const { cores, nic, maxSleepMicroseconds: sleep } = settings;
@@ -77,7 +83,9 @@ export function dpdkSetup(settings: DpdkSettings, machine: DpdkMachine): DpdkSet
       ...(sleep === undefined ? {} : { 'pmd-sleep-max': String(sleep) }),
       ...(pageSize === 'None'
         ? // Open vSwitch adds --in-memory, which DPDK refuses beside --no-huge, unless --legacy-mem is written out.
-          { 'dpdk-extra': `${devices} --no-huge --legacy-mem --no-shconf -m ${eachGiB * sockets.length * 1024}` }
+          {
+            'dpdk-extra': `${devices} --no-huge --legacy-mem --no-shconf -m ${Math.max(leastOrdinaryMiB, eachGiB * sockets.length * 1024)}`,
+          }
         : // Pages are taken when they are needed. At its start DPDK would take the largest ones, which the pod may not have.
           { 'dpdk-extra': devices, 'dpdk-socket-limit': limits.join(',') }),
     },

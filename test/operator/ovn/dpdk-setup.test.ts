@@ -53,6 +53,8 @@ describe('the setup of DPDK', () => {
   it('uses ordinary memory only in a pod that is meant to', () => {
     const freeMiB = new Map();
     assert.match(configOf({ cores: [2] }, { freeMiB, pageSize: 'None' })['dpdk-extra'] ?? '', /--no-huge .* -m 4096$/);
+    const least = configOf({ cores: [2], memoryGiB: 1 }, { freeMiB, pageSize: 'None' });
+    assert.match(least['dpdk-extra'] ?? '', / -m 1280$/, 'room for the whole pool of packet buffers');
     assert.match(refusalOf({ cores: [2] }, { freeMiB }), /^HugePagesMissing: NUMA node 0 of node n1 has 0 MiB/);
   });
 
