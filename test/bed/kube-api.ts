@@ -119,7 +119,12 @@ export class KubeApi {
   async call<T = KubeObject>(method: Method, path: string, body?: unknown, accept?: string): Promise<T> {
     const response = await this.#send(method, path, body, AbortSignal.timeout(patient(60_000)), accept);
     const chunks: Buffer[] = [];
-    for await (const chunk of response) chunks.push(chunk as Buffer);
+    try {
+      for await (const chunk of response) chunks.push(chunk as Buffer);
+    } catch (error) {
+      // Node.js says only "aborted".
+      throw Object.assign(error as Error, { message: `the answer to ${method} ${path} broke off` });
+    }
     const text = Buffer.concat(chunks).toString('utf8');
     const status = response.statusCode ?? 0;
     if (status >= 200 && status < 300) return (text === '' ? {} : JSON.parse(text)) as T;

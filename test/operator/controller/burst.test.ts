@@ -55,8 +55,14 @@ describe('a burst of pods', () => {
     return ips;
   }
 
+  /** One request for each pod: the API server deletes a collection one by one, and breaks off after 60 s. */
   async function end(): Promise<void> {
-    await bed.bed.kube.api.call('DELETE', '/api/v1/namespaces/default/pods', { gracePeriodSeconds: 0 });
+    const { api } = bed.bed.kube;
+    const path = '/api/v1/namespaces/default/pods';
+    const { items } = await api.call<{ items: readonly KubeObject[] }>('GET', path);
+    await Promise.all(
+      items.map(({ metadata: { name } }) => api.callIfThere('DELETE', `${path}/${name}`, { gracePeriodSeconds: 0 })),
+    );
     await bed.until('nothing is left', () => bed.list('ips').length === 0 && bed.ipPorts().length === 0, 120);
   }
 
