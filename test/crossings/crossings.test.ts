@@ -57,6 +57,12 @@ const combinations: readonly (readonly string[])[] = [
   ...pairs,
 ].filter((names) => !names.some((name) => features[name]!.packetsOnly));
 
+/** A trace costs more with each pod of its cluster, so a cluster gets only this many. */
+const podsPerCluster = 48;
+const groups = Array.from({ length: Math.ceil(combinations.length / podsPerCluster) }, (_, index) =>
+  combinations.slice(index * podsPerCluster, (index + 1) * podsPerCluster),
+);
+
 /** The EndpointSlices of a Service whose endpoint is the pod `p` of its namespace. */
 const slices = (history: History, namespace: string, service: string): readonly string[] =>
   ['IPv4', 'IPv6'].map(
@@ -66,7 +72,7 @@ const slices = (history: History, namespace: string, service: string): readonly 
   );
 
 /** A cluster of one node, with one pod for each combination, in namespace `c<index>`. */
-function clusterWith(settings: string): History {
+function clusterWith(settings: string, group: typeof combinations): History {
   const history = History.of(
     ...campus,
     'NetworkConfig default {clusterName: east, serviceCidrs: [10.96.0.0/16, "fd00:10:96::/112"], hybridOverlay: {agent: Flannel, port: 8472}}',
@@ -91,7 +97,7 @@ function clusterWith(settings: string): History {
     ]),
     foreignPod('peer/x', 'w1', foreignAddress),
     ...waysToOthers,
-    ...combinations.flatMap((names, index) => [
+    ...group.flatMap((names, index) => [
       `Namespace c${index}`,
       podWith(names, index),
       ...waysToPod(index),
@@ -294,36 +300,37 @@ const withinOvn = (outcome: Outcome): string =>
   /^(campus|office|fabric) as /.test(outcome) ? outcome : outcome.replace(/ as .*/, '').replace('outside', 'node');
 
 for (const [title, settings] of Object.entries(vpcSettings))
-  describe(`the paths of a pod in a Vpc with ${title}`, function () {
-    this.timeout(120_000);
-    const tracer = new Tracer();
-    let history: History;
+  for (const [number, group] of groups.entries())
+    describe(`the paths of a pod in a Vpc with ${title}, cluster ${number + 1} of ${groups.length}`, function () {
+      this.timeout(120_000);
+      const tracer = new Tracer();
+      let history: History;
 
-    before(async () => {
-      history = clusterWith(settings);
-      const routers = Object.entries({ default: around.router, routed: routed.node }).flatMap(([gateway, all]) =>
-        all.map((address) => ({ port: gatewayExternalPortName(gateway), address, mac: physicalRouter })),
-      );
-      const borders = (['ipv4', 'ipv6'] as const).map((family) => ({
-        port: borderPortName('across'),
-        address: borderAddress('west', 'east', family),
-        mac: physicalRouter,
-      }));
-      await tracer.start([...history.now.objects.values()], [...routers, ...borders]);
-    });
-
-    after(() => tracer.stop());
-
-    for (const [index, names] of combinations.entries())
-      it(`with ${names.join(' and ') || 'no feature'}`, async () => {
-        assert.equal(history.now.world.get('IP', `c${index}/p`)?.spec.subnet, placeOf(names));
-        const wrong: string[] = [];
-        for (const family of [0, 1] as const)
-          for (const [path, wanted] of [...expected(names), ...(family === 0 ? withForeignPod(names) : [])]) {
-            const outcome = await new Paths(history, tracer, index, family).outcome(path);
-            if (outcome !== undefined && outcome !== withinOvn(wanted))
-              wrong.push(`${path}, IPv${family === 0 ? 4 : 6}: ${outcome} instead of ${wanted}`);
-          }
-        assert.deepEqual(wrong, []);
+      before(async () => {
+        history = clusterWith(settings, group);
+        const routers = Object.entries({ default: around.router, routed: routed.node }).flatMap(([gateway, all]) =>
+          all.map((address) => ({ port: gatewayExternalPortName(gateway), address, mac: physicalRouter })),
+        );
+        const borders = (['ipv4', 'ipv6'] as const).map((family) => ({
+          port: borderPortName('across'),
+          address: borderAddress('west', 'east', family),
+          mac: physicalRouter,
+        }));
+        await tracer.start([...history.now.objects.values()], [...routers, ...borders]);
       });
-  });
+
+      after(() => tracer.stop());
+
+      for (const [index, names] of group.entries())
+        it(`with ${names.join(' and ') || 'no feature'}`, async () => {
+          assert.equal(history.now.world.get('IP', `c${index}/p`)?.spec.subnet, placeOf(names));
+          const wrong: string[] = [];
+          for (const family of [0, 1] as const)
+            for (const [path, wanted] of [...expected(names), ...(family === 0 ? withForeignPod(names) : [])]) {
+              const outcome = await new Paths(history, tracer, index, family).outcome(path);
+              if (outcome !== undefined && outcome !== withinOvn(wanted))
+                wrong.push(`${path}, IPv${family === 0 ? 4 : 6}: ${outcome} instead of ${wanted}`);
+            }
+          assert.deepEqual(wrong, []);
+        });
+    });
