@@ -38,6 +38,11 @@ describe('a test process', function () {
     assert.match(output, /1 pending/);
   });
 
+  it('times out a test that waits, and none that has returned', async () => {
+    const { result } = await run('computes');
+    assert.deepEqual([result.passed, result.failures.map(({ title }) => title)], [1, ['sample waits']]);
+  });
+
   for (const [what, deadlines] of [
     ['prints nothing', { ...ample, silence: patient(15) * 1000 }],
     ['takes too long', { ...ample, total: patient(15) * 1000 }],
