@@ -7,7 +7,7 @@
 //
 // CONTROLLER_NODE_FLAGS='--cpu-prof --cpu-prof-dir=/tmp/profiles' gives the controller flags of Node.js; the result names them.
 //
-// Sizes, with their defaults:
+// Sizes, with their defaults. Without ONLY, only the last size of a list is measured.
 //
 //   change        PORTS=1000,10000,100000   ports in one store;  CHANGES=10 of each sort in a round;  ROUNDS=5
 //   ovsdb-client  DUMP_ROWS=20000,100000;  WRITE_ROWS=10000;  ROUNDS=3, and 2 of more than 50,000 rows
@@ -96,6 +96,10 @@ const named = process.env.ONLY?.split(/[\s,]+/).filter(Boolean) ?? [];
 for (const name of named)
   if (!(name in items) && name !== 'all')
     throw new Error(`ONLY=${name}: write all, or some of ${itemNames.join(', ')}`);
+// The smaller sizes have no figure on the first page.
+if (named.length === 0)
+  for (const [name, largest] of Object.entries({ REST: '50000', IN_PLACE: '10000', AGENTS: '2000' }))
+    process.env[name] ??= largest;
 const chosen = itemNames.filter((item) =>
   named.length === 0 ? mainItems.includes(item) : named.includes(item) || named.includes('all'),
 );
