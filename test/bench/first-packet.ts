@@ -84,10 +84,14 @@ export async function firstPacket(): Promise<readonly Finding[]> {
     const sizes = { IN_PLACE: places.at(-1)!, SUBNETS: subnets, FIRST_PACKETS: count, CHURN_ROUNDS: rounds };
     const churn = await Churn.prepare(bed);
     const sides: (readonly [busy: readonly Parts[], quiet: readonly Parts[]])[] = [];
+    const loads: string[] = [];
     for (let round = 0; round < rounds; round++) {
       await bed.nbctl('--timeout=300', '--wait=hv', 'sync');
       const quiet = await cluster.pods(count);
+      const load = cluster.load();
       sides.push([await churn.during(() => cluster.pods(count)), quiet]);
+      loads.push(load());
+      step(`under churn: ${loads.at(-1)}`);
     }
     const at = (q: number) =>
       paired(
@@ -99,7 +103,12 @@ export async function firstPacket(): Promise<readonly Finding[]> {
     const what = 'pod bound → first packet answered, while a Service, an endpoint and a policy change every second';
     return [
       ...findings,
-      { ...common, ...at(0.5), what: `${what}, p50`, note: `Medians: ${told(busy)}. Quiet: ${told(quiet)}.` },
+      {
+        ...common,
+        ...at(0.5),
+        what: `${what}, p50`,
+        note: `Medians: ${told(busy)}. Quiet: ${told(quiet)}. Cores in use under churn, by round: ${loads.join('; ')}.`,
+      },
       {
         ...common,
         ...at(0.99),
@@ -226,6 +235,26 @@ class Cluster {
       }
     }
     return sides;
+  }
+
+  /** Begins to measure. @returns what tells the cores that each program has used since */
+  load(): () => string {
+    const { central, nodes } = this.#bed;
+    const daemons = [
+      ['controller', this.#controller.daemon] as const,
+      ...(['ovn-northd', 'southbound'] as const).map((name) => [name, central.daemon(name)] as const),
+      ...nodes.flatMap((node) =>
+        (['ovn-controller', 'ovs-vswitchd'] as const).map(
+          (name) => [`${name} of ${node.name}`, node.daemon(name)] as const,
+        ),
+      ),
+    ];
+    const [started, before] = [performance.now(), daemons.map(([, { program }]) => processorSeconds(program))];
+    return () => {
+      const seconds = (performance.now() - started) / 1000;
+      const cores = daemons.map(([, { program }], index) => (processorSeconds(program) - before[index]!) / seconds);
+      return daemons.map(([name], index) => `${name} ${cores[index]!.toFixed(2)}`).join(', ');
+    };
   }
 
   /** Pods that come and go, one after the other. */
