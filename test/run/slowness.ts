@@ -9,7 +9,7 @@ const usualStart = 1.3;
 /** Processes that one measurement starts. */
 const starts = 40;
 
-/** The same for copying {@link objects} through JSON. A machine that needs 3.6 ms takes about 2.5 times as long for all tests. */
+/** Milliseconds of processor time for one copy of {@link objects} through JSON. Derived: a machine that needs 3.6 ms takes about 2.5 times as long for all tests. */
 const usualCopy = 1.45;
 const objects = Array.from({ length: 2000 }, (_, index) => ({ a: `x${index}`, b: [index, index] }));
 
