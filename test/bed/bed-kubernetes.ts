@@ -36,6 +36,8 @@ export interface BedKubernetesOptions {
   readonly clusterEtcd?: string;
   /** Path of another etcd than the machine's for a lone API server. */
   readonly etcd?: string;
+  /** Soft limit of the API server's memory, if not the default. */
+  readonly memoryLimit?: string;
 }
 
 /** One request of one of the operator's ServiceAccounts. */
@@ -81,7 +83,8 @@ export class BedKubernetes {
   }
 
   /** Starts the API server and makes the namespace and ServiceAccounts of the operator. */
-  static async start({ manifest, underlay, audit, clusterEtcd, etcd }: BedKubernetesOptions): Promise<BedKubernetes> {
+  static async start(options: BedKubernetesOptions): Promise<BedKubernetes> {
+    const { manifest, underlay, audit, clusterEtcd, etcd, memoryLimit } = options;
     const addresses = [centralAddress.ipv4, centralAddress.ipv6];
     const place = { netns: underlay, address: centralAddress.ipv4, port: underlayPort };
     const data = clusterEtcd === undefined && etcd === undefined ? await installedData() : undefined;
@@ -91,6 +94,7 @@ export class BedKubernetes {
       audit: audit ?? false,
       ...(data === undefined ? {} : { data }),
       ...(etcd === undefined ? {} : { etcd }),
+      ...(memoryLimit === undefined ? {} : { memoryLimit }),
       ...(clusterEtcd === undefined ? {} : { cluster: { ...place, etcd: clusterEtcd } }),
     });
     const { ca, cert, key } = server.admin;

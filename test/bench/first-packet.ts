@@ -41,7 +41,7 @@ export async function firstPacket(): Promise<readonly Finding[]> {
   const count = size('FIRST_PACKETS', 50);
   const [subnets, rounds] = [size('SUBNETS', 300), size('CHURN_ROUNDS', 3)];
   const ovn = await largeClusterOvn();
-  const bed = await Bed.up({ nodes: 2, ovn, kubernetes: true, etcd: await benchEtcd() });
+  const bed = await Bed.up({ nodes: 2, ovn, kubernetes: true, etcd: await benchEtcd(), memoryLimit: '8GiB' });
   const hand = new OvsdbClient({
     database: 'OVN_Northbound',
     endpoints: [bed.northbound.unix],
@@ -86,6 +86,8 @@ export async function firstPacket(): Promise<readonly Finding[]> {
     const sides: (readonly [busy: readonly Parts[], quiet: readonly Parts[]])[] = [];
     const loads: string[] = [];
     for (let round = 0; round < rounds; round++) {
+      // These wait behind the last changes, which would raise the quiet cluster's p99.
+      await cluster.pods(2);
       await bed.nbctl('--timeout=300', '--wait=hv', 'sync');
       const quiet = await cluster.pods(count);
       const load = cluster.load();
@@ -239,9 +241,10 @@ class Cluster {
 
   /** Begins to measure. @returns what tells the cores that each program has used since */
   load(): () => string {
-    const { central, nodes } = this.#bed;
+    const { central, nodes, kube } = this.#bed;
     const daemons = [
       ['controller', this.#controller.daemon] as const,
+      ...kube.server.daemons.map((daemon) => [daemon.name, daemon] as const),
       ...(['ovn-northd', 'southbound'] as const).map((name) => [name, central.daemon(name)] as const),
       ...nodes.flatMap((node) =>
         (['ovn-controller', 'ovs-vswitchd'] as const).map(
