@@ -63,6 +63,10 @@ spec:
           type: integer
           jsonPath: .status.mtu
           priority: 1
+        - name: Version
+          type: string
+          jsonPath: .metadata.resourceVersion
+          priority: 1
         - name: Message
           type: string
           jsonPath: .status.conditions[?(@.type=="Ready")].message

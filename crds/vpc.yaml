@@ -41,6 +41,10 @@ spec:
           type: string
           jsonPath: .status.clusterServices
           priority: 1
+        - name: Version
+          type: string
+          jsonPath: .metadata.resourceVersion
+          priority: 1
         - name: Message
           type: string
           jsonPath: .status.conditions[?(@.type=="Ready")].message

@@ -86,6 +86,11 @@ export class Watch {
     await Promise.all([...this.#reflectors.values()].map((reflector) => reflector.barrier(signal)));
   }
 
+  /** Whether the watch of a kind has brought every change up to a version. */
+  holds(kind: SourceKind, version: string | undefined): boolean {
+    return this.#reflectors.get(kind)?.holds(version) ?? false;
+  }
+
   /** How far each watch has come, as a text for {@link catchUp} of the next leader. */
   get progress(): string {
     return [...this.#reflectors].flatMap(([kind, { newest }]) => (newest ? `${kind}=${newest}` : [])).join(',');

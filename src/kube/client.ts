@@ -7,6 +7,7 @@ import { errorFromStatus, KubeError, type Status } from './errors.ts';
 import type { HttpRequest, HttpResponse, HttpTransport, TransportOptions } from './http.ts';
 import { parseLean } from './lean-json.ts';
 import { LineSplitter } from './line-splitter.ts';
+import { newestVersionIn, type Table, tableType } from './newest-version.ts';
 import { Backoff, pause } from './pause.ts';
 import {
   apiVersionOf,
@@ -176,6 +177,13 @@ export class KubeClient {
     return { items, resourceVersion, ...(body.metadata?.continue ? { next: body.metadata.continue } : {}) };
   }
 
+  /** The version of the object that changed last, from the quorum. Undefined unless the kind has the printer column `Version`. */
+  async newestVersion(type: ResourceType, options: CallOptions = {}): Promise<string | undefined> {
+    const path = `${resourcePath(type)}${query({ includeObject: 'None' })}`;
+    const table = await this.#call('list', type, { method: 'GET', path, accept: tableType }, options);
+    return newestVersionIn(table as Table);
+  }
+
   /** Creates an object. @throws KubeError, `alreadyExists` when the name is taken */
   async create<T extends KubeObject>(type: ResourceType, object: T, options: WriteOptions = {}): Promise<T> {
     const at = { namespace: object.metadata.namespace };
@@ -295,7 +303,7 @@ export class KubeClient {
   async #call(
     verb: CallObservation['verb'],
     type: ResourceType,
-    request: Pick<HttpRequest, 'method' | 'path' | 'body' | 'contentType'>,
+    request: Pick<HttpRequest, 'method' | 'path' | 'body' | 'contentType' | 'accept'>,
     options: WriteOptions,
   ): Promise<unknown> {
     const write = request.method !== 'GET';

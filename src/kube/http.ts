@@ -7,6 +7,8 @@ export interface HttpRequest {
   readonly path: string;
   readonly body?: string | undefined;
   readonly contentType?: string | undefined;
+  /** The media types of the answer; absent: JSON. */
+  readonly accept?: string | undefined;
   /** Asked at the last moment, when the connection stands and nothing is sent yet; false refuses the request. */
   readonly gate?: (() => boolean) | undefined;
   /** Ask for a fresh token: the last one was refused. */

@@ -188,15 +188,19 @@ export class Reflector<T extends KubeObject> {
     return this.#reached('0') && !this.doubtful ? this.#newest : undefined;
   }
 
+  /** Whether the copy holds every change up to a version. */
+  holds(version: string | undefined): boolean {
+    return version !== undefined && this.#reached(version) && !this.doubtful;
+  }
+
   /**
    * Resolves when the copy knows all that another one knew, whose {@link newest} is given. That needs no request if the watch has
    * brought the same events. Otherwise it ends as a {@link barrier}.
    */
   async catchUp(version: string | undefined, signal?: AbortSignal): Promise<void> {
-    const isThere = () => version !== undefined && this.#reached(version) && !this.doubtful;
-    for (let times = version === undefined ? 0 : CATCH_UP.times; times > 0 && !isThere(); times--)
+    for (let times = version === undefined ? 0 : CATCH_UP.times; times > 0 && !this.holds(version); times--)
       await pause(CATCH_UP.pauseMs, signal);
-    if (!isThere()) await this.barrier(signal);
+    if (!this.holds(version)) await this.barrier(signal);
   }
 
   #noteChange(version = '0'): void {

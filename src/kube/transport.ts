@@ -141,7 +141,7 @@ export class Transport implements HttpTransport {
     const started = performance.now();
     await this.#reload();
     const headers: Record<string, string | number> = {
-      accept: 'application/json',
+      accept: request.accept ?? 'application/json',
       'accept-encoding': 'gzip',
       'user-agent': this.#connection.userAgent ?? 'subnetes',
     };

@@ -151,7 +151,7 @@ describe('kubectl', function () {
       /^web +team-a +\["10\.1\.0\.0\/24","fd01::\/64"\] +12 +241 +7 +Distributed +True +Exhausted +\d+s$/,
     );
     const [wide] = await get('vsub', 'web', '-o', 'wide');
-    assert.deepEqual(wide?.split(/ {2,}/).slice(-4), ['ISOLATION', 'NAMESPACES', 'MTU', 'MESSAGE']);
+    assert.deepEqual(wide?.split(/ {2,}/).slice(-5), ['ISOLATION', 'NAMESPACES', 'MTU', 'VERSION', 'MESSAGE']);
   });
 
   it('prints of an IP its addresses, whom it is for and where that runs', async () => {

@@ -46,6 +46,10 @@ spec:
           type: string
           jsonPath: .status.clusterServices
           priority: 1
+        - name: Version
+          type: string
+          jsonPath: .metadata.resourceVersion
+          priority: 1
         - name: Message
           type: string
           jsonPath: .status.conditions[?(@.type=="Ready")].message
@@ -1682,6 +1686,10 @@ spec:
         - name: MTU
           type: integer
           jsonPath: .status.mtu
+          priority: 1
+        - name: Version
+          type: string
+          jsonPath: .metadata.resourceVersion
           priority: 1
         - name: Message
           type: string
@@ -4426,6 +4434,10 @@ spec:
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
+        - name: Version
+          type: string
+          jsonPath: .metadata.resourceVersion
+          priority: 1
         - name: Message
           type: string
           jsonPath: .status.conditions[?(@.type=="Ready")].message

@@ -3,12 +3,15 @@
  * Calls at the same time share one read.
  */
 import { KubeError, type KubeObject } from '../../../src/kube/index.ts';
-import { sources } from '../../../src/model/sources.ts';
+import { type SourceKind, sources } from '../../../src/model/sources.ts';
 import { Semaphore } from '../../process/semaphore.ts';
 import type { StageContext } from '../stage.ts';
 
 /** Reads at the same time. An API server answers from a cache that it brings up to date every 100 ms, however many ask. */
 const READS = 4;
+
+/** The kinds that are read. Each has the printer column `Version`. */
+const KINDS = ['Vpc', 'Subnet', 'NetworkAttachment'] as const;
 
 /** The reads of one process. */
 export class UncachedRead {
@@ -36,21 +39,25 @@ export class UncachedRead {
   }
 
   async #lookNow(): Promise<void> {
-    const { client, feed, line } = this.#context;
+    const { feed, line } = this.#context;
     const namespaces = [...this.#namespaces];
     this.#namespaces = new Set();
-    const [named, ...lists] = await Promise.all([
+    const [named, missing] = await Promise.all([
       Promise.all(namespaces.map((name) => this.#namespace(name))),
-      client.list<KubeObject>(sources.Vpc.type),
-      client.list<KubeObject>(sources.Subnet.type),
-      client.list<KubeObject>(sources.NetworkAttachment.type),
+      Promise.all(KINDS.map(async (kind) => ({ kind, objects: await this.#unlessWatched(kind) }))),
     ]);
-    for (const vpc of lists[0].items) feed.put('Vpc', vpc);
-    for (const subnet of lists[1].items) feed.put('Subnet', subnet);
-    for (const attachment of lists[2].items) feed.put('NetworkAttachment', attachment);
+    for (const { kind, objects } of missing) for (const object of objects) feed.put(kind, object);
     for (const namespace of named) if (namespace) feed.put('Namespace', namespace);
     // The objects above are in the store when this change runs.
     await new Promise<void>((resolve) => line.submit(resolve));
+  }
+
+  /** All objects of a kind, or none if its watch has brought them all. It usually has. */
+  async #unlessWatched(kind: SourceKind): Promise<readonly KubeObject[]> {
+    const { client, feed } = this.#context;
+    const { type } = sources[kind];
+    if (feed.holds(kind, await client.newestVersion(type))) return [];
+    return (await client.list<KubeObject>(type)).items;
   }
 
   async #namespace(name: string): Promise<KubeObject | undefined> {

@@ -41,6 +41,10 @@ spec:
           type: string
           jsonPath: .status.clusterServices
           priority: 1
+        - name: Version
+          type: string
+          jsonPath: .metadata.resourceVersion
+          priority: 1
         - name: Message
           type: string
           jsonPath: .status.conditions[?(@.type=="Ready")].message
@@ -1668,6 +1672,10 @@ spec:
         - name: MTU
           type: integer
           jsonPath: .status.mtu
+          priority: 1
+        - name: Version
+          type: string
+          jsonPath: .metadata.resourceVersion
           priority: 1
         - name: Message
           type: string
@@ -4400,6 +4408,10 @@ spec:
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
+        - name: Version
+          type: string
+          jsonPath: .metadata.resourceVersion
+          priority: 1
         - name: Message
           type: string
           jsonPath: .status.conditions[?(@.type=="Ready")].message

@@ -19,36 +19,44 @@ describe('the Subnets for a new pod', () => {
   let life: ControllerLine;
   let listeners: FeedListener[];
   let committed: CommittedSubnets;
-  /** What the API server has, and how often its Subnets were listed. */
+  /** What the API server has, how often it was asked about its Subnets, and which kinds were listed. */
   let server: AnyObject[];
-  let lists: number;
-  /** Ends the lists that wait; with an error, if there is one. */
+  let reads: number;
+  let listed: string[];
+  /** Ends the reads that wait; with an error, if there is one. */
   let answer: (error?: Error) => void;
 
   beforeEach(() => {
     life = new ControllerLine({ endpoint: 'unix:/nowhere' });
     listeners = [];
     server = [vpc('a'), fallback, namespace('t')];
-    lists = 0;
+    reads = 0;
+    listed = [];
     let waiting: ((error?: Error) => void)[] = [];
     answer = (error) => {
       for (const end of waiting.splice(0)) end(error);
     };
     waiting = [];
     const client = {
-      list: async ({ kind }: ResourceType) => {
-        const items = server.filter((each) => each.kind === kind);
+      // The number of objects stands for their version.
+      newestVersion: async ({ kind }: ResourceType) => {
+        const version = String(server.filter((each) => each.kind === kind).length);
         if (kind === 'Subnet') {
-          lists++;
+          reads++;
           await new Promise<void>((resolve, reject) => waiting.push((error) => (error ? reject(error) : resolve())));
         }
-        return { items, resourceVersion: '1' };
+        return version;
+      },
+      list: async ({ kind }: ResourceType) => {
+        listed.push(kind);
+        return { items: server.filter((each) => each.kind === kind), resourceVersion: '1' };
       },
       get: async (_type: ResourceType, { name }: { name: string }) =>
         server.find((each) => each.kind === 'Namespace' && each.metadata.name === name),
     } as unknown as KubeClient;
     const feed = {
       listen: (listener: FeedListener) => void listeners.push(listener),
+      holds: (kind: SourceKind, version: string) => life.store.world.all(kind).length >= Number(version),
       put: (_kind: SourceKind, object: AnyObject) => life.put(object),
     } as unknown as Watch;
     const context: StageContext = { client, store: life.store, line: life.line, feed, log: silentLog };
@@ -96,6 +104,12 @@ describe('the Subnets for a new pod', () => {
     server.push(own);
     arrive(pod('t', 'p'));
     assert.deepEqual(await answered(subnetsOf('p')), ['own']);
+    assert.deepEqual(listed, ['Subnet']);
+  });
+
+  it('are not listed if the watch has brought them all', async () => {
+    arrive(pod('t', 'p'));
+    assert.deepEqual([await answered(subnetsOf('p')), listed], [['default'], []]);
   });
 
   it('are read when the pod is first seen, and known when it gets its node', async () => {
@@ -105,7 +119,7 @@ describe('the Subnets for a new pod', () => {
     answer();
     await turns();
     arrive(made);
-    assert.deepEqual([await subnetsOf('p'), lists], [['default'], 1]);
+    assert.deepEqual([await subnetsOf('p'), reads], [['default'], 1]);
   });
 
   it('are read once for all pods that come during a read, and for each pod after it came', async () => {
@@ -118,7 +132,7 @@ describe('the Subnets for a new pod', () => {
     await turns();
     answer();
     assert.deepEqual(new Set((await answered(all)).flat()), new Set(['own']));
-    assert.equal(lists, 2);
+    assert.equal(reads, 2);
   });
 
   it('are read again after a read that failed, and not for pods that have an IP', async () => {
@@ -126,10 +140,10 @@ describe('the Subnets for a new pod', () => {
     await turns();
     answer(new Error('the server is away'));
     await turns();
-    assert.deepEqual([await answered(subnetsOf('p')), lists], [['default'], 2]);
+    assert.deepEqual([await answered(subnetsOf('p')), reads], [['default'], 2]);
     arrive(madeIp('t', 'p', 'default', ['10.1.0.10']));
     arrive(pod('t', 'p'));
     await turns();
-    assert.equal(lists, 2);
+    assert.equal(reads, 2);
   });
 });

@@ -1,0 +1,27 @@
+/** The newest version in a collection, from the table that `kubectl get` prints. It costs the API server far less than a list. */
+import { compareVersions } from './resource.ts';
+
+/** The media type of such a table. A server that has none sends the list. */
+export const tableType = 'application/json;as=Table;v=v1;g=meta.k8s.io,application/json';
+
+/** The printer column that shows `metadata.resourceVersion`. */
+const versionColumn = 'Version';
+
+/** The parts of a `Table` of meta.k8s.io/v1 that are read here. */
+export interface Table {
+  readonly columnDefinitions?: readonly { readonly name: string }[] | null;
+  readonly rows?: readonly { readonly cells: readonly unknown[] }[] | null;
+}
+
+/** The highest version in a table, `0` without rows. Undefined if the table does not show the version of every object. */
+export function newestVersionIn({ columnDefinitions, rows }: Table): string | undefined {
+  const column = columnDefinitions?.findIndex(({ name }) => name === versionColumn) ?? -1;
+  if (column < 0) return undefined;
+  let newest = '0';
+  for (const { cells } of rows ?? []) {
+    const version = cells[column];
+    if (typeof version !== 'string' || !/^\d+$/.test(version)) return undefined;
+    if (compareVersions(version, newest) > 0) newest = version;
+  }
+  return newest;
+}
