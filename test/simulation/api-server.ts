@@ -235,6 +235,11 @@ export class ApiServer implements HttpServer {
     const found = [...(this.#objects.get(resource) ?? [])]
       .filter(([, object]) => selects(object))
       .sort(([a], [b]) => (a < b ? -1 : 1));
+    // Only requests for a table have this parameter.
+    if (query.has('includeObject')) {
+      const rows = found.map(([, { metadata }]) => ({ cells: [metadata.name, metadata.resourceVersion] }));
+      return { status: 200, body: { columnDefinitions: [{ name: 'Name' }, { name: 'Version' }], rows } };
+    }
     const from = query.get('continue');
     const rest = from === null ? found : found.filter(([key]) => key > from);
     const limit = Number(query.get('limit') ?? rest.length);

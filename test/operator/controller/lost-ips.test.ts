@@ -38,7 +38,11 @@ describe('the missing IP of a running pod', () => {
   function begin(epoch: number, objects: readonly AnyObject[], podIPs: readonly string[]): void {
     life = new ControllerLine({ endpoint: bed.endpoint, epoch });
     const listeners: FeedListener[] = [];
-    const feed = { listen: (each: FeedListener) => void listeners.push(each), put: () => {} } as unknown as Watch;
+    const feed = {
+      listen: (each: FeedListener) => void listeners.push(each),
+      put: () => {},
+      holds: () => true,
+    } as unknown as Watch;
     let create: (ip: IP) => void = () => {};
     created = new Promise((resolve) => {
       create = resolve;
@@ -49,7 +53,7 @@ describe('the missing IP of a running pod', () => {
         return ip;
       },
       get: async () => ({ ...pod('t', 'p'), status: { podIPs: podIPs.map((ip) => ({ ip })) } }),
-      list: async () => ({ items: [], resourceVersion: '1' }),
+      newestVersion: async () => '1',
     } as unknown as KubeClient;
     allocator = new Allocator({ client, store: life.store, line: life.line, feed, log: silentLog } as StageContext);
     for (const each of objects) {
