@@ -109,6 +109,8 @@ export function beforeChanges(counts: Counts): readonly AnyObject[] {
 /** The changes, in the order in which they are made. */
 export function changesOf(counts: Counts) {
   const { subnets, nodes, ports } = counts;
+  /** A pod of the first Subnet that has no label yet. */
+  const unlabelled = Math.max(5, Math.ceil(1000 / subnets)) * subnets;
   const endpoints = (index: number, count: number) =>
     slice('t0', `web${index}`, `web${index}`, {
       ports: httpPorts,
@@ -137,7 +139,7 @@ export function changesOf(counts: Counts) {
     'a pod': (index) => podNumber(ports + index, counts),
     'a Service': (index) => [serviceOf(`web${index}`, `10.96.1.${index + 1}`), endpoints(index, 1)],
     'an endpoint': (index) => [endpoints(index, 2)],
-    'a label that is new in its Subnet': (index) => podNumber(5 * subnets + index, counts, { set: 's5' }).slice(0, 1),
+    'a label that is new in its Subnet': (index) => podNumber(unlabelled + index, counts, { set: 's5' }).slice(0, 1),
     'a NetworkPolicy': (index) => [policy(index)],
     'a pod with limits': (index) => limitedPod(counts, index + 1),
     'an endpoint with Local': (index) => [nearEndpoints(counts, 'local', index + 1)],
