@@ -185,7 +185,7 @@ export class Reflector<T extends KubeObject> {
 
   /** Another copy that has reached this version knows all that this one knows. Undefined if there is no such version. */
   get newest(): string | undefined {
-    return this.#reached('0') && !this.doubtful ? this.#newest : undefined;
+    return this.holds('0') ? this.#newest : undefined;
   }
 
   /** Whether the copy holds every change up to a version. */
