@@ -2,11 +2,11 @@
 // Ceiling: the same changes while only the controller watches.
 import { balancedLabel } from '../../src/api/group.ts';
 import { apiVersion, defaultName, kinds } from '../../src/api/index.ts';
-import type { KubeObject } from '../../src/kube/index.ts';
+import { type KubeObject, resourcePath } from '../../src/kube/index.ts';
 import { sources } from '../../src/model/sources.ts';
 import { processorSeconds, residentBytes } from '../expect/cpu-time.ts';
 import { eventually } from '../packets/traffic.ts';
-import { BenchCluster, concurrency, eachOf, nodeCount, statusesWritten } from './cluster.ts';
+import { BenchCluster, concurrency, eachOf, nodeCount } from './cluster.ts';
 import { type Finding, paired } from './measurement.ts';
 import { rounded, size, sizeList } from './runner.ts';
 import { kubernetesVersions } from './versions.ts';
@@ -27,7 +27,7 @@ const rounds = 3;
 /** This item. */
 export async function agents(): Promise<readonly Finding[]> {
   const counts = sizeList('AGENTS', [200, 2000]);
-  const changes = size('AGENT_CHANGES', 100);
+  const changes = size('AGENT_CHANGES', 300);
   const most = Math.max(...counts);
   const common = {
     item: 'agents',
@@ -55,7 +55,6 @@ export async function agents(): Promise<readonly Finding[]> {
         `${kind} ${rounded(bytes / count / 1024)} KiB in ${rounded(events / count)} events`,
     );
     const note = `Sent to all agents together for each: ${sent.join(', ') || 'nothing'}. The API server ended ${watchers.ended - ended} watches.`;
-    await statusesWritten(cluster.server);
     return { times, note };
   };
   try {
@@ -64,7 +63,6 @@ export async function agents(): Promise<readonly Finding[]> {
     const sorts = [...slices, pods];
     // A server's first requests cost more.
     for (const { make } of sorts) await make(changes);
-    await statusesWritten(cluster.server);
     const alone = new Map<Sort, readonly number[]>();
     for (const sort of sorts) alone.set(sort, (await measure(sort)).times);
     const memory = { what: 'without agents', value: resident() };
@@ -162,7 +160,7 @@ async function sortsOfChanges(
     },
     {
       what: 'the same of a NodePort Service',
-      share: 0.2,
+      share: 0.05,
       async make(count) {
         for (let round = 1; round <= count; round++) {
           await change('outer');
@@ -172,11 +170,24 @@ async function sortsOfChanges(
     },
   ];
   const pods: Sort = {
-    what: 'a new pod, until its row',
+    what: "a new pod, until its IP's status",
     main: { headline: 'API servers: CPU time for a new pod', atMost: 2 },
     async make(count) {
-      await Promise.all([cluster.rowsOf(namespace, () => true, count, 120), cluster.createPods(namespace, count)]);
+      const { body } = await cluster.server.request('GET', `${resourcePath(kinds.IP)}?limit=1`);
+      const written = statusesSince(cluster, body.metadata.resourceVersion, count);
+      await Promise.all([written, cluster.createPods(namespace, count)]);
     },
   };
   return { slices, pods };
+}
+
+/** Resolves when so many more IPs name their node. In a burst the controller writes the statuses long after the rows. */
+async function statusesSince(cluster: BenchCluster, resourceVersion: string, count: number): Promise<void> {
+  const options = { resourceVersion, fieldSelector: 'status.node!=', signal: AbortSignal.timeout(120_000) };
+  let left = count;
+  for await (const events of cluster.admin.watch(kinds.IP, options)) {
+    left -= events.filter(({ type }) => type === 'ADDED').length;
+    if (left <= 0) return;
+  }
+  throw new Error(`the watch ended while ${left} of ${count} IPs had no status`);
 }

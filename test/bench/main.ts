@@ -17,7 +17,7 @@
 //   restart       REST=10000,50000 pods in place, ROUNDS=2; beyond 1,000 they are copies, written into etcd
 //   memory        the pods of restart;  GROWTH=3200 pods in a new cluster;  CYCLES=100000 pods that come and go
 //   event-loop    the pods of item pods
-//   agents        AGENTS=200,2000 that watch;  AGENT_CHANGES=100 of each sort, in each of three rounds
+//   agents        AGENTS=200,2000 that watch;  AGENT_CHANGES=300 of each sort, in each of three rounds
 //   economy       NODES=100 SUBNETS=300 ECONOMY_PORTS=10000 POLICIES=1000;  one change of each sort in ECONOMY_ROUNDS=5
 //   ways          PORTS_BESIDE=5000 FLOATING=1000;  WAYS=10 of each sort
 //   cni           ADDS=40 of each sort, in ROUNDS=4 parts
