@@ -450,9 +450,10 @@ const tree49: RuleTree = {
   rules: [
     {
       rule: "self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')",
-      message: 'is not a number of bits: write a whole number with k, M or G, at least 1k, for example 500k, 20M or 1G',
+      message:
+        'is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G',
       messageExpression:
-        "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits: write a whole number with k, M or G, at least 1k, for example 500k, 20M or 1G\"",
+        "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\"",
     },
   ],
 };
