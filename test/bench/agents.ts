@@ -153,7 +153,7 @@ async function sortsOfChanges(
   const slices: readonly Sort[] = [
     {
       what: 'a change of an EndpointSlice of 20, of a ClusterIP Service that OVN balances',
-      main: { headline: 'API servers: CPU time for an endpoint change', atMost: 3 },
+      main: { headline: 'API servers: CPU time for a ClusterIP endpoint change', atMost: 3 },
       async make(count) {
         for (let round = 1; round <= count; round++) await change('inner');
       },

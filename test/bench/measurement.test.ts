@@ -96,6 +96,13 @@ describe('the report of make bench', () => {
     assert.equal(next, '');
   });
 
+  it('says when only the tolerance meets a goal', () => {
+    const page = (atLeast: number) =>
+      summary([result([{ ...finding, ceiling, headline: 'New pods', goal: { of: 'ratio', atLeast } }])]);
+    assert.match(page(0.82), /≥ 0\.82: met within 5 % \|/);
+    assert.match(page(0.8), /≥ 0\.8: met \|/);
+  });
+
   it('cuts long notes', () => {
     const text = markdown([result([{ ...finding, note: `Live memory. ${'A long profile. '.repeat(30)}` }])]);
     assert.match(text, /: Live memory\. More in results\.json\.$/m);

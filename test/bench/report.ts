@@ -78,7 +78,11 @@ const baselineText = ({ ceiling, unit }: Measurement): string =>
 const spreadText = ({ ratios = [] }: Measurement): string =>
   ratios.length < 2 ? '' : `${rounded(Math.min(...ratios))} to ${rounded(Math.max(...ratios))}`;
 
-const verdictText = ({ verdict }: Measurement): string => ({ met: 'met', missed: '**missed**', shown: '' })[verdict];
+function verdictText({ verdict, goal, ratio = Number.NaN }: Measurement): string {
+  if (verdict === 'met' && goal?.of === 'ratio' && ('atLeast' in goal ? ratio < goal.atLeast : ratio > goal.atMost))
+    return 'met within 5 %';
+  return { met: 'met', missed: '**missed**', shown: '' }[verdict];
+}
 
 const headlinesOf = (results: readonly ItemResult[]): readonly Measurement[] =>
   results.flatMap(({ measurements }) => measurements).filter(({ headline }) => headline !== undefined);
@@ -106,7 +110,8 @@ export function summary(results: readonly ItemResult[]): string {
     [
       '- `make bench` measures each figure and its baseline in the same run. Compare the ratios: the other numbers depend on the machine.',
       "- The spread is the lowest and the highest ratio of that run's rounds. A ratio within 5 % of its goal meets it.",
-      '- [Large clusters](../scale.md) explains the missed goals, and how far figures from a guest carry over to hardware.',
+      '- Not every goal has a row here: [these are all that are missed](details.md#goals).',
+      '- [Large clusters](../scale.md) and [encryption](../encryption.md#cost) explain the misses above, and how far figures from a guest carry over to hardware.',
       '- [details.md](details.md) has all figures with their dates, commits and sizes, each beside that of the run before. `make bench ONLY=all` measures them all.',
     ].join('\n'),
     `Measured on: ${machines.join('; and ')}. Made by test/bench; do not edit.`,
