@@ -79,10 +79,12 @@ function verdict(goal: Goal | undefined, value: number, ratio: number | undefine
   if (goal === undefined) return 'shown';
   const held = goal.of === 'ratio' ? ratio : value;
   if (held === undefined) throw new Error('a goal for a ratio needs a ceiling');
-  const slack = goal.of === 'ratio' ? tolerance : 0;
-  // What could not be measured (NaN) meets nothing.
-  const isMet = 'atLeast' in goal ? held >= goal.atLeast * (1 - slack) : held <= goal.atMost * (1 + slack);
-  return isMet ? 'met' : 'missed';
+  return reaches(goal, held, goal.of === 'ratio' ? tolerance : 0) ? 'met' : 'missed';
+}
+
+/** Whether a figure reaches its goal, or falls short by at most a share of it. What could not be measured (NaN) reaches nothing. */
+export function reaches(goal: Goal, held: number, slack = 0): boolean {
+  return 'atLeast' in goal ? held >= goal.atLeast * (1 - slack) : held <= goal.atMost * (1 + slack);
 }
 
 /** A figure from rounds that each measured both sides: the round with the middle ratio, and the ratios of all. */

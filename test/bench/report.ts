@@ -1,7 +1,7 @@
 // What "make bench" leaves behind: results.json with everything, results.md with the main figures, details.md with all of them, one plot for each item.
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type Facts, type Goal, type ItemName, itemNames, type Measurement } from './measurement.ts';
+import { type Facts, type Goal, type ItemName, itemNames, type Measurement, reaches } from './measurement.ts';
 import { rounded } from './runner.ts';
 
 /** The results of one item in one run. */
@@ -79,8 +79,7 @@ const spreadText = ({ ratios = [] }: Measurement): string =>
   ratios.length < 2 ? '' : `${rounded(Math.min(...ratios))} to ${rounded(Math.max(...ratios))}`;
 
 function verdictText({ verdict, goal, ratio = Number.NaN }: Measurement): string {
-  if (verdict === 'met' && goal?.of === 'ratio' && ('atLeast' in goal ? ratio < goal.atLeast : ratio > goal.atMost))
-    return 'met within 5 %';
+  if (verdict === 'met' && goal?.of === 'ratio' && !reaches(goal, ratio)) return 'met within 5 %';
   return { met: 'met', missed: '**missed**', shown: '' }[verdict];
 }
 
