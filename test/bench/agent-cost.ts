@@ -9,23 +9,25 @@ import { nodeBinary } from '../../tools/node-binary.ts';
 import { Cluster } from '../bed/cluster.ts';
 import { builtRelease } from '../bed/release.ts';
 import { endpointSlices, namespaceNamed, service, subnet, vpc } from '../expect/objects.ts';
-import { type Finding, median } from './measurement.ts';
+import { type Finding, paired } from './measurement.ts';
 import { size } from './runner.ts';
 import { kubernetesVersions } from './versions.ts';
 
 const [present, baseline] = ['n1', 'n2'] as const;
 const nodes = [present, baseline] as const;
 
+/** A figure of the present agent and that of the baseline. */
+type Pair = readonly [ours: number, baseline: number];
+
 /** This item. */
 export async function agentCost(): Promise<readonly Finding[]> {
-  const sizes = { VPCS: size('VPCS', 5), IDLE_SECONDS: size('IDLE_SECONDS', 60) };
+  const sizes = { VPCS: size('VPCS', 5), POD_ROUNDS: size('POD_ROUNDS', 7), IDLE_SECONDS: size('IDLE_SECONDS', 60) };
   const common = { item: 'agent-cost', versions: await kubernetesVersions("Debian's"), sizes } as const;
-  const compared = (what: string, unit: string, [value = 0, earlier = 0]: readonly number[]): Finding => ({
+  const compared = (what: string, unit: string, rounds: readonly Pair[]): Finding => ({
     ...common,
     what,
     unit,
-    value,
-    ceiling: { what: 'commit 08fcdc4', value: earlier },
+    ...paired('commit 08fcdc4', rounds),
     goal: { of: 'ratio', atMost: 1 },
   });
   const cluster = await Cluster.up();
@@ -37,41 +39,45 @@ export async function agentCost(): Promise<readonly Finding[]> {
     const probing = [...args, '--probe-interval', '15'];
     await cluster.restartAgent(present, { node: [...node, ...agentMemory], args: probing, env: agentEnvironment });
     await cluster.restartAgent(baseline, { node, args, bundle });
-    const pids = nodes.map((name) => cluster.agents.get(name)!.daemon.pid);
+    const ofBoth = (figure: (pid: number) => number): Pair => [
+      figure(cluster.agents.get(present)!.daemon.pid),
+      figure(cluster.agents.get(baseline)!.daemon.pid),
+    ];
     const tenants = await createTenants(cluster, sizes.VPCS);
-    const spentOn = async (work: () => Promise<unknown>): Promise<readonly number[]> => {
-      const before = pids.map(milliseconds);
+    /** CPU time for each of the `parts` of some work. */
+    const spentOn = async (work: () => Promise<unknown>, parts: number): Promise<Pair> => {
+      const before = ofBoth(milliseconds);
       await work();
-      return pids.map((pid, index) => milliseconds(pid) - before[index]!);
+      const after = ofBoth(milliseconds);
+      return [(after[0] - before[0]) / parts, (after[1] - before[1]) / parts];
     };
-    const findings: Finding[] = [];
-    for (const [pod, what] of [
-      ['first', "a Vpc's first pod on the node"],
-      ['second', 'a further pod'],
-    ] as const) {
-      const samples: (readonly number[])[] = [];
-      for (const namespace of tenants)
-        samples.push(
-          await spentOn(async () => {
-            await Promise.all(nodes.map((name) => cluster.runPod(`${pod}-${name}`, { node: name, namespace })));
-            // What the agent does after its answer counts too.
-            await delay(1_000);
-          }),
-        );
-      const medians = nodes.map((_, index) => median(samples.map((sample) => sample[index]!)));
-      findings.push(compared(`CPU time for ${what}`, 'ms', medians));
-    }
+    const podIn = (namespaces: readonly string[], pod: string): Promise<Pair> =>
+      spentOn(async () => {
+        for (const namespace of namespaces) {
+          await Promise.all(nodes.map((name) => cluster.runPod(`${pod}-${name}`, { node: name, namespace })));
+          // What the agent does after its answer counts too.
+          await delay(1_000);
+        }
+      }, namespaces.length);
+    const first: Pair[] = [];
+    for (const tenant of tenants) first.push(await podIn([tenant], 'first'));
+    // One further pod is too little for a round: a clock tick or a garbage collection would decide the ratio.
+    const further: Pair[] = [];
+    for (let round = 0; round < sizes.POD_ROUNDS; round++) further.push(await podIn(tenants, `further-${round}`));
     // V8 tidies up some seconds after the last work.
     await delay(30_000);
-    const idle = await spentOn(() => delay(sizes.IDLE_SECONDS * 1000));
-    const perMinute = idle.map((each) => (each * 60) / sizes.IDLE_SECONDS);
-    const monitors = pids.map((pid) => sum(childrenOf(pid).map(anonymousMiB)));
-    const memory = pids.map((pid, index) => anonymousMiB(pid) + monitors[index]!);
-    const note = `Of that in monitors: ${monitors.map((each) => each.toFixed(1)).join(' and ')} MiB.`;
+    const idle = await spentOn(() => delay(sizes.IDLE_SECONDS * 1000), sizes.IDLE_SECONDS / 60);
+    const inMonitors = (pid: number): number => sum(childrenOf(pid).map(anonymousMiB));
+    const memory = ofBoth((pid) => anonymousMiB(pid) + inMonitors(pid));
+    const monitors = ofBoth(inMonitors).map((each) => each.toFixed(1));
     return [
-      ...findings,
-      compared('CPU time in an idle minute', 'ms', perMinute),
-      { ...compared('anonymous memory at rest', 'MiB', memory), note },
+      compared("CPU time for a Vpc's first pod on the node", 'ms', first),
+      compared('CPU time for a further pod', 'ms', further),
+      compared('CPU time in an idle minute', 'ms', [idle]),
+      {
+        ...compared('anonymous memory at rest', 'MiB', [memory]),
+        note: `Of that in monitors: ${monitors.join(' and ')} MiB.`,
+      },
     ];
   } finally {
     await cluster.down();

@@ -21,7 +21,7 @@
 //   economy       NODES=100 SUBNETS=300 ECONOMY_PORTS=10000 POLICIES=1000;  one change of each sort in ECONOMY_ROUNDS=5
 //   ways          PORTS_BESIDE=5000 FLOATING=1000;  WAYS=10 of each sort
 //   cni           ADDS=40 of each sort, in ROUNDS=4 parts
-//   agent-cost    VPCS=5 private Vpcs with two pods each;  IDLE_SECONDS=60
+//   agent-cost    VPCS=5 private Vpcs, each with a first pod and POD_ROUNDS=7 further ones;  IDLE_SECONDS=60
 //   first-packet  IN_PLACE=100,10000 pods, beyond 1,000 copies in SUBNETS=300;  FIRST_PACKETS=50 of each sort;  CHURN_ROUNDS=3
 //   pod-start     LONE_PODS=4 one by one, and BURST=50 at once, in START_ROUNDS=3
 //   data-path     DATA_POLICIES=100;  DATA_SECONDS=1 of TCP for each path, in DATA_ROUNDS=3
