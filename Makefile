@@ -44,10 +44,10 @@ verify: node_modules/.package-lock.json ## fail when anything generated is stale
 	@$(RUN) examples/synthesize.ts --check
 	@$(MAKE) --no-print-directory lint
 
-test: verify setup build ## check types and style, then run all tests; FILES='qos reach' runs the files with one of these words in their path, LANES=4 side by side
+test: verify setup build ## check types and style, then run all tests but the longest; FILES='qos reach' runs all files with one of these words in their path, LANES=4 side by side
 	@$(RUN) test/run/run-tests.ts $(FILES)
 
-test-all: verify setup build ## run all tests, and on every OVN version more of them than "make test" does
+test-all: verify setup build ## run all tests, with larger samples, and on every OVN version more of them than "make test" does
 	@NEW_SEEDS=1 $(RUN) test/run/run-tests.ts --full $(FILES)
 
 test-unit: setup build ## run all tests except the end-to-end tests

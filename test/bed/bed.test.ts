@@ -1,4 +1,5 @@
 // The test bed itself: it comes up, carries packets on every OVN version, stands beside other beds, and leaves nothing behind.
+// Only in make test-all: it starts a dozen test beds, and every end-to-end test uses the same code.
 import assert from 'node:assert/strict';
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';

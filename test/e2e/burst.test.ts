@@ -1,5 +1,6 @@
 // Hundreds of pods start at once while controller and agents are killed repeatedly: every pod gets exactly one address of its own. After
 // all are deleted, again while programs are killed, nothing is left.
+// Only in make test-all: it starts over a hundred pods; operator/controller/burst.test.ts does so without nodes.
 import assert from 'node:assert/strict';
 import { Semaphore } from '../../operator/process/semaphore.ts';
 import type { Cluster, RunningPod } from '../bed/cluster.ts';

@@ -1,5 +1,6 @@
 // A Gateway's node dies, loses its uplink, is drained or removed, and another node takes over. The test demands that traffic recovers. It
 // prints the gap but does not judge it, because the gap depends on the machine.
+// Only in make test-all: it has a cluster of its own; gateway-move.test.ts moves a Gateway under traffic.
 import assert from 'node:assert/strict';
 import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import { once } from 'node:events';

@@ -1,4 +1,5 @@
 // The runner of "make test" reports what went wrong, whatever a test file does to its process.
+// Only in make test-all: it waits out the deadlines of the runner.
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

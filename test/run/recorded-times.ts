@@ -10,6 +10,7 @@ import committed from './times.json' with { type: 'json' };
 const fileOf = (full: boolean): string => cachePath(`test${full ? '-all' : ''}-times.json`);
 
 const crossings = 'test/e2e/crossings.test.ts';
+const damage = 'test/operator/agent/kernel/damage.test.ts';
 const simulation = 'test/simulation/simulation.test.ts';
 
 /** Seconds by name, see `timeKey`. */
@@ -19,7 +20,12 @@ export type Times = Readonly<Record<string, number>>;
 export function recordedTimes(full: boolean): Times {
   // "make test-all" plays more simulations, for ten times as long. If they started late, they would end long after all other tests.
   const defaults = full
-    ? { ...committed, [simulation]: 10 * committed[simulation], [crossings]: 10 * committed[crossings] }
+    ? {
+        ...committed,
+        [simulation]: 10 * committed[simulation],
+        [crossings]: 10 * committed[crossings],
+        [damage]: 5 * committed[damage],
+      }
     : committed;
   try {
     return { ...defaults, ...(JSON.parse(readFileSync(fileOf(full), 'utf8')) as Times) };

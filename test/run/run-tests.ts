@@ -1,5 +1,5 @@
 // "make test": runs the test files in several mocha processes side by side and ends with a line "N passed, N failed".
-// Options: --unit and --e2e choose a part, --full runs more tests on every OVN version, --kernel runs the end-to-end tests on the kernel's
+// Options: --unit and --e2e choose a part, --full adds the long files and more tests on every OVN version, --kernel runs the end-to-end tests on the kernel's
 // datapath; other arguments choose files by a part of their path.
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';
@@ -13,7 +13,7 @@ import { prepareGuests } from './kernel-lane.ts';
 import { runPool } from './pool.ts';
 import { prepare } from './prepare.ts';
 import { recordedTimes, recordTimes } from './recorded-times.ts';
-import { isEndToEnd, isOnlyForKernelRun, type Job, schedule, timeKey } from './schedule.ts';
+import { isEndToEnd, isLong, isOnlyForKernelRun, type Job, schedule, timeKey } from './schedule.ts';
 import { Slowness } from './slowness.ts';
 import { type FinishedJob, nameOf, summary, totals } from './summary.ts';
 
@@ -40,6 +40,7 @@ const { values: options, positionals: wanted } = parseArgs({
 if (options.full) {
   process.env.SIMULATIONS ??= '1000';
   process.env.PAIRS ??= 'all';
+  process.env.KILLS ??= 'all';
   // Each leaves about 6 MB in the heap, and the default limit is 4 GB.
   process.env.NODE_OPTIONS = `--max-old-space-size=8192 ${process.env.NODE_OPTIONS ?? ''}`;
 }
@@ -57,7 +58,10 @@ const lanes = (): number =>
 const patience = (job?: Job): number => slowness.factor * (job?.guest ? 3 : lanes() > 4 ? 1.5 : 1);
 if (!Number.isInteger(lanes()) || lanes() < 1) throw new Error(`LANES=${process.env.LANES} is not a number from 1 on`);
 
-const files = chooseFiles();
+const matching = chooseFiles();
+const withLong = options.full || options.kernel || wanted.length > 0;
+const leftOut = matching.filter((file) => !withLong && isLong(file, guests));
+const files = matching.filter((file) => !leftOut.includes(file));
 const chosen = chosenOvnVersion();
 const others = await availableVersions(
   (['23.03', '26.03'] as const).filter((version) => version !== chosen && !options.kernel),
@@ -178,6 +182,8 @@ function report(): void {
   const idle = (idleSeconds() - idleBefore) / seconds / cpus().length;
   const { line, green } = totals(finished);
   console.log(`\n${(seconds / 60).toFixed(1)} min, processors idle for ${(idle * 100).toFixed(0)} % of it`);
+  if (leftOut.length > 0)
+    console.log(`not run (make test-all runs them):${leftOut.map(({ path }) => `\n  ${path}`).join('')}`);
   console.log(`${summary(finished)}\n\n${line}`);
   const summaryFile = process.env.SUBNETES_SUMMARY ?? '';
   if (summaryFile !== '') writeFileSync(summaryFile, `${line}\n`);

@@ -1,6 +1,6 @@
 // Which mocha processes "make test" starts.
 import assert from 'node:assert/strict';
-import { type Schedule, type ScheduleOptions, schedule } from './schedule.ts';
+import { isLong, type Schedule, type ScheduleOptions, schedule } from './schedule.ts';
 
 const chosen = '25.03';
 const others = ['23.03', '26.03'] as const;
@@ -43,6 +43,17 @@ describe('the schedule of test files', () => {
       ['e2e/a 25.03 guest', 'kernel/b 25.03 guest', 'kernel/c 25.03 guest'],
       ['kernel/d 25.03'],
     ]);
+  });
+
+  it("counts a marked file as long, and the kernel's tests only if they need a guest", () => {
+    const files = [
+      file('e2e/a'),
+      file('e2e/b', '// A burst.\n// Only in make test-all: it is long.'),
+      file('kernel/c'),
+    ];
+    const long = (guests: ScheduleOptions['guests']) => files.map((each) => isLong(each, guests));
+    assert.deepEqual(long(undefined), [false, true, false]);
+    assert.deepEqual(long('kernel files'), [false, true, true]);
   });
 
   it('repeats more of them for the full matrix', () => {

@@ -87,6 +87,10 @@ export const needsServers = ({ text }: TestFile): boolean => text.startsWith('//
 export const isOnlyForKernelRun = (file: TestFile): boolean =>
   needsServers(file) || /^\/\/ Only in make test-kernel: /m.test(file.text);
 
+/** Whether a file runs only in "make test-all", or when it is asked for. A guest counts: compiling its kernel can take as long as all other preparations. */
+export const isLong = ({ path, text }: TestFile, guests: ScheduleOptions['guests']): boolean =>
+  /^\/\/ Only in make test-all: /m.test(text) || (guests !== undefined && needsKernel(path));
+
 /** Name under which the duration of a file is recorded, for all its tests or a selection. */
 export const timeKey = (path: string, only?: string): string => (only === undefined ? path : `${path} ${only}`);
 

@@ -1,18 +1,23 @@
-// Helm, which the tests of the chart run: built once from the pinned Go module beside this file.
+// Helm, which the tests of the chart run: from conda-forge, or built once from the pinned Go module beside this file.
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { cachePath } from '../cached-folder.ts';
+import { condaForge, fetchedOnce } from '../download.ts';
 import { goProgram } from '../go-build.ts';
 
 const module = fileURLToPath(new URL('.', import.meta.url));
 
 /**
- * The path of Helm: that in the variable HELM, to try another version, else the pinned one.
+ * The path of Helm: that in the variable HELM, to try another version, else Helm 4 from conda-forge, else the pinned one.
  * @param log told what is done when it takes long
  * @throws GoBuildError when it can't be built on this machine
  */
 export async function helmBinary(log: (line: string) => void = console.error): Promise<string> {
   if (process.env.HELM) return process.env.HELM;
+  const sources = condaForge(['kubernetes-helm>=4,<5'], ['helm']);
+  const folder = await fetchedOnce('Helm', cachePath('prebuilt', 'helm'), sources, log);
+  if (folder !== undefined) return join(folder, 'helm');
   const version = /^\s*(?:require )?helm\.sh\/helm\/v4 (v\S+)/m.exec(
     await readFile(join(module, 'go.mod'), 'utf8'),
   )?.[1];

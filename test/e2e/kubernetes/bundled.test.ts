@@ -1,4 +1,5 @@
 // OVN and Open vSwitch as pods, on nodes that have neither: pods get a network, and it survives the replacement of each part.
+// Only in make test-all: it replaces each part of the bundled OVN; command-bundled.test.ts installs it.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

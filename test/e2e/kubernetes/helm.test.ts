@@ -1,4 +1,5 @@
 // Helm on a cluster whose nodes have no network yet: an installation that waits for its pods ends, and an upgrade adopts the NetworkConfig.
+// Only in make test-all: it has a cluster of real nodes of its own; operator/install/chart.test.ts checks the chart.
 import assert from 'node:assert/strict';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';

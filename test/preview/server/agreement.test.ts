@@ -1,4 +1,5 @@
 // lint and plan beside kubectl and a real API server, on random edits of every kind that they read. SEED and FUZZ_RUNS choose others.
+// Only in make test-all: it sends hundreds of random edits to an API server.
 import assert from 'node:assert/strict';
 import { isDeepStrictEqual } from 'node:util';
 import { applied, contentOf, created, type Manner } from '../../../src/preview/apply.ts';

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { type KernelObject, nameOf } from '../../../../src/kernel/objects.ts';
+import { seed } from '../../../fuzz/seed.ts';
 import { BusyNode } from './busy-node.ts';
-import '../../../fuzz/seed.ts';
 
 /** A new kind of object does not compile without an entry. These have tests in firewall.test.ts, or need the kernel's datapath (test/kernel). */
 type Kind = Exclude<
@@ -173,7 +173,8 @@ describe("damage to a node's kernel", function () {
     await fc.assert(property, { numRuns: Number(process.env.RUNS ?? 10), endOnFailure: true });
   });
 
-  for (const first of Array(8).keys())
+  // Each part kills the agent after every eighth command. KILLS=all runs all parts; otherwise SEED chooses one.
+  for (const first of process.env.KILLS === 'all' ? Array(8).keys() : [Math.abs(seed) % 8])
     it(`is repaired after an agent was killed between any two commands (${first + 1} of 8)`, async () => {
       for (let commands = first; ; commands += 8) {
         await node.clear();
