@@ -14,7 +14,8 @@
 //   pods          PODS=5000 on 100 nodes, in ROUNDS=3 parts
 //   profile       the pods of one round of item pods
 //   latency       SAMPLES=300 pods of each sort
-//   restart       REST=10000,50000 pods in place, ROUNDS=2; beyond 1,000 they are copies, written into etcd
+//   restart       REST=10000,50000 pods in place, ROUNDS=2; beyond 1,000 they are copies, written into etcd;
+//                 QUIET_START=no, the default without ONLY, leaves out the start that counts writes and memory
 //   memory        the pods of restart;  GROWTH=3200 pods in a new cluster;  CYCLES=100000 pods that come and go
 //   event-loop    the pods of item pods
 //   agents        AGENTS=200,2000 that watch;  AGENT_CHANGES=300 of each sort, in each of three rounds
@@ -80,7 +81,7 @@ const items: Readonly<Record<ItemName, { readonly title: string; readonly measur
   dpdk: { title: 'Packets with DPDK', measure: dpdk },
 };
 
-/** The items with a figure on the first page. */
+/** The items with a figure on the first page. Encryption has one too, but does not fit into 40 minutes on slow cores. */
 const mainItems: readonly ItemName[] = [
   'restart',
   'agents',
@@ -88,7 +89,6 @@ const mainItems: readonly ItemName[] = [
   'first-packet',
   'pod-start',
   'kernel-path',
-  'encryption',
   'dpdk',
 ];
 
@@ -96,10 +96,10 @@ const named = process.env.ONLY?.split(/[\s,]+/).filter(Boolean) ?? [];
 for (const name of named)
   if (!(name in items) && name !== 'all')
     throw new Error(`ONLY=${name}: write all, or some of ${itemNames.join(', ')}`);
-// The smaller sizes have no figure on the first page.
+// The smaller sizes and the quiet start have no figure on the first page.
 if (named.length === 0)
-  for (const [name, largest] of Object.entries({ REST: '50000', IN_PLACE: '10000', AGENTS: '2000' }))
-    process.env[name] ??= largest;
+  for (const [name, value] of Object.entries({ REST: '50000', IN_PLACE: '10000', AGENTS: '2000', QUIET_START: 'no' }))
+    process.env[name] ??= value;
 const chosen = itemNames.filter((item) =>
   named.length === 0 ? mainItems.includes(item) : named.includes(item) || named.includes('all'),
 );

@@ -111,7 +111,7 @@ export function summary(results: readonly ItemResult[]): string {
       "- The spread is the lowest and the highest ratio of that run's rounds. A ratio within 5 % of its goal meets it.",
       '- Not every goal has a row here: [these are all that are missed](details.md#goals).',
       '- [Large clusters](../scale.md) and [encryption](../encryption.md#cost) explain the misses above, and how far figures from a guest carry over to hardware.',
-      '- [details.md](details.md) has all figures with their dates, commits and sizes, each beside that of the run before. `make bench ONLY=all` measures them all.',
+      '- [details.md](details.md) has all figures with their dates, commits and sizes, each beside that of the run before. `make bench ONLY=all` measures them all, also encryption, which `make bench` leaves out.',
     ].join('\n'),
     `Measured on: ${machines.join('; and ')}. Made by test/bench; do not edit.`,
   ].join('\n\n')}\n`;

@@ -60,6 +60,7 @@ async function whileGrowing(): Promise<Finding> {
 async function measure(): Promise<Found> {
   const counts = sizeList('REST', [10_000, 50_000]);
   const rounds = size('ROUNDS', 2);
+  const withQuietStart = process.env.QUIET_START !== 'no';
   const cluster = await benchCluster();
   const versions = { ...(await kubernetesVersions()), ...(await ovsdbVersions()) };
   const sizes = { REST: counts.join(','), ROUNDS: rounds };
@@ -97,7 +98,8 @@ async function measure(): Promise<Found> {
           controller = await (await BenchController.start(cluster.place)).standingBy();
           handovers.push([await handOver(cluster, controller, namespace, `after-${name}`), wall]);
           // The last life writes the statuses that all of them have put off.
-          if (round === rounds - 1) await statusesWritten(cluster.server).then(() => controller.quiet(6));
+          if (withQuietStart && round === rounds - 1)
+            await statusesWritten(cluster.server).then(() => controller.quiet(6));
           await cluster.stopController();
           return { wall, cpu };
         },
@@ -105,14 +107,6 @@ async function measure(): Promise<Found> {
       },
       { rounds, warmUp: 0 },
     );
-    const before = await cluster.subnetStatuses();
-    const silent = await (await cluster.startController({ BENCH_HEAP: '1' })).leading();
-    await silent.quiet();
-    const changed = differences(before, await cluster.subnetStatuses());
-    const writes = [...(await silent.writesBySort())].filter(([, number]) => number > 0);
-    const transactions = await silent.transactions();
-    const parts = await heapParts(silent, cluster.ports);
-    await cluster.stopController();
     const pods = `${count.toLocaleString('en')} pods`;
     const place = `${pods} in place`;
     const main = (headline: string, atMost: number) =>
@@ -138,15 +132,24 @@ async function measure(): Promise<Found> {
         unit: 's',
         ...main(`A standby takes over ${pods}`, 0.1),
       },
-      {
-        ...common,
-        item: 'restart',
-        what: `${place}: API writes of a restart, without the Lease`,
-        value: writes.reduce((sum, [, number]) => sum + number, 0),
-        unit: 'writes',
-        note: `${writes.map(([sort, number]) => `${number} × ${sort}`).join(', ') || 'Nothing'}.${changed === '' ? '' : ` Fields that changed: ${changed}.`} NB transactions of the line: ${transactions}; the epoch is one more.`,
-      },
     );
+    if (!withQuietStart) continue;
+    const before = await cluster.subnetStatuses();
+    const silent = await (await cluster.startController({ BENCH_HEAP: '1' })).leading();
+    await silent.quiet();
+    const changed = differences(before, await cluster.subnetStatuses());
+    const writes = [...(await silent.writesBySort())].filter(([, number]) => number > 0);
+    const transactions = await silent.transactions();
+    const parts = await heapParts(silent, cluster.ports);
+    await cluster.stopController();
+    restart.push({
+      ...common,
+      item: 'restart',
+      what: `${place}: API writes of a restart, without the Lease`,
+      value: writes.reduce((sum, [, number]) => sum + number, 0),
+      unit: 'writes',
+      note: `${writes.map(([sort, number]) => `${number} × ${sort}`).join(', ') || 'Nothing'}.${changed === '' ? '' : ` Fields that changed: ${changed}.`} NB transactions of the line: ${transactions}; the epoch is one more.`,
+    });
     const live = median(seen.map((each) => each.live));
     const rss = median(seen.map((each) => each.rss));
     memory.push(
