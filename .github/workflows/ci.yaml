@@ -45,7 +45,7 @@ jobs:
           docker run --rm --init --privileged --cgroupns=host --shm-size 1g --env DATAPATH=kernel \
             --volume /tmp --volume /lib/modules:/lib/modules:ro --volume ~/.cache/subnetes:/root/.cache/subnetes \
             --volume "$(go env GOROOT):/usr/local/go:ro" --volume "$PWD:/src" --workdir /src node:20-bookworm \
-            sh -c 'git config --global safe.directory /src && PATH=/usr/local/go/bin:$PATH CI=1 make test FILES=test/'
+            sh -c 'git config --global safe.directory /src && PATH=/usr/local/go/bin:$PATH CI=1 KILLS=all make test FILES=test/'
 
   build:
     runs-on: ubuntu-24.04
