@@ -50,10 +50,10 @@ test: verify setup build ## check types and style, then run all tests but the lo
 test-all: verify setup build ## run all tests, with larger samples, and on every OVN version more of them than "make test" does
 	@NEW_SEEDS=1 $(RUN) test/run/run-tests.ts --full $(FILES)
 
-test-unit: setup build ## run all tests except the end-to-end tests
+test-unit: setup build ## run those of "make test" that are not end-to-end tests
 	@$(RUN) test/run/run-tests.ts --unit $(FILES)
 
-test-e2e: setup build ## run the end-to-end tests
+test-e2e: setup build ## run the end-to-end tests of "make test"
 	@$(RUN) test/run/run-tests.ts --e2e $(FILES)
 
 test-kernel: setup build ## run the end-to-end tests on the kernel's datapath, in guests if this kernel has none, and install on two servers

@@ -96,7 +96,7 @@ const named = process.env.ONLY?.split(/[\s,]+/).filter(Boolean) ?? [];
 for (const name of named)
   if (!(name in items) && name !== 'all')
     throw new Error(`ONLY=${name}: write all, or some of ${itemNames.join(', ')}`);
-// The smaller sizes and the quiet start have no figure on the first page.
+// The smaller sizes, and the start that counts writes and memory, have no figure on the first page.
 if (named.length === 0)
   for (const [name, value] of Object.entries({ REST: '50000', IN_PLACE: '10000', AGENTS: '2000', QUIET_START: 'no' }))
     process.env[name] ??= value;

@@ -18,7 +18,7 @@ export type Times = Readonly<Record<string, number>>;
 
 /** The recorded times of this machine, and the committed ones for files that never ran here. */
 export function recordedTimes(full: boolean): Times {
-  // "make test-all" plays more simulations, for ten times as long. If they started late, they would end long after all other tests.
+  // "make test-all" tries more cases in these files. If they started late, they would end long after all other tests.
   const defaults = full
     ? {
         ...committed,

@@ -87,9 +87,12 @@ export const needsServers = ({ text }: TestFile): boolean => text.startsWith('//
 export const isOnlyForKernelRun = (file: TestFile): boolean =>
   needsServers(file) || /^\/\/ Only in make test-kernel: /m.test(file.text);
 
-/** Whether a file runs only in "make test-all", or when it is asked for. A guest counts: compiling its kernel can take as long as all other preparations. */
-export const isLong = ({ path, text }: TestFile, guests: ScheduleOptions['guests']): boolean =>
-  /^\/\/ Only in make test-all: /m.test(text) || (guests !== undefined && needsKernel(path));
+const isInGuest = ({ path }: TestFile, guests: ScheduleOptions['guests']): boolean =>
+  guests === 'all' || (guests !== undefined && needsKernel(path));
+
+/** Whether "make test" leaves a file out unless FILES names it. Files in a guest count, because the guest's kernel must be compiled first. */
+export const isLong = (file: TestFile, guests: ScheduleOptions['guests']): boolean =>
+  /^\/\/ Only in make test-all: /m.test(file.text) || isInGuest(file, guests);
 
 /** Name under which the duration of a file is recorded, for all its tests or a selection. */
 export const timeKey = (path: string, only?: string): string => (only === undefined ? path : `${path} ${only}`);
@@ -103,13 +106,15 @@ function sharedModule({ path, text }: TestFile): string | undefined {
 /** Distributes test files over mocha processes. The longest jobs start first, so that no long one is left over at the end. */
 export function schedule(files: readonly TestFile[], options: ScheduleOptions): Schedule {
   const { guests } = options;
-  const isInGuest = ({ path }: TestFile): boolean => guests === 'all' || (guests !== undefined && needsKernel(path));
   const own = files.filter((file) => !needsServers(file));
   const onHost = distribute(
-    own.filter((file) => !isInGuest(file)),
+    own.filter((file) => !isInGuest(file, guests)),
     options,
   );
-  const inGuests = distribute(own.filter(isInGuest), options);
+  const inGuests = distribute(
+    own.filter((file) => isInGuest(file, guests)),
+    options,
+  );
   const guest = (job: Job): Job => ({ ...job, guest: true });
   const servers = distribute(files.filter(needsServers), options).pool.map((job) => ({ ...job, alone: true }));
   if (guests === 'all') return { pool: inGuests.pool.map(guest), alone: [...inGuests.alone.map(guest), ...servers] };
