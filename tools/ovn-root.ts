@@ -8,7 +8,7 @@ import { cachePath, madeOnce } from './cached-folder.ts';
 import { run, searchPath } from './command.ts';
 import { DebianSuite, movedOn } from './debian-suite.ts';
 
-/** OVN versions that the suite knows: Debian 12's own, Debian 13's (the default), and the newest of Debian unstable. */
+/** OVN versions that the suite knows: Debian 12's own, Debian 13's, and the long-term release 26.03 (the default). */
 export type OvnVersion = '23.03' | '25.03' | '26.03';
 
 /** Where the programs and schemas of one OVN version are. */
@@ -55,9 +55,9 @@ const seeds = [
 const libraries =
   /^(?:lib(?:c6|gcc-s1|ssl[0-9]+(?:t64)?|unbound[0-9]+|cap-ng0|cap2|udev1|numa1|bpf1|xdp1|unwind8|elf1(?:t64)?|zstd1|lzma5|event-2.*|nghttp[23].*|ngtcp2.*|hogweed6.*|nettle8.*|gmp10|bz2-1\.0|expat1)|zlib1g)$/;
 
-/** The version named by the environment variable OVN; '25.03' without it. */
+/** The version named by the environment variable OVN; '26.03' without it. */
 export function chosenOvnVersion(environment: NodeJS.ProcessEnv = process.env): OvnVersion {
-  const wanted = environment.OVN || '25.03';
+  const wanted = environment.OVN || '26.03';
   const version = versions.find((known) => known === wanted);
   if (version === undefined) throw new Error(`OVN=${wanted} is not known; set OVN to one of ${versions.join(', ')}`);
   return version;
