@@ -4,8 +4,11 @@ export const ovnVersions = ['25.03', '26.03'] as const;
 
 export type BundledOvnVersion = (typeof ovnVersions)[number];
 
-/** The version that an installation gets unless it asks for another (docs/decisions/bundled-ovn.md). */
+/** The version in the image with the plain tag. It never changes, because installations that name no version run that image. */
 export const defaultOvnVersion: BundledOvnVersion = '25.03';
+
+/** The version that a first `subnetes install` chooses. */
+export const newInstallationOvnVersion: BundledOvnVersion = '26.03';
 
 /** The version in which policies and labels do not hold up new pods. */
 export const largeClusterOvnVersion: BundledOvnVersion = '26.03';
