@@ -1,0 +1,35 @@
+// kubeadm and the programs of a cluster that it makes, all of one version, from conda-forge or from Kubernetes' releases.
+import { chmod } from 'node:fs/promises';
+import { join } from 'node:path';
+import { cachePath } from '../cached-folder.ts';
+import { ownArchitecture } from '../debian-programs.ts';
+import { condaForge, downloadVerified, fetchedOnce, type Source } from '../download.ts';
+
+/** The version of Kubernetes in clusters that kubeadm makes. Later kubelets refuse control groups of version 1 by default. */
+export const kubeadmVersion = 'v1.34.3';
+
+/** The programs that are installed on a node. */
+export const nodePrograms = ['kubeadm', 'kubelet', 'kubectl'] as const;
+
+/** The programs that kubeadm runs in containers. */
+export const imagePrograms = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy'] as const;
+
+/** Returns the folder that has the {@link nodePrograms} and the {@link imagePrograms}, and downloads them first if it is missing. */
+export async function kubeadmPrograms(log: (line: string) => void): Promise<string> {
+  const programs = [...nodePrograms, ...imagePrograms];
+  const packages = ['node', 'server', 'client'].map((part) => `kubernetes-${part}=${kubeadmVersion.slice(1)}`);
+  const releases = process.env.KUBERNETES_RELEASES || 'https://dl.k8s.io/release';
+  const fetch: Source['fetch'] = async (folder) => {
+    for (const name of programs) {
+      await downloadVerified(`${releases}/${kubeadmVersion}/bin/linux/${ownArchitecture}/${name}`, join(folder, name));
+      await chmod(join(folder, name), 0o755);
+    }
+  };
+  const sources = [...condaForge(packages, programs), { name: releases, fetch }];
+  const folder = await fetchedOnce('kubeadm', cachePath('prebuilt', `kubeadm-${kubeadmVersion}`), sources, log);
+  if (folder === undefined)
+    throw new Error(
+      `kubeadm ${kubeadmVersion} could not be downloaded. Put micromamba into the search path, or set KUBERNETES_RELEASES to a mirror`,
+    );
+  return folder;
+}
