@@ -6,13 +6,18 @@ NODE := node
 RUN := $(NODE) --import tsx
 ESBUILD := node_modules/.bin/esbuild
 TIME := TIMEFORMAT='  %Rs'; time
+TESTS := $(RUN) test/support/run/run-tests.ts
+
+# The quick targets take what others have compiled. The thorough ones run the OVN that is published.
+test test-unit test-e2e test-kernel test-lifecycle: export KUBERNETES ?= prebuilt
+test-all test-kernel test-lifecycle bench: export OVN_BUILD ?= source
 
 help: ## this list
-	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / { printf "  make %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / { printf "  make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 setup: node_modules/.package-lock.json ## install what is missing: packages, node modules, OVN versions, kube-apiserver (minutes once, then a second)
 	@$(RUN) tools/setup.ts
-	@$(RUN) test/run/sweep.ts crashed
+	@$(RUN) test/support/run/sweep.ts crashed
 
 node_modules/.package-lock.json: package-lock.json
 	@echo 'node modules: npm ci (once, about 30 s) …'
@@ -27,8 +32,8 @@ generate: node_modules/.package-lock.json ## write everything that is generated:
 	@$(RUN) operator/install/main.ts
 	@$(RUN) examples/synthesize.ts
 
-golden: node_modules/.package-lock.json ## write the golden outputs of test/kinds anew; read the difference before you commit it
-	@GOLDEN=write node_modules/.bin/mocha test/kinds/golden.test.ts
+golden: node_modules/.package-lock.json ## write the golden outputs of test/unit/kinds anew; read the difference before you commit it
+	@GOLDEN=write node_modules/.bin/mocha test/unit/kinds/golden.test.ts
 
 lint: node_modules/.package-lock.json ## check format, style and types
 	@node_modules/.bin/tsc -p . --noEmit
@@ -44,27 +49,31 @@ verify: node_modules/.package-lock.json ## fail when anything generated is stale
 	@$(RUN) examples/synthesize.ts --check
 	@$(MAKE) --no-print-directory lint
 
-test: verify setup build ## check types and style, then run all tests but the longest; FILES='qos reach' runs all files with one of these words in their path, LANES=4 side by side
-	@$(RUN) test/run/run-tests.ts $(FILES)
+test: verify setup build ## check types and style, then run the gate: all tiers without the folders "extended"; FILES='qos reach' runs all files with one of these words in their path, LANES=4 side by side
+	@$(TESTS) $(FILES)
 
-test-all: verify setup build ## run all tests, with larger samples, and on every OVN version more of them than "make test" does
-	@NEW_SEEDS=1 $(RUN) test/run/run-tests.ts --full $(FILES)
+test-all: verify setup build ## run every test, on the OVN that images have: the folders "extended", larger samples, every OVN version, endurance and the lifecycle
+	@NEW_SEEDS=1 $(TESTS) --full $(FILES)
+	@$(if $(FILES),,$(MAKE) --no-print-directory --keep-going endurance test-lifecycle)
 
-test-unit: setup build ## run those of "make test" that are not end-to-end tests
-	@$(RUN) test/run/run-tests.ts --unit $(FILES)
+test-unit: setup build ## run test/unit and test/integration; "npm test" runs test/unit alone, with nothing but Node.js
+	@$(TESTS) --tier unit --tier integration $(FILES)
 
 test-e2e: setup build ## run the end-to-end tests of "make test"
-	@$(RUN) test/run/run-tests.ts --e2e $(FILES)
+	@$(TESTS) --tier e2e --tier kubernetes --tier kernel $(FILES)
+
+test-lifecycle: build ## follow a cluster of kind and kubeadm through its life, under traffic: install, join, drain, reset, power cut, upgrade, uninstall
+	@node_modules/.bin/mocha --bail 'test/lifecycle/*.test.ts'
 
 test-kernel: setup build ## run the end-to-end tests on the kernel's datapath, in guests if this kernel has none, and install on two servers
-	@$(RUN) test/run/run-tests.ts --kernel $(FILES)
+	@$(TESTS) --kernel $(FILES)
 
 conformance: setup build ## run upstream's tests of sig-network and ClusterNetworkPolicy on real nodes and in guests (about an hour); FOCUS=regexp: only these
 	@$(RUN) test/conformance/main.ts
 
 endurance: setup build ## what a real cluster survives under traffic, an upgrade and the way back included, and that scaling leaves nothing; SURVIVAL_SECONDS=600 ROUNDS=20 PODS=100 is the whole proof
-	@FUZZ_RUNS=20000 node_modules/.bin/mocha 'test/endurance/*.test.ts' 'test/fuzz/*.test.ts'
-	@OVN_ROLE=1 node_modules/.bin/mocha $(patsubst %,test/e2e/%.test.ts,gateway gateway-move mirror multicast physical-pods virtual-ips virtual-machines)
+	@FUZZ_RUNS=20000 node_modules/.bin/mocha 'test/endurance/*.test.ts' 'test/unit/fuzz/*.test.ts'
+	@OVN_ROLE=1 node_modules/.bin/mocha $(patsubst %,test/e2e/%.test.ts,extended/gateway extended/gateway-move mirror multicast physical-pods virtual-ips virtual-machines)
 
 demo: ## bring up a Kubernetes cluster of three nodes, apply the examples, show what reaches what; it stays up until make demo-down
 	@sh tools/demo/needs.sh
@@ -73,7 +82,7 @@ demo: ## bring up a Kubernetes cluster of three nodes, apply the examples, show 
 	@KUBERNETES=$${KUBERNETES:-prebuilt} $(RUN) examples/demo.ts
 
 demo-down: node_modules/.package-lock.json ## remove the demo
-	@$(RUN) test/run/sweep.ts demo
+	@$(RUN) test/support/run/sweep.ts demo
 
 kind: ## build the images with Docker, create a kind cluster and install Subnetes there; "kind delete cluster --name subnetes" removes it
 	@sh tools/kind/up.sh
@@ -84,15 +93,15 @@ release: ## build the last commit into dist/release: package, chart, plugin for 
 image: build ## write the container image to dist/subnetes-image.tar, without Docker (about ten seconds)
 	@$(RUN) tools/write-image.ts
 
-bench: build ## measure the main figures against baselines of the same run, into docs/bench (under 40 minutes); ONLY=all or ONLY=pods,change chooses items, sizes stand in test/bench/main.ts
+bench: build ## measure the main figures against baselines of the same run, into docs/bench (under 40 minutes); ONLY=all or ONLY=pods,change chooses items, sizes stand in bench/main.ts
 	@$(RUN) tools/setup.ts
-	@$(RUN) test/run/sweep.ts crashed
-	@DATAPATH=userspace $(RUN) test/bench/main.ts
+	@$(RUN) test/support/run/sweep.ts crashed
+	@DATAPATH=userspace $(RUN) bench/main.ts
 
 sweep: node_modules/.package-lock.json ## remove test beds that crashed runs or KEEP=1 left behind
-	@$(RUN) test/run/sweep.ts
+	@$(RUN) test/support/run/sweep.ts
 
 clean: ## remove what make built in this folder (the cache outside stays)
 	@rm -rf dist
 
-.PHONY: help kind release endurance image setup build generate golden lint format verify test test-all test-unit test-e2e test-kernel conformance demo demo-down bench sweep clean
+.PHONY: help kind release endurance image setup build generate golden lint format verify test test-all test-unit test-e2e test-kernel test-lifecycle conformance demo demo-down bench sweep clean

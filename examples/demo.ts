@@ -7,11 +7,11 @@
 import { mkdir, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { apiVersion } from '../src/api/group.ts';
-import { Bed } from '../test/bed/bed.ts';
-import { Cluster } from '../test/bed/cluster.ts';
-import { clusterDns } from '../test/bed/cluster-dns.ts';
-import { clusterNetworkPolicyCrd, clusterNetworkPolicyCrdName } from '../test/bed/cluster-network-policy-crd.ts';
-import { assertReaches } from '../test/packets/traffic.ts';
+import { Bed } from '../test/support/bed/bed.ts';
+import { Cluster } from '../test/support/bed/cluster.ts';
+import { clusterDns } from '../test/support/bed/cluster-dns.ts';
+import { clusterNetworkPolicyCrd, clusterNetworkPolicyCrdName } from '../test/support/bed/cluster-network-policy-crd.ts';
+import { assertReaches } from '../test/support/packets/traffic.ts';
 import { dist } from '../tools/bundles.ts';
 import { demoImages } from '../tools/demo/images.ts';
 import { findProgram } from '../tools/download.ts';

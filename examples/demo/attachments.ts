@@ -1,7 +1,7 @@
 /** A pod with interfaces in two Vpcs that have one range: each interface answers its own Vpc. */
-import type { Bed } from '../../test/bed/bed.ts';
-import type { KubeObject } from '../../test/bed/kube-api.ts';
-import { eventually, fetchHttp } from '../../test/packets/traffic.ts';
+import type { Bed } from '../../test/support/bed/bed.ts';
+import type { KubeObject } from '../../test/support/bed/kube-api.ts';
+import { eventually, fetchHttp } from '../../test/support/packets/traffic.ts';
 import type { Expectation } from './expectations.ts';
 import { addressOf, type DemoPod, type Family, type Pods, place } from './pods.ts';
 

@@ -1,8 +1,8 @@
 /** BGP in the demo: BIRD on the nodes' router learns the addresses of example 17, and that router is the client. */
-import type { Bed } from '../../test/bed/bed.ts';
-import { Router, startSpeaker } from '../../test/bed/bgp.ts';
-import type { Cluster } from '../../test/bed/cluster.ts';
-import { eventually, fetchHttp } from '../../test/packets/traffic.ts';
+import type { Bed } from '../../test/support/bed/bed.ts';
+import { Router, startSpeaker } from '../../test/support/bed/bgp.ts';
+import type { Cluster } from '../../test/support/bed/cluster.ts';
+import { eventually, fetchHttp } from '../../test/support/packets/traffic.ts';
 import type { Expectation } from './expectations.ts';
 import { prove } from './prove.ts';
 import type { Screen } from './screen.ts';

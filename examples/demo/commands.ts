@@ -2,9 +2,9 @@
 
 import { join } from 'node:path';
 import { flowLine } from '../../src/preview/flows/text.ts';
-import type { Cluster } from '../../test/bed/cluster.ts';
-import { FlowWatch } from '../../test/bed/flow-watch.ts';
-import { type Answer, runSubnetes } from '../../test/bed/subnetes.ts';
+import type { Cluster } from '../../test/support/bed/cluster.ts';
+import { FlowWatch } from '../../test/support/bed/flow-watch.ts';
+import { type Answer, runSubnetes } from '../../test/support/bed/subnetes.ts';
 import { run } from '../../tools/command.ts';
 import { refusalOf } from './prove.ts';
 import type { Screen } from './screen.ts';

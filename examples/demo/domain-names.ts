@@ -1,5 +1,5 @@
 /** What the demo shows of domain names: a pod reaches what an allowed name stands for with its first packet, and no other name. */
-import type { Cluster } from '../../test/bed/cluster.ts';
+import type { Cluster } from '../../test/support/bed/cluster.ts';
 import { refusalOf } from './prove.ts';
 import type { Screen } from './screen.ts';
 

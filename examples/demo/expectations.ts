@@ -2,10 +2,10 @@
  * What must reach what in the demo, and what must not. Every entry sends real packets; silence only counts when the same sender is
  * heard elsewhere before and after.
  */
-import type { Bed } from '../../test/bed/bed.ts';
-import { clusterDnsAddress } from '../../test/bed/kubelet.ts';
-import { resolve } from '../../test/packets/dns.ts';
-import type { SpoofedFrame } from '../../test/packets/spoof.ts';
+import type { Bed } from '../../test/support/bed/bed.ts';
+import { clusterDnsAddress } from '../../test/support/bed/kubelet.ts';
+import { resolve } from '../../test/support/packets/dns.ts';
+import type { SpoofedFrame } from '../../test/support/packets/spoof.ts';
 import {
   assertDropped,
   assertReaches,
@@ -13,7 +13,7 @@ import {
   eventually,
   fetchHttp,
   type Runner,
-} from '../../test/packets/traffic.ts';
+} from '../../test/support/packets/traffic.ts';
 import { addressOf, type DemoPod, type Family, type Pods, place } from './pods.ts';
 
 /** One thing that is tried. */

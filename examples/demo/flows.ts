@@ -1,9 +1,9 @@
 /** What the demo shows of exported flows: a collector outside of the cluster knows who talked to whom. */
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Bed } from '../../test/bed/bed.ts';
-import { Daemon } from '../../test/bed/processes.ts';
-import { eventually } from '../../test/packets/traffic.ts';
+import type { Bed } from '../../test/support/bed/bed.ts';
+import { Daemon } from '../../test/support/bed/processes.ts';
+import { eventually } from '../../test/support/packets/traffic.ts';
 import { run } from '../../tools/command.ts';
 import type { DemoPod } from './pods.ts';
 import { refusalOf } from './prove.ts';

@@ -1,6 +1,6 @@
 /** What the demo measures and watches: the rates of limited pods, and the packets that a mirror shows. */
-import type { Bed } from '../../test/bed/bed.ts';
-import { Capture, iperf, ping } from '../../test/packets/traffic.ts';
+import type { Bed } from '../../test/support/bed/bed.ts';
+import { Capture, iperf, ping } from '../../test/support/packets/traffic.ts';
 import type { Expectation } from './expectations.ts';
 import { type DemoPod, place } from './pods.ts';
 

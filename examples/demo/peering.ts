@@ -1,6 +1,6 @@
 /** What the demo proves about two joined Vpcs. */
-import type { Cluster } from '../../test/bed/cluster.ts';
-import { assertReaches, fetchHttp } from '../../test/packets/traffic.ts';
+import type { Cluster } from '../../test/support/bed/cluster.ts';
+import { assertReaches, fetchHttp } from '../../test/support/packets/traffic.ts';
 import type { Expectation } from './expectations.ts';
 import { addressOf, type Pods, place } from './pods.ts';
 

@@ -1,7 +1,7 @@
 /** The pods of the demo as they run: read from the API server, never from what the demo itself wrote. */
-import type { Bed } from '../../test/bed/bed.ts';
-import type { KubeObject } from '../../test/bed/kube-api.ts';
-import { inNamespace, type Runner } from '../../test/packets/traffic.ts';
+import type { Bed } from '../../test/support/bed/bed.ts';
+import type { KubeObject } from '../../test/support/bed/kube-api.ts';
+import { inNamespace, type Runner } from '../../test/support/packets/traffic.ts';
 
 /** A pod that runs. */
 export interface DemoPod {

@@ -2,8 +2,8 @@
  * What the demo shows of policies: a NetworkPolicy closes pods, a label opens them to one that asks, an administrator has the first word, and a
  * SecurityGroup names another one.
  */
-import type { Cluster } from '../../test/bed/cluster.ts';
-import { eventually } from '../../test/packets/traffic.ts';
+import type { Cluster } from '../../test/support/bed/cluster.ts';
+import { eventually } from '../../test/support/packets/traffic.ts';
 import type { DemoPod } from './pods.ts';
 import { refusalOf } from './prove.ts';
 import type { Screen } from './screen.ts';

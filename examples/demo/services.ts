@@ -1,6 +1,6 @@
 /** What the demo shows of Kubernetes' own kinds: a Deployment that is scaled, and the Service before it, from everywhere. */
-import type { Cluster } from '../../test/bed/cluster.ts';
-import { eventually, fetchHttp, inNamespace, type Runner } from '../../test/packets/traffic.ts';
+import type { Cluster } from '../../test/support/bed/cluster.ts';
+import { eventually, fetchHttp, inNamespace, type Runner } from '../../test/support/packets/traffic.ts';
 import type { Expectation } from './expectations.ts';
 import { type DemoPod, place } from './pods.ts';
 import { prove } from './prove.ts';

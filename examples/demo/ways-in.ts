@@ -1,7 +1,7 @@
 /** What enters a Vpc in the demo: a host on the physical network asks by addresses that a Gateway translates. */
-import type { Bed } from '../../test/bed/bed.ts';
-import type { ExternalHost } from '../../test/bed/external.ts';
-import { eventually, fetchHttp } from '../../test/packets/traffic.ts';
+import type { Bed } from '../../test/support/bed/bed.ts';
+import type { ExternalHost } from '../../test/support/bed/external.ts';
+import { eventually, fetchHttp } from '../../test/support/packets/traffic.ts';
 import type { Expectation } from './expectations.ts';
 
 /** Plugs a host into the VLAN of example 11. It has no route to pods. */

@@ -1,7 +1,7 @@
 /** What leaves a Vpc in the demo, and as whom: a host outside looks at the source of the packets that it answers. */
-import type { Bed } from '../../test/bed/bed.ts';
-import { type ExternalHost, underlayHostAddress } from '../../test/bed/external.ts';
-import { assertReaches, assertSilent, Capture, pingSeries } from '../../test/packets/traffic.ts';
+import type { Bed } from '../../test/support/bed/bed.ts';
+import { type ExternalHost, underlayHostAddress } from '../../test/support/bed/external.ts';
+import { assertReaches, assertSilent, Capture, pingSeries } from '../../test/support/packets/traffic.ts';
 import type { Expectation } from './expectations.ts';
 import { addressOf, type DemoPod, type Pods, place } from './pods.ts';
 

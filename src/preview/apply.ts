@@ -1,4 +1,4 @@
-/** What `kubectl apply` makes of one object, client-side or server-side. test/preview/server compares it with kubectl and a real API server. */
+/** What `kubectl apply` makes of one object, client-side or server-side. test/integration/extended/manifests compares it with kubectl and a real API server. */
 import { isDeepStrictEqual } from 'node:util';
 import type { Violation } from '../api/index.ts';
 import { complete, isPlanned, type StoredObject } from './complete.ts';

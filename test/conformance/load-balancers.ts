@@ -1,6 +1,6 @@
 // LoadBalancer addresses for upstream's specs, as docs/ways-in.md describes them: a pool of an External Subnet, served by a Gateway.
 import { run } from '../../tools/command.ts';
-import type { Cluster } from '../bed/cluster.ts';
+import type { Cluster } from '../support/bed/cluster.ts';
 
 const apiVersion = 'subnetes.io/v1alpha1';
 

@@ -2,15 +2,15 @@
 import { corednsBinary } from '../../tools/coredns/build.ts';
 import type { ImageAdditions } from '../../tools/images.ts';
 import { kubernetesBinary } from '../../tools/kubernetes/build.ts';
-import type { Bed } from '../bed/bed.ts';
-import { bundledImages } from '../bed/bundled.ts';
-import { Cluster, podCidrs } from '../bed/cluster.ts';
-import { clusterDns, corednsPath } from '../bed/cluster-dns.ts';
-import { kernelDatapath } from '../bed/datapath.ts';
-import { underlayHostAddress } from '../bed/external.ts';
-import { runSubnetes } from '../bed/subnetes.ts';
-import type { Server } from '../guest/server.ts';
-import { clusterOfServers } from '../guest/servers.ts';
+import type { Bed } from '../support/bed/bed.ts';
+import { bundledImages } from '../support/bed/bundled.ts';
+import { Cluster, podCidrs } from '../support/bed/cluster.ts';
+import { clusterDns, corednsPath } from '../support/bed/cluster-dns.ts';
+import { kernelDatapath } from '../support/bed/datapath.ts';
+import { underlayHostAddress } from '../support/bed/external.ts';
+import { runSubnetes } from '../support/bed/subnetes.ts';
+import type { Server } from '../support/guest/server.ts';
+import { clusterOfServers } from '../support/guest/servers.ts';
 import { provideLoadBalancers } from './load-balancers.ts';
 import { routeToPods } from './pod-routes.ts';
 

@@ -2,8 +2,8 @@
 // stands outside the pods' network, a route leads to a node, which hands on the packets in its own name.
 
 import { run } from '../../tools/command.ts';
-import type { Bed } from '../bed/bed.ts';
-import { centralAddress } from '../bed/central.ts';
+import type { Bed } from '../support/bed/bed.ts';
+import { centralAddress } from '../support/bed/central.ts';
 
 /**
  * Lets what runs in the underlay reach pods, by way of the first node.

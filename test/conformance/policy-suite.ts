@@ -5,7 +5,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { inNetns, searchPath } from '../../tools/command.ts';
 import type { NetworkPolicyApi } from '../../tools/network-policy-api/build.ts';
-import type { Bed } from '../bed/bed.ts';
+import type { Bed } from '../support/bed/bed.ts';
 import type { Place } from './places.ts';
 import { sctpServers } from './sctp-servers.ts';
 import { type Outcome, outOfTime, type Spec } from './suite.ts';

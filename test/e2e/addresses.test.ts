@@ -1,9 +1,9 @@
 // Fixed addresses, and pods that can't get an address: what the user sees in the events of the pod, and the cure.
 import assert from 'node:assert/strict';
-import { Cluster } from '../bed/cluster.ts';
-import { forPod, ip, namespaceNamed, subnet, vpc } from '../expect/objects.ts';
-import { assertNoPodTraces, podTraces } from '../expect/residue.ts';
-import { assertReaches, eventually } from '../packets/traffic.ts';
+import { Cluster } from '../support/bed/cluster.ts';
+import { forPod, ip, namespaceNamed, subnet, vpc } from '../support/expect/objects.ts';
+import { assertNoPodTraces, podTraces } from '../support/expect/residue.ts';
+import { assertReaches, eventually } from '../support/packets/traffic.ts';
 
 describe('addresses of pods', function () {
   this.timeout(180_000);
@@ -55,7 +55,7 @@ describe('addresses of pods', function () {
     return JSON.parse(text) as { readonly reason: string; readonly message: string };
   }
 
-  it('are fixed, with the MAC, by an IP that a user created, also when the pod is recreated [every OVN, test-all]', async () => {
+  it('are fixed, with the MAC, by an IP that a user created, also when the pod is recreated', async () => {
     const mac = '0a:00:00:00:00:42';
     await cluster.apply(ip('db-0', 'app', 'app', { addresses: ['10.80.0.42', 'fd00:80::42'], mac, ...forPod('db-0') }));
     await cluster.wait('ips.subnetes.io/db-0', 'condition=Ready', 30, '-n', 'app');

@@ -1,11 +1,11 @@
 // Additional interfaces: a pod of the default Vpc has net1 in another Vpc with the same range, and each interface answers its own Vpc.
 import assert from 'node:assert/strict';
-import { type Cluster, interfacesOf, type RunningPod } from '../bed/cluster.ts';
-import type { KubeObject } from '../bed/kube-api.ts';
-import { borrowCluster, returnCluster } from '../bed/shared-cluster.ts';
-import { endpointSlices, forPod, ip, namespaceNamed, service, subnet } from '../expect/objects.ts';
-import { eventually, fetchTcp, type Runner } from '../packets/traffic.ts';
-import { seenAs, serveWhoAsks } from '../packets/who-asks.ts';
+import { type Cluster, interfacesOf, type RunningPod } from '../support/bed/cluster.ts';
+import type { KubeObject } from '../support/bed/kube-api.ts';
+import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
+import { endpointSlices, forPod, ip, namespaceNamed, service, subnet } from '../support/expect/objects.ts';
+import { eventually, fetchTcp, type Runner } from '../support/packets/traffic.ts';
+import { seenAs, serveWhoAsks } from '../support/packets/who-asks.ts';
 
 const apiVersion = 'subnetes.io/v1alpha1';
 const port = 7010;
@@ -71,7 +71,7 @@ describe('NetworkAttachment', function () {
 
   after(returnCluster);
 
-  it('connects a pod to a second Vpc with the range of its first, and each interface answers [every OVN, test-all]', async () => {
+  it('connects a pod to a second Vpc with the range of its first, and each interface answers', async () => {
     assert.deepEqual(twin.addresses, db.addresses);
     assert.equal(new Set([...db.addresses, ...net1]).size, 4, 'podIPs are those of eth0');
     const web = await cluster.runPod('web', { node: 'n2' });

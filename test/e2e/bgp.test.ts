@@ -3,12 +3,12 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { constants } from 'node:os';
 import { run } from '../../tools/command.ts';
-import { Router } from '../bed/bgp.ts';
-import { BGPScene, bgpPeer, nodes, only, onNodes, open, reaches } from '../bed/bgp-scene.ts';
-import type { Cluster } from '../bed/cluster.ts';
-import { underlayHostAddress as outside } from '../bed/external.ts';
-import { eventually } from '../packets/traffic.ts';
-import { seenAs, serveWhoAsks } from '../packets/who-asks.ts';
+import { Router } from '../support/bed/bgp.ts';
+import { BGPScene, bgpPeer, nodes, only, onNodes, open, reaches } from '../support/bed/bgp-scene.ts';
+import type { Cluster } from '../support/bed/cluster.ts';
+import { underlayHostAddress as outside } from '../support/bed/external.ts';
+import { eventually } from '../support/packets/traffic.ts';
+import { seenAs, serveWhoAsks } from '../support/packets/who-asks.ts';
 
 const clients = [outside.ipv4, outside.ipv6];
 const pool = { loadBalancerIPPool: 'public' };

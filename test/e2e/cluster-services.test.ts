@@ -7,11 +7,11 @@ import { gunzipSync } from 'node:zlib';
 import { parseAllDocuments } from 'yaml';
 import { derivedName } from '../../src/model/service-exports.ts';
 import { linkPorts } from '../../src/net/cluster-link.ts';
-import type { RunningPod } from '../bed/cluster.ts';
-import { multiclusterKinds, startClusterSetDns, startControllerManager } from '../bed/multicluster.ts';
-import { runSubnetes } from '../bed/subnetes.ts';
-import { otherServer, type Side, TwoClusters } from '../bed/two-clusters.ts';
-import { eventually, fetchTcpTimes } from '../packets/traffic.ts';
+import type { RunningPod } from '../support/bed/cluster.ts';
+import { multiclusterKinds, startClusterSetDns, startControllerManager } from '../support/bed/multicluster.ts';
+import { runSubnetes } from '../support/bed/subnetes.ts';
+import { otherServer, type Side, TwoClusters } from '../support/bed/two-clusters.ts';
+import { eventually, fetchTcpTimes } from '../support/packets/traffic.ts';
 
 const standard = '/apis/multicluster.x-k8s.io/v1alpha1/namespaces/market';
 const system = '/api/v1/namespaces/subnetes-system';

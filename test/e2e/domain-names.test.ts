@@ -7,15 +7,15 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { internalRanges } from '../../src/net/internal-ranges.ts';
 import { chosenOvnVersion } from '../../tools/ovn-root.ts';
-import { Cluster, type RunningPod } from '../bed/cluster.ts';
-import { clusterNetworkPolicyCrd } from '../bed/cluster-network-policy-crd.ts';
-import { Daemon } from '../bed/processes.ts';
-import { endpointSlices, namespaceNamed, service, subnet, vpc } from '../expect/objects.ts';
-import { clusterNetworkPolicy, inForce, networkPolicy } from '../expect/policies.ts';
-import { Conversation, serveEcho } from '../packets/conversation.ts';
-import { eventually, serveTcp } from '../packets/traffic.ts';
+import { Cluster, type RunningPod } from '../support/bed/cluster.ts';
+import { clusterNetworkPolicyCrd } from '../support/bed/cluster-network-policy-crd.ts';
+import { Daemon } from '../support/bed/processes.ts';
+import { endpointSlices, namespaceNamed, service, subnet, vpc } from '../support/expect/objects.ts';
+import { clusterNetworkPolicy, inForce, networkPolicy } from '../support/expect/policies.ts';
+import { Conversation, serveEcho } from '../support/packets/conversation.ts';
+import { eventually, serveTcp } from '../support/packets/traffic.ts';
 
-const program = fileURLToPath(new URL('../packets/names.py', import.meta.url));
+const program = fileURLToPath(new URL('../support/packets/names.py', import.meta.url));
 const webPort = 7000;
 const echoPort = 7001;
 const dns = [
@@ -108,7 +108,7 @@ describe('policies with domain names', function () {
     await cluster?.down();
   });
 
-  it('allow the first packet after an answer, over IPv4 and IPv6, whether the answer came by UDP or TCP [every OVN, test-all]', async () => {
+  it('allow the first packet after an answer, over IPv4 and IPv6, whether the answer came by UDP or TCP', async () => {
     const [few, many] = [fresh(5), fresh(20)];
     assert.deepEqual(await connect(client, many), allOk(many));
     assert.deepEqual(await connect(client, few, { over: 'tcp' }), allOk(few));

@@ -1,12 +1,12 @@
 // Egress through the pods' own nodes, judged by the source address that an outside host sees. That host has a route to the nodes only, so it
 // answers a pod without SNAT only after it gets a route to it.
 import assert from 'node:assert/strict';
-import type { Cluster, RunningPod } from '../bed/cluster.ts';
-import { underlayHostAddress as outside } from '../bed/external.ts';
-import { borrowCluster, returnCluster } from '../bed/shared-cluster.ts';
-import { namespaceNamed, subnet, vpc } from '../expect/objects.ts';
-import { assertReaches, assertSilent, eventually, ping } from '../packets/traffic.ts';
-import { seenAs, serveWhoAsks } from '../packets/who-asks.ts';
+import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
+import { underlayHostAddress as outside } from '../support/bed/external.ts';
+import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
+import { namespaceNamed, subnet, vpc } from '../support/expect/objects.ts';
+import { assertReaches, assertSilent, eventually, ping } from '../support/packets/traffic.ts';
+import { seenAs, serveWhoAsks } from '../support/packets/who-asks.ts';
 
 const port = 7000;
 const both = [outside.ipv4, outside.ipv6] as const;
@@ -55,7 +55,7 @@ describe('egress by the nodes', function () {
 
   after(returnCluster);
 
-  it('translates each pod to the address of its own node, in both families [every OVN]', async () => {
+  it('translates each pod to the address of its own node, in both families', async () => {
     await assertSeen(one, addressesOf('n1'));
     await assertSeen(two, addressesOf('n2'));
     const { far } = outside;
@@ -89,7 +89,7 @@ describe('egress by the nodes', function () {
     assert.deepEqual(await tracked(one), [true, true]);
   });
 
-  it('keeps pod addresses inside the cluster, to pods and to nodes [every OVN]', async () => {
+  it('keeps pod addresses inside the cluster, to pods and to nodes', async () => {
     const { netns } = cluster.bed.node('n2');
     await serveWhoAsks(cluster.bed.manifest, netns, port);
     await serveWhoAsks(cluster.bed.manifest, two.netns, port);

@@ -6,13 +6,13 @@ import { join } from 'node:path';
 import { speakerFolder } from '../../src/node/bgp/frr-config.ts';
 import { run } from '../../tools/command.ts';
 import { chosenOvnVersion } from '../../tools/ovn-root.ts';
-import { startSpeaker } from '../bed/bgp.ts';
-import { bgpPeer, reaches } from '../bed/bgp-scene.ts';
-import { Cluster, type RunningPod } from '../bed/cluster.ts';
-import { underlayHostAddress as vtep } from '../bed/external.ts';
-import { namespaceNamed, subnet, vpc } from '../expect/objects.ts';
-import { eventually, inNamespace, type Runner } from '../packets/traffic.ts';
-import { seenAs, serveWhoAsks } from '../packets/who-asks.ts';
+import { startSpeaker } from '../support/bed/bgp.ts';
+import { bgpPeer, reaches } from '../support/bed/bgp-scene.ts';
+import { Cluster, type RunningPod } from '../support/bed/cluster.ts';
+import { underlayHostAddress as vtep } from '../support/bed/external.ts';
+import { namespaceNamed, subnet, vpc } from '../support/expect/objects.ts';
+import { eventually, inNamespace, type Runner } from '../support/packets/traffic.ts';
+import { seenAs, serveWhoAsks } from '../support/packets/who-asks.ts';
 
 const hostAddresses = ['10.72.0.200', 'fd72::200'];
 const port = 8080;
@@ -89,7 +89,7 @@ describe('a Subnet with evpn', function () {
 
   after(() => cluster?.down());
 
-  it('connects its pods with a host behind a VTEP, or says Unsupported before OVN 26.03 [every OVN]', async () => {
+  it('connects its pods with a host behind a VTEP, or says Unsupported before OVN 26.03', async () => {
     const [one, two] = pods as [RunningPod, RunningPod];
     for (const [index, address] of two.addresses.entries())
       await reaches(one.from, address, port, one.addresses[index]);

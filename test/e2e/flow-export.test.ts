@@ -5,13 +5,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { run } from '../../tools/command.ts';
 import { chosenOvnVersion } from '../../tools/ovn-root.ts';
-import type { Cluster, RunningPod } from '../bed/cluster.ts';
-import { Daemon } from '../bed/processes.ts';
-import { borrowCluster, returnCluster } from '../bed/shared-cluster.ts';
-import { runSubnetes } from '../bed/subnetes.ts';
-import { namespaceNamed, subnet, vpc } from '../expect/objects.ts';
-import { inForce } from '../expect/policies.ts';
-import { eventually, ping } from '../packets/traffic.ts';
+import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
+import { Daemon } from '../support/bed/processes.ts';
+import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
+import { runSubnetes } from '../support/bed/subnetes.ts';
+import { namespaceNamed, subnet, vpc } from '../support/expect/objects.ts';
+import { inForce } from '../support/expect/policies.ts';
+import { eventually, ping } from '../support/packets/traffic.ts';
 
 const protocols = [
   { protocol: 'IPFIX', program: 'nfcapd', port: 4739, more: { sampling: 1, activeTimeoutSeconds: 1 } },
@@ -112,7 +112,7 @@ describe('FlowExports', function () {
     await nothingLeft();
   });
 
-  it('tell which policy allows and drops a connection, or which OVN that needs [every OVN]', async () => {
+  it('tell which policy allows and drops a connection, or which OVN that needs', async () => {
     const [friend, guarded] = await Promise.all([
       cluster.runPod('friend', { node: 'n1', labels: { app: 'friend' } }),
       cluster.runPod('guarded', { node: 'n2', labels: { app: 'guarded' } }),

@@ -3,13 +3,13 @@ import assert from 'node:assert/strict';
 import type { Flow } from '../../src/model/flow.ts';
 import { flowLine } from '../../src/preview/flows/text.ts';
 import { chosenOvnVersion } from '../../tools/ovn-root.ts';
-import type { Cluster, RunningPod } from '../bed/cluster.ts';
-import { FlowWatch } from '../bed/flow-watch.ts';
-import { borrowCluster, returnCluster } from '../bed/shared-cluster.ts';
-import { runSubnetes } from '../bed/subnetes.ts';
-import { endpointSlices, forPod, ip, namespaceNamed, service, subnet, vpc } from '../expect/objects.ts';
-import { inForce, networkPolicy } from '../expect/policies.ts';
-import { askUdp, eventually, fetchTcp, ping, serveUdp } from '../packets/traffic.ts';
+import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
+import { FlowWatch } from '../support/bed/flow-watch.ts';
+import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
+import { runSubnetes } from '../support/bed/subnetes.ts';
+import { endpointSlices, forPod, ip, namespaceNamed, service, subnet, vpc } from '../support/expect/objects.ts';
+import { inForce, networkPolicy } from '../support/expect/policies.ts';
+import { askUdp, eventually, fetchTcp, ping, serveUdp } from '../support/packets/traffic.ts';
 
 /** Sends one datagram to each of 5,000 ports. */
 const scan = `
@@ -83,13 +83,13 @@ describe('subnetes flows', function () {
     }).catch((error: unknown) => assert.fail(`${error}\n${text.match(/^.*dropped_packets.*$/gm)?.join('\n')}`));
   }
 
-  it('counts drops while nobody watches, and logs nothing then [every OVN]', async () => {
+  it('counts drops while nobody watches, and logs nothing then', async () => {
     const labels = 'pod_namespace="shop",policy="NetworkPolicy/db-only",direction="ingress"';
     await counts('n2', labels, connect(batch, db.ipv4, 5432));
     assert.equal((await cluster.bed.nbctl('--bare', 'find', 'ACL', 'log=true')).trim(), '');
   });
 
-  it('names both ends, the Service and the policy, and leaves nothing behind [every OVN]', async () => {
+  it('names both ends, the Service and the policy, and leaves nothing behind', async () => {
     watch = await FlowWatch.start(admin);
     const drop = await prints(
       'shop/batch-0 → shop/db-0:5432 TCP dropped by NetworkPolicy shop/db-only',
@@ -132,7 +132,7 @@ describe('subnetes flows', function () {
     });
   });
 
-  it('keeps equal addresses in two Vpcs apart, also without connection tracking [every OVN]', async () => {
+  it('keeps equal addresses in two Vpcs apart, also without connection tracking', async () => {
     const colours = ['red', 'blue'];
     await cluster.apply(
       ...colours.flatMap((name) => [

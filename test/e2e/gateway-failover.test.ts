@@ -1,18 +1,17 @@
 // A Gateway's node dies, loses its uplink, is drained or removed, and another node takes over. The test demands that traffic recovers. It
 // prints the gap but does not judge it, because the gap depends on the machine.
-// Only in make test-all: it has a cluster of its own; gateway-move.test.ts moves a Gateway under traffic.
 import assert from 'node:assert/strict';
 import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
 import type { Readable } from 'node:stream';
-import { Cluster, type RunningPod } from '../bed/cluster.ts';
-import type { ExternalHost } from '../bed/external.ts';
-import { Daemon } from '../bed/processes.ts';
-import { namespaceNamed, subnet, vpc } from '../expect/objects.ts';
-import { assertReaches, eventually, pingSeries } from '../packets/traffic.ts';
-import { seenAs, serveWhoAsks } from '../packets/who-asks.ts';
-import { tolerate } from '../run/tolerance.ts';
+import { Cluster, type RunningPod } from '../support/bed/cluster.ts';
+import type { ExternalHost } from '../support/bed/external.ts';
+import { Daemon } from '../support/bed/processes.ts';
+import { namespaceNamed, subnet, vpc } from '../support/expect/objects.ts';
+import { assertReaches, eventually, pingSeries } from '../support/packets/traffic.ts';
+import { seenAs, serveWhoAsks } from '../support/packets/who-asks.ts';
+import { tolerate } from '../support/run/tolerance.ts';
 
 const apiVersion = 'subnetes.io/v1alpha1';
 const networkConfig = {
@@ -149,7 +148,7 @@ describe('a Gateway', function () {
     for (const address of host.addresses) await assertReaches(pod.from, address, `${address} after: ${what}`, recovery);
   }
 
-  it('fails over when its node is cut off, and back; connections on which the pod sends survive [every OVN, test-all]', async () => {
+  it('fails over when its node is cut off, and back; connections on which the pod sends survive', async () => {
     const connections = await Promise.all(
       [0.05, 8].map((pause) => Connection.open(pod.netns, host.addresses[0] ?? '', pause)),
     );
@@ -168,7 +167,7 @@ describe('a Gateway', function () {
     }
   });
 
-  it('fails over when Open vSwitch or ovn-controller of its node is killed, and recovers [every OVN, test-all]', async () => {
+  it('fails over when Open vSwitch or ovn-controller of its node is killed, and recovers', async () => {
     const node = cluster.bed.node('n1');
     await during('ovs-vswitchd is killed', 8, async () => {
       await node.kill('ovs-vswitchd');
@@ -240,7 +239,7 @@ describe('a Gateway', function () {
     await isOn('n1');
   });
 
-  it('fails over when the uplink of its node loses its link, and reports it [every OVN, test-all]', async () => {
+  it('fails over when the uplink of its node loses its link, and reports it', async () => {
     const { external } = cluster.bed;
     await during('the link is gone', 8, async () => {
       await external.cut('n1');

@@ -1,12 +1,12 @@
 // The hybrid overlay with packets. The foreign node is a Linux VXLAN device that is configured only from the annotations, for each agent in turn.
 import assert from 'node:assert/strict';
 import type { IP, NetworkConfig, NodeNetwork } from '../../src/api/index.ts';
-import { Cluster, type RunningPod } from '../bed/cluster.ts';
-import { ForeignNode, givePodCidr, type ImitatedAgent } from '../bed/foreign-node.ts';
-import { Daemon } from '../bed/processes.ts';
-import { runSubnetes } from '../bed/subnetes.ts';
-import { northboundSnapshot } from '../expect/northbound-snapshot.ts';
-import { endpointSlices, forPod, ip, namespaceNamed, service, subnet, vpc } from '../expect/objects.ts';
+import { Cluster, type RunningPod } from '../support/bed/cluster.ts';
+import { ForeignNode, givePodCidr, type ImitatedAgent } from '../support/bed/foreign-node.ts';
+import { Daemon } from '../support/bed/processes.ts';
+import { runSubnetes } from '../support/bed/subnetes.ts';
+import { northboundSnapshot } from '../support/expect/northbound-snapshot.ts';
+import { endpointSlices, forPod, ip, namespaceNamed, service, subnet, vpc } from '../support/expect/objects.ts';
 import {
   assertReaches,
   assertSilent,
@@ -17,7 +17,7 @@ import {
   ping,
   type Runner,
   socatServer,
-} from '../packets/traffic.ts';
+} from '../support/packets/traffic.ts';
 
 const nodes = ['n1', 'n2'] as const;
 const ours = '/apis/subnetes.io/v1alpha1';

@@ -1,11 +1,11 @@
 // Services that lead to additional interfaces: in a private Vpc, in a second attached one, and on a physical network.
 import assert from 'node:assert/strict';
 import { apiVersion } from '../../src/api/group.ts';
-import type { Cluster, RunningPod } from '../bed/cluster.ts';
-import { borrowCluster, returnCluster } from '../bed/shared-cluster.ts';
-import { namespaceNamed, service, subnet, vpc } from '../expect/objects.ts';
-import { physicalNetwork } from '../expect/physical-network.ts';
-import { eventually, fetchTcp, type Runner } from '../packets/traffic.ts';
+import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
+import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
+import { namespaceNamed, service, subnet, vpc } from '../support/expect/objects.ts';
+import { physicalNetwork } from '../support/expect/physical-network.ts';
+import { eventually, fetchTcp, type Runner } from '../support/packets/traffic.ts';
 
 const port = 7030;
 /** The Subnets of net1, net2 and net3. Each has a Service of its name. */
@@ -87,14 +87,14 @@ describe('a Service for an additional interface', function () {
 
   after(returnCluster);
 
-  it('has the addresses of that interface as endpoints, and answers pods of its Vpc alone [every OVN, test-all]', async () => {
+  it('has the addresses of that interface as endpoints, and answers pods of its Vpc alone', async () => {
     await hears('a pod of the private Vpc', store.from, 'storage', 'db');
     await hears('a pod of the Vpc of the physical network', web.from, 'office', 'db');
     assert.match((await endpointsOf('storage')).join(), /^10\.82\.0\.\d+ true,fd00:82::\w+ true$/);
     await hears('a pod of the Vpc of eth0', web.from, 'storage', undefined);
   });
 
-  it('answers nodes that have a route, and says why others get no answer [every OVN, test-all]', async () => {
+  it('answers nodes that have a route, and says why others get no answer', async () => {
     for (const node of ['n1', 'n2'])
       for (const name of ['backup', 'office']) await hears(node, cluster.fromNode(node), name, 'db');
     await cluster.wait('service/storage', 'jsonpath={.status.conditions[0].reason}=NotOffered');

@@ -2,11 +2,11 @@
 import assert from 'node:assert/strict';
 import { setTimeout as delay } from 'node:timers/promises';
 import { run } from '../../tools/command.ts';
-import { type Cluster, interfacesOf, type RunningPod } from '../bed/cluster.ts';
-import { borrowCluster, returnCluster } from '../bed/shared-cluster.ts';
-import { mirrorSession } from '../expect/objects.ts';
-import { assertWentOn, Flood } from '../packets/flood.ts';
-import { assertReaches, Capture, eventually, ping } from '../packets/traffic.ts';
+import { type Cluster, interfacesOf, type RunningPod } from '../support/bed/cluster.ts';
+import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
+import { mirrorSession } from '../support/expect/objects.ts';
+import { assertWentOn, Flood } from '../support/packets/flood.ts';
+import { assertReaches, Capture, eventually, ping } from '../support/packets/traffic.ts';
 
 type Name = 'web1' | 'web2' | 'far' | 'sink' | 'sink2' | 'other' | 'foreign';
 
@@ -133,7 +133,7 @@ describe('a MirrorSession', function () {
     return (mirroredNow - mirrored) / Math.max(packetsNow - packets, 1);
   }
 
-  it("copies only its pods' packets to an interface of their nodes, also next to another session [every OVN, test-all]", async () => {
+  it("copies only its pods' packets to an interface of their nodes, also next to another session", async () => {
     const { web1, far, other, foreign, sink } = pods;
     await cluster.apply(
       mirrorSession('look', 'team', 'web', { nodeInterface: {} }),
@@ -162,7 +162,7 @@ describe('a MirrorSession', function () {
     assert.equal(frames(seen.rival), 3, seen.rival!.lines.join('\n'));
   });
 
-  it('sends copies to a collector by GRE, with its key, and by ERSPAN [every OVN, test-all]', async () => {
+  it('sends copies to a collector by GRE, with its key, and by ERSPAN', async () => {
     const { web1, far, foreign, other } = pods;
     const collector = cluster.bed.external.underlayHost;
     const [remote = ''] = collector.addresses.map((address) => address.split('/')[0]!);
@@ -196,7 +196,7 @@ describe('a MirrorSession', function () {
     assert.equal(seen.collector!.count('length 896'), 0, "no copies of other pods' packets");
   });
 
-  it('sends copies to a pod on the same node and on another, and leaves the network of that pod working [every OVN, test-all]', async () => {
+  it('sends copies to a pod on the same node and on another, and leaves the network of that pod working', async () => {
     const { web1, web2, sink, sink2, other, foreign } = pods;
     await cluster.apply(
       mirrorSession('near', 'team', 'web', { pod: { name: 'sink' } }),
@@ -224,7 +224,7 @@ describe('a MirrorSession', function () {
     await assertAnswered(sink, other, { count: 20 });
   });
 
-  it('follows label changes of pods and changes of its direction, also for existing flows [every OVN, test-all]', async () => {
+  it('follows label changes of pods and changes of its direction, also for existing flows', async () => {
     const { web1, web2, sink } = pods;
     await cluster.apply(mirrorSession('look', 'team', 'web', { nodeInterface: {} }));
     await wait('look');

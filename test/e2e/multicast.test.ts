@@ -1,10 +1,10 @@
 // Multicast in a Vpc: datagrams reach the pods that joined a group, in all Subnets, and no others.
 import assert from 'node:assert/strict';
-import type { Cluster, RunningPod } from '../bed/cluster.ts';
-import { borrowCluster, returnCluster } from '../bed/shared-cluster.ts';
-import { namespaceNamed, subnet, vpc } from '../expect/objects.ts';
-import { inForce, networkPolicy } from '../expect/policies.ts';
-import { Capture, eventually } from '../packets/traffic.ts';
+import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
+import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
+import { namespaceNamed, subnet, vpc } from '../support/expect/objects.ts';
+import { inForce, networkPolicy } from '../support/expect/policies.ts';
+import { Capture, eventually } from '../support/packets/traffic.ts';
 
 describe('a Vpc with multicast Joined', function () {
   this.timeout(240_000);
@@ -75,12 +75,12 @@ for _ in range(${count}): s.sendto(b'x', ('${to}', 5007)); time.sleep(0.01)`,
     await returnCluster();
   });
 
-  it('sends datagrams to members in all Subnets, and to no other pod [every OVN, test-all]', async () => {
+  it('sends datagrams to members in all Subnets, and to no other pod', async () => {
     await Promise.all([join('near', group), join('far', group)]);
     await assertReceivedBy(group, 'near', 'far');
   });
 
-  it('lets isolated pods join, and receive from the senders that a policy allows [every OVN, test-all]', async () => {
+  it('lets isolated pods join, and receive from the senders that a policy allows', async () => {
     const isolated = (name: Name, spec: object) =>
       networkPolicy('members', name, { podSelector: { matchLabels: { name } }, ...spec });
     await cluster.apply(isolated('near', { policyTypes: ['Egress'] }), isolated('far', { policyTypes: ['Ingress'] }));

@@ -1,10 +1,10 @@
 // Agents with the narrow watches of a large cluster. No kube-controller-manager runs here, so the test copies a Service's label to its slices.
 import assert from 'node:assert/strict';
 import { balancedLabel } from '../../src/api/group.ts';
-import type { Cluster, RunningPod } from '../bed/cluster.ts';
-import { borrowCluster, returnCluster } from '../bed/shared-cluster.ts';
-import { endpointSlices, forPod, ip, namespaceNamed, service, subnet } from '../expect/objects.ts';
-import { eventually, fetchTcp, serveTcp } from '../packets/traffic.ts';
+import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
+import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
+import { endpointSlices, forPod, ip, namespaceNamed, service, subnet } from '../support/expect/objects.ts';
+import { eventually, fetchTcp, serveTcp } from '../support/packets/traffic.ts';
 
 describe('agents with narrow watches', function () {
   this.timeout(240_000);

@@ -1,12 +1,12 @@
 // Services on node addresses: ports of nodes and of containers, external addresses, and endpoints that are no pods. A host outside is the
 // client; whom a server sees tells whether the client's address was kept.
 import assert from 'node:assert/strict';
-import type { Cluster, RunningPod } from '../bed/cluster.ts';
-import { underlayHostAddress as outside } from '../bed/external.ts';
-import { borrowCluster, returnCluster } from '../bed/shared-cluster.ts';
-import { type EndpointPod, endpointSlices, service } from '../expect/objects.ts';
-import { askUdp, eventually, fetchHttp, type Runner, serveUdp } from '../packets/traffic.ts';
-import { seenAs, serveWhoAsks } from '../packets/who-asks.ts';
+import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
+import { underlayHostAddress as outside } from '../support/bed/external.ts';
+import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
+import { type EndpointPod, endpointSlices, service } from '../support/expect/objects.ts';
+import { askUdp, eventually, fetchHttp, type Runner, serveUdp } from '../support/packets/traffic.ts';
+import { seenAs, serveWhoAsks } from '../support/packets/who-asks.ts';
 
 const http = (nodePort?: number) => ({ name: 'http', protocol: 'TCP', port: 80, ...(nodePort ? { nodePort } : {}) });
 const served = { name: 'http', protocol: 'TCP', port: 8080 };
@@ -68,7 +68,7 @@ describe('Services on node addresses', function () {
 
   after(returnCluster);
 
-  it('answer at their NodePort on every node, to outside hosts, pods and nodes [every OVN, test-all]', async () => {
+  it('answer at their NodePort on every node, to outside hosts, pods and nodes', async () => {
     await serviceOf('everywhere', [two], { type: 'NodePort' }, [http(30080)]);
     for (const node of ['n1', 'n2']) {
       const join = await joinOf(node);

@@ -1,9 +1,9 @@
 // Two Vpcs that a VpcPeering joins: pods, Services and policies work across it, and everybody else stays apart.
 import assert from 'node:assert/strict';
-import type { Cluster, RunningPod } from '../bed/cluster.ts';
-import { borrowCluster, returnCluster } from '../bed/shared-cluster.ts';
-import { endpointSlices, namespaceNamed, service, subnet, vpc } from '../expect/objects.ts';
-import { assertReaches, assertSilent, eventually, fetchTcp } from '../packets/traffic.ts';
+import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
+import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
+import { endpointSlices, namespaceNamed, service, subnet, vpc } from '../support/expect/objects.ts';
+import { assertReaches, assertSilent, eventually, fetchTcp } from '../support/packets/traffic.ts';
 
 const http = [{ name: 'http', protocol: 'TCP', port: 80 }];
 const onPods = [{ name: 'http', protocol: 'TCP', port: 8080 }];
@@ -60,7 +60,7 @@ describe('peered Vpcs', function () {
 
   after(returnCluster);
 
-  it('reach each other and the Services of both, while pods of other Vpcs do not [every OVN, test-all]', async () => {
+  it('reach each other and the Services of both, while pods of other Vpcs do not', async () => {
     for (const address of right.addresses) await assertReaches(left.from, address, 'right from left', 60);
     for (const address of left.addresses) await assertReaches(right.from, address, 'left from right', 60);
     await assertReaches(right.from, far.ipv4 ?? '', 'far from right', 60);
@@ -76,7 +76,7 @@ describe('peered Vpcs', function () {
       );
   });
 
-  it('are peers of policies [every OVN, test-all]', async () => {
+  it('are peers of policies', async () => {
     const policy = (from: string): unknown => ({
       apiVersion: 'networking.k8s.io/v1',
       kind: 'NetworkPolicy',

@@ -1,14 +1,14 @@
 // Pods on a physical network: an External Subnet that names a Vpc. Every way is tried between nodes, because mistakes don't show within one.
 import assert from 'node:assert/strict';
-import type { Cluster, RunningPod } from '../bed/cluster.ts';
-import type { ExternalHost } from '../bed/external.ts';
-import { borrowCluster, returnCluster } from '../bed/shared-cluster.ts';
-import { endpointSlices, ip, namespaceNamed, service, subnet, vpc } from '../expect/objects.ts';
-import { inspect } from '../expect/traces.ts';
-import { Conversation, serveEcho } from '../packets/conversation.ts';
-import { assertReaches, assertSilent, Capture, eventually, fetchTcp, toldMtu } from '../packets/traffic.ts';
-import { askForAddress } from '../packets/virtual-machine.ts';
-import { seenAs, serveWhoAsks } from '../packets/who-asks.ts';
+import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
+import type { ExternalHost } from '../support/bed/external.ts';
+import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
+import { endpointSlices, ip, namespaceNamed, service, subnet, vpc } from '../support/expect/objects.ts';
+import { inspect } from '../support/expect/traces.ts';
+import { Conversation, serveEcho } from '../support/packets/conversation.ts';
+import { assertReaches, assertSilent, Capture, eventually, fetchTcp, toldMtu } from '../support/packets/traffic.ts';
+import { askForAddress } from '../support/packets/virtual-machine.ts';
+import { seenAs, serveWhoAsks } from '../support/packets/who-asks.ts';
 
 // Sends a router advertisement (RFC 4861, 4.2), a datagram from the DHCP server port, and a datagram from an unfiltered port.
 const intruder = `
@@ -89,7 +89,7 @@ describe('pods on a physical network', function () {
 
   after(returnCluster);
 
-  it('and its hosts reach each other with their own addresses [every OVN, test-all]', async () => {
+  it('and its hosts reach each other with their own addresses', async () => {
     for (const [index, own] of host.addresses.entries()) {
       for (const pod of [near, far]) {
         await assertSeen(host.from, pod.addresses[index]!, own, `the host at ${pod.name}`);
@@ -98,7 +98,7 @@ describe('pods on a physical network', function () {
     }
   });
 
-  it('reach each other and the other pods of their Vpc on every node [every OVN, test-all]', async () => {
+  it('reach each other and the other pods of their Vpc on every node', async () => {
     for (const [one, other] of [
       [near, far],
       [near, web],
@@ -112,7 +112,7 @@ describe('pods on a physical network', function () {
     }
   });
 
-  it('are traced as their packets go [every OVN, test-all]', async () => {
+  it('are traced as their packets go', async () => {
     const [outside = ''] = host.addresses;
     const ways = [
       [{ pod: near.name, to: outside }, 'Left'],
@@ -179,7 +179,7 @@ describe('pods on a physical network', function () {
     await cluster.bed.flowsInForce();
   };
 
-  it('get their address and routes by DHCP, and the network hears nothing of it [every OVN, test-all]', async () => {
+  it('get their address and routes by DHCP, and the network hears nothing of it', async () => {
     await enableDhcp();
     const capture = await Capture.start(host.netns, 'udp port 67 or udp port 68');
     try {
@@ -197,7 +197,7 @@ describe('pods on a physical network', function () {
     }
   });
 
-  it('are told when a packet is too large for the Vpc, if their routes are those of DHCP [every OVN, test-all]', async () => {
+  it('are told when a packet is too large for the Vpc, if their routes are those of DHCP', async () => {
     await enableDhcp();
     const { server } = await askForAddress(near.from);
     // Unlike the routes that the agent sets, this one has no MTU.
@@ -282,7 +282,7 @@ describe('pods on a physical network', function () {
     assert.deepEqual([found?.subnet, found?.address], ['office', taken[0]]);
   });
 
-  it('and pods of a peered Vpc reach each other, and the hosts are reached as before [every OVN, test-all]', async () => {
+  it('and pods of a peered Vpc reach each other, and the hosts are reached as before', async () => {
     const peering = (spec: object = {}) => ({
       apiVersion,
       kind: 'VpcPeering',
@@ -384,7 +384,7 @@ describe('pods on a physical network', function () {
     }
   });
 
-  it('reach their node at its own address there, also with the strict check of sources [every OVN, test-all]', async () => {
+  it('reach their node at its own address there, also with the strict check of sources', async () => {
     const node = cluster.bed.node('n1');
     const from = cluster.fromNode('n1');
     const addresses = ['192.0.2.11', 'fd02::1:11'];

@@ -4,16 +4,16 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { Condition } from '../../src/api/index.ts';
 import { chosenOvnVersion } from '../../tools/ovn-root.ts';
-import type { Cluster } from '../bed/cluster.ts';
-import { clusterNetworkPolicyCrd, clusterNetworkPolicyCrdName } from '../bed/cluster-network-policy-crd.ts';
-import { borrowCluster, returnCluster } from '../bed/shared-cluster.ts';
-import { endpointSlices, service } from '../expect/objects.ts';
-import { clusterNetworkPolicy, clusterPoliciesTaken, inForce, networkPolicy } from '../expect/policies.ts';
-import type { ClusterPeer, ClusterRule, ClusterSpec, Policy } from '../expect/policy-oracle.ts';
-import { clusterPolicies, policies } from '../expect/random-policies.ts';
-import { inspect, wrongTraces } from '../expect/traces.ts';
-import { TruthTable, tableNamespaces } from '../expect/truth-table.ts';
-import { assertReaches, eventually, fetchTcp, ping } from '../packets/traffic.ts';
+import type { Cluster } from '../support/bed/cluster.ts';
+import { clusterNetworkPolicyCrd, clusterNetworkPolicyCrdName } from '../support/bed/cluster-network-policy-crd.ts';
+import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
+import { endpointSlices, service } from '../support/expect/objects.ts';
+import { clusterNetworkPolicy, clusterPoliciesTaken, inForce, networkPolicy } from '../support/expect/policies.ts';
+import type { ClusterPeer, ClusterRule, ClusterSpec, Policy } from '../support/expect/policy-oracle.ts';
+import { clusterPolicies, policies } from '../support/expect/random-policies.ts';
+import { inspect, wrongTraces } from '../support/expect/traces.ts';
+import { TruthTable, tableNamespaces } from '../support/expect/truth-table.ts';
+import { assertReaches, eventually, fetchTcp, ping } from '../support/packets/traffic.ts';
 
 const seed = Number(process.env.SEED ?? 20_261_128);
 
@@ -65,7 +65,7 @@ describe('truth tables of policies', function () {
 
   const worlds = 6;
   for (let world = 0; world < worlds; world++) {
-    it(`world ${world} of seed ${seed}${world === 0 ? ' [every OVN]' : ''}`, async () => {
+    it(`world ${world} of seed ${seed}${world === 0 ? '' : ''}`, async () => {
       const [list] = fc.sample(policies(table.addresses, { minLength: 2, maxLength: 6 }), {
         seed: seed + world,
         numRuns: 1,
@@ -100,7 +100,7 @@ describe('truth tables of policies', function () {
     const mixed = 4;
     for (let world = 0; world < mixed; world++) {
       const title = `world ${world} of both, of seed ${seed}${hasTiers ? '' : ', where OVN has no tiers: as if there were none'}`;
-      it(`${title}${world < 2 ? ' [every OVN]' : ''}`, async () => {
+      it(`${title}${world < 2 ? '' : ''}`, async () => {
         const { addresses } = table;
         const both = fc.tuple(policies(addresses, { minLength: 1, maxLength: 4 }), clusterPolicies(addresses));
         const [[list, specs]] = fc.sample(both, { seed: seed + 102 + world, numRuns: 1 }) as [
@@ -127,7 +127,7 @@ describe('truth tables of policies', function () {
       ...rules,
     });
 
-    it('covered every tier and action often enough [every OVN]', function () {
+    it('covered every tier and action often enough', function () {
       if (!hasTiers) return this.skip();
       for (const tier of ['Admin', 'Baseline'])
         for (const action of ['Accept', 'Deny', 'Pass'])
@@ -135,7 +135,7 @@ describe('truth tables of policies', function () {
       return undefined;
     });
 
-    it('report in their status what is in force, and kubectl shows it [every OVN]', async () => {
+    it('report in their status what is in force, and kubectl shows it', async () => {
       await enforceBoth([], []);
       const conditions = async (name: string) => {
         const path = `/apis/policy.networking.k8s.io/v1alpha2/clusternetworkpolicies/${name}`;
@@ -192,7 +192,7 @@ describe('truth tables of policies', function () {
       return undefined;
     });
 
-    it('apply to a pod that calls itself through its Service; NetworkPolicies do not [every OVN]', async function () {
+    it('apply to a pod that calls itself through its Service; NetworkPolicies do not', async function () {
       if (!hasTiers) return this.skip();
       const pod = await cluster.pod('a', 'x');
       await cluster.serve(pod, 8099);

@@ -1,10 +1,10 @@
 // A Private Subnet accepts traffic from the Subnets and networks on its list, its nodes, and replies, at every moment.
 import assert from 'node:assert/strict';
-import type { Cluster, RunningPod } from '../bed/cluster.ts';
-import { borrowCluster, returnCluster } from '../bed/shared-cluster.ts';
-import { namespaceNamed, subnet, vpc } from '../expect/objects.ts';
-import { assertWentOn, Flood } from '../packets/flood.ts';
-import { assertReaches, assertSilent, Capture, eventually, fetchTcp, ping } from '../packets/traffic.ts';
+import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
+import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
+import { namespaceNamed, subnet, vpc } from '../support/expect/objects.ts';
+import { assertWentOn, Flood } from '../support/packets/flood.ts';
+import { assertReaches, assertSilent, Capture, eventually, fetchTcp, ping } from '../support/packets/traffic.ts';
 
 describe('a Private Subnet', function () {
   this.timeout(180_000);
@@ -41,7 +41,7 @@ describe('a Private Subnet', function () {
 
   after(returnCluster);
 
-  it('accepts traffic from itself, the allowed Subnet and the nodes, and from no other [every OVN, test-all]', async () => {
+  it('accepts traffic from itself, the allowed Subnet and the nodes, and from no other', async () => {
     const { db, db2, web, batch, plain } = pods;
     for (const address of db.addresses) {
       await assertReaches(db2.from, address, 'db from its own Subnet');
@@ -61,7 +61,7 @@ describe('a Private Subnet', function () {
     assert.equal(await fetchTcp(batch.from, db.ipv6 ?? '', 8080, 1), undefined);
   });
 
-  it('receives replies from Subnets that it does not accept [every OVN, test-all]', async () => {
+  it('receives replies from Subnets that it does not accept', async () => {
     const { db, batch, plain } = pods;
     for (const address of batch.addresses) {
       await assertReaches(db.from, address, 'a refused Subnet, asked from inside');

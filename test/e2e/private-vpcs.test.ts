@@ -3,14 +3,14 @@ import assert from 'node:assert/strict';
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { type CommandError, run } from '../../tools/command.ts';
-import { inCgroups, removeCgroup } from '../bed/cgroups.ts';
-import type { Cluster, RunningPod } from '../bed/cluster.ts';
-import { interfacesOf } from '../bed/cluster.ts';
-import { kernelDatapath } from '../bed/datapath.ts';
-import { Daemon } from '../bed/processes.ts';
-import { borrowCluster, returnCluster } from '../bed/shared-cluster.ts';
-import { endpointSlices, forPod, ip, namespaceNamed, service, subnet, vpc } from '../expect/objects.ts';
-import { askUdp, eventually, fetchTcp, type Runner } from '../packets/traffic.ts';
+import { inCgroups, removeCgroup } from '../support/bed/cgroups.ts';
+import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
+import { interfacesOf } from '../support/bed/cluster.ts';
+import { kernelDatapath } from '../support/bed/datapath.ts';
+import { Daemon } from '../support/bed/processes.ts';
+import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
+import { endpointSlices, forPod, ip, namespaceNamed, service, subnet, vpc } from '../support/expect/objects.ts';
+import { askUdp, eventually, fetchTcp, type Runner } from '../support/packets/traffic.ts';
 
 const dns = [
   { name: 'dns', protocol: 'UDP', port: 53 },
@@ -98,7 +98,7 @@ while True: s.sendto(b'server', s.recvfrom(99)[1])`,
       ]);
     });
 
-    it('use a Service of another Vpc from equal addresses on one node, with their first packet [every OVN, test-all]', async () => {
+    it('use a Service of another Vpc from equal addresses on one node, with their first packet', async () => {
       for (const { addresses } of [red, blue]) assert.deepEqual(addresses, server.addresses, 'the Vpcs overlap');
       for (const { from, name } of [red, blue])
         assert.equal((await askUdp(from, granted[0] ?? '', 53, 40_000, 3))?.trim(), 'server', `${name} lost a packet`);
@@ -155,7 +155,7 @@ while True: s.sendto(b'server', s.recvfrom(99)[1])`,
       }
     });
 
-    it('use the Service when the port of the node link got another number [every OVN, test-all]', async () => {
+    it('use the Service when the port of the node link got another number', async () => {
       const node = cluster.bed.node('n1');
       const column = (name: string) =>
         node.vsctl('--bare', `--columns=${name}`, 'find', 'Interface', 'external_ids:iface-id=link/blue/node');
@@ -261,7 +261,7 @@ while True: s.sendto(b'server', s.recvfrom(99)[1])`,
       await Promise.all(names.map((name) => cluster.serve(pods[name], port[name])));
     });
 
-    it('tell pods with one address apart by their ports, for the kubelet alone [every OVN, test-all]', async () => {
+    it('tell pods with one address apart by their ports, for the kubelet alone', async () => {
       const { left, right } = pods;
       assert.deepEqual(left.addresses, right.addresses);
       for (const address of left.addresses)

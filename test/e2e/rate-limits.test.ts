@@ -1,12 +1,12 @@
 // Rate limits and DSCP of QoSPolicies, for each pod and in both directions, and the ceiling of a Subnet. They are so low that a busy machine
 // can send as much.
 import assert from 'node:assert/strict';
-import type { Cluster, RunningPod } from '../bed/cluster.ts';
-import { borrowCluster, returnCluster } from '../bed/shared-cluster.ts';
-import { namespaceNamed, subnet } from '../expect/objects.ts';
-import { namespace, policy, rows, says, slow } from '../expect/qos.ts';
-import { atLeast, near } from '../packets/rates.ts';
-import { assertReaches, Capture, eventually, type IperfOptions, iperf } from '../packets/traffic.ts';
+import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
+import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
+import { namespaceNamed, subnet } from '../support/expect/objects.ts';
+import { namespace, policy, rows, says, slow } from '../support/expect/qos.ts';
+import { atLeast, near } from '../support/packets/rates.ts';
+import { assertReaches, Capture, eventually, type IperfOptions, iperf } from '../support/packets/traffic.ts';
 
 describe('limits', function () {
   this.timeout(240_000);
@@ -36,7 +36,7 @@ describe('limits', function () {
 
   after(returnCluster);
 
-  it('apply to each pod separately, in both directions, for TCP and UDP, and set DSCP [every OVN]', async () => {
+  it('apply to each pod separately, in both directions, for TCP and UDP, and set DSCP', async () => {
     const [slow1, slow2, free, peer1, peer2] = pods;
     await says(cluster, 'slow', 'Ready', 'True InForce');
     // The status does not wait for the nodes, and a moment without the limit spoils an average.
@@ -88,7 +88,7 @@ describe('limits', function () {
     await eventually('the rows are gone', 10, async () => (await rows(cluster)) === 0);
   });
 
-  it('never exceed the ceiling of the Subnet, whose admin also decides about DSCP [every OVN, test-all]', async () => {
+  it('never exceed the ceiling of the Subnet, whose admin also decides about DSCP', async () => {
     await cluster.apply(
       subnet('capped', 'default', ['10.250.1.0/24'], {
         ...namespaceNamed('capped'),

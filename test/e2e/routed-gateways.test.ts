@@ -3,14 +3,14 @@
 
 import assert from 'node:assert/strict';
 import { routedLinks } from '../../src/topology/egress/provider-networks.ts';
-import { BGPScene, bgpPeer, nodes, only, open, reaches } from '../bed/bgp-scene.ts';
-import type { Cluster, RunningPod } from '../bed/cluster.ts';
-import { underlayHostAddress as outside } from '../bed/external.ts';
-import { lastLines } from '../bed/program.ts';
-import { addRoutedGateways, addresses, inside, routedGateway, routedSubnet } from '../bed/routed-scene.ts';
-import { endpointSlices, namespaceNamed, service, subnet } from '../expect/objects.ts';
-import { eventually } from '../packets/traffic.ts';
-import { seenAs, serveWhoAsks } from '../packets/who-asks.ts';
+import { BGPScene, bgpPeer, nodes, only, open, reaches } from '../support/bed/bgp-scene.ts';
+import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
+import { underlayHostAddress as outside } from '../support/bed/external.ts';
+import { lastLines } from '../support/bed/program.ts';
+import { addRoutedGateways, addresses, inside, routedGateway, routedSubnet } from '../support/bed/routed-scene.ts';
+import { endpointSlices, namespaceNamed, service, subnet } from '../support/expect/objects.ts';
+import { eventually } from '../support/packets/traffic.ts';
+import { seenAs, serveWhoAsks } from '../support/packets/who-asks.ts';
 
 const clients = [outside.ipv4, outside.ipv6];
 const { red, blue } = addresses;
@@ -45,14 +45,14 @@ describe('routed Gateways', function () {
 
   after(() => cluster?.down());
 
-  it('are announced by their active node alone, with their floating addresses [every OVN, test-all]', async () => {
+  it('are announced by their active node alone, with their floating addresses', async () => {
     await isOn('red', 'n1');
     await isOn('blue', 'n2');
     for (const [index, client] of clients.entries()) await reaches(plain.from, client, 8080, red.own[index]);
     await cluster.wait('vbgp/fabric', 'jsonpath={.status.announced}=8');
   });
 
-  it("reach each other's floating addresses, but no pod of an attached Vpc [every OVN, test-all]", async () => {
+  it("reach each other's floating addresses, but no pod of an attached Vpc", async () => {
     await announce('outside', 'open');
     const masqueraded = await Promise.all(['n1', 'n2'].map((node) => cluster.runPod(`hidden-${node}`, { node })));
     for (const index of [0, 1]) {

@@ -1,10 +1,10 @@
 // Static routes and policy routes of a Vpc, judged by where packets go: through a node, to a blackhole, to one of two next hops. Next hops
 // are the nodes' addresses in the join network. A pod can't be one, because port security drops all packets with other addresses.
 import assert from 'node:assert/strict';
-import type { Cluster, RunningPod } from '../bed/cluster.ts';
-import { borrowCluster, returnCluster } from '../bed/shared-cluster.ts';
-import { namespaceNamed, subnet, vpc } from '../expect/objects.ts';
-import { assertReaches, assertSilent, Capture, eventually, fetchTcp, ping, serveTcp } from '../packets/traffic.ts';
+import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
+import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
+import { namespaceNamed, subnet, vpc } from '../support/expect/objects.ts';
+import { assertReaches, assertSilent, Capture, eventually, fetchTcp, ping, serveTcp } from '../support/packets/traffic.ts';
 
 /** Addresses of networks that no Subnet has; each node has them on its loopback interface, so who answers is who was asked. */
 const behind = { ipv4: '198.51.100.1', ipv6: '2001:db8:100::1' } as const;

@@ -1,10 +1,10 @@
 // SecurityGroups with packets: who is a member, whom the members let in, and what a NetworkPolicy adds. Silence counts only beside an answer to
 // another client at the same moment.
 import assert from 'node:assert/strict';
-import type { Cluster, RunningPod } from '../bed/cluster.ts';
-import { borrowCluster, returnCluster } from '../bed/shared-cluster.ts';
-import { inForce, networkPolicy } from '../expect/policies.ts';
-import { eventually, fetchTcp, ping } from '../packets/traffic.ts';
+import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
+import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
+import { inForce, networkPolicy } from '../support/expect/policies.ts';
+import { eventually, fetchTcp, ping } from '../support/packets/traffic.ts';
 
 const port = 5432;
 
@@ -55,7 +55,7 @@ describe('SecurityGroups', function () {
   });
   after(returnCluster);
 
-  it('let in the members of a group of another namespace, and no other pod [every OVN, test-all]', async () => {
+  it('let in the members of a group of another namespace, and no other pod', async () => {
     await eventually('an answer before there is a group', 60, async () => (await answers(guest)).every(Boolean));
     const ports = [{ protocol: 'TCP', port }];
     await open({ name: 'web', peers: [{ group: 'web', namespace: 'shop' }], ports });
@@ -69,14 +69,14 @@ describe('SecurityGroups', function () {
     assert.deepEqual(await answers(web, db, 10), both);
   });
 
-  it('allow ping without TCP [every OVN, test-all]', async () => {
+  it('allow ping without TCP', async () => {
     await open({ name: 'ping', ports: [{ protocol: 'ICMP' }] });
     for (const address of db.addresses)
       await eventually(`ping ${address}`, 60, async () => (await ping(web.from, address, { count: 1 })) > 0);
     assert.deepEqual(await answers(web), neither);
   });
 
-  it('limit what members open, if they say so [every OVN, test-all]', async () => {
+  it('limit what members open, if they say so', async () => {
     await open({ name: 'everybody' });
     await eventually('the database opens connections', 60, async () => (await answers(db, web)).every(Boolean));
     await cluster.apply(group('data', 'db', { ingress: everybody, egress: [] }));
@@ -89,7 +89,7 @@ describe('SecurityGroups', function () {
     await eventually('it may reach the other group', 60, async () => (await answers(db, web)).every(Boolean));
   });
 
-  it('add up with NetworkPolicies [every OVN, test-all]', async () => {
+  it('add up with NetworkPolicies', async () => {
     await open({ name: 'web', peers: [{ group: 'web', namespace: 'shop' }] });
     await assertOnly(web, guest);
     const from = [{ podSelector: { matchLabels: { app: 'guest' } }, namespaceSelector: {} }];

@@ -1,12 +1,12 @@
 // Pods that an Egress selects leave with the address of a Gateway. A host behind the Gateway and one behind the nodes have the same far
 // addresses, so whom they see tells which way a connection took, and nothing needs silence.
 import assert from 'node:assert/strict';
-import type { Cluster, RunningPod } from '../bed/cluster.ts';
-import { type ExternalHost, underlayHostAddress } from '../bed/external.ts';
-import { borrowCluster, returnCluster } from '../bed/shared-cluster.ts';
-import { endpointSlices, namespaceNamed, service, subnet } from '../expect/objects.ts';
-import { eventually } from '../packets/traffic.ts';
-import { seenAs, serveWhoAsks } from '../packets/who-asks.ts';
+import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
+import { type ExternalHost, underlayHostAddress } from '../support/bed/external.ts';
+import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
+import { endpointSlices, namespaceNamed, service, subnet } from '../support/expect/objects.ts';
+import { eventually } from '../support/packets/traffic.ts';
+import { seenAs, serveWhoAsks } from '../support/packets/who-asks.ts';
 
 const apiVersion = 'subnetes.io/v1alpha1';
 const port = 7001;
@@ -90,7 +90,7 @@ describe('Egress', function () {
 
   after(returnCluster);
 
-  it('gives selected pods a known address from their first packet on, and their neighbours not [every OVN]', async () => {
+  it('gives selected pods a known address from their first packet on, and their neighbours not', async () => {
     await cluster.apply(egress('pay', paying));
     await assertSeen(pay, [known.ipv4, known.ipv6]);
     await assertSeen(web, node);
@@ -144,7 +144,7 @@ describe('Egress', function () {
     await assertSeen(pay, [known.ipv4, node[1]]);
   });
 
-  it('keeps the addresses of pods without SNAT [every OVN]', async () => {
+  it('keeps the addresses of pods without SNAT', async () => {
     await cluster.apply(egress('pay', { ...paying, snat: 'Disabled', snatAddresses: undefined }));
     for (const [index, address] of ['192.0.2.100', 'fd02::100'].entries())
       await router.route(pay.addresses[index]!, address);
@@ -186,7 +186,7 @@ describe('Egress', function () {
       await eventually(`${address} answers`, 45, async () => (await seenAs(from, address, 30090, 1)) !== undefined);
   });
 
-  it('drops traffic while no Gateway is ready, and IPv6 while the Gateway has none [every OVN]', async () => {
+  it('drops traffic while no Gateway is ready, and IPv6 while the Gateway has none', async () => {
     await cluster.apply(egress('pay', paying));
     await assertSeen(pay, [known.ipv4, known.ipv6]);
     await patch('gateways.subnetes.io/edge', {

@@ -1,11 +1,11 @@
 // Services of private Vpcs that are offered to the nodes. Two such Vpcs and the default one have the same ranges, and pods with the same addresses.
 import assert from 'node:assert/strict';
-import type { Cluster, RunningPod } from '../bed/cluster.ts';
-import { borrowCluster, returnCluster } from '../bed/shared-cluster.ts';
-import { runSubnetes } from '../bed/subnetes.ts';
-import { endpointSlices, forPod, ip, namespaceNamed, service, subnet, vpc } from '../expect/objects.ts';
-import { networkPolicy } from '../expect/policies.ts';
-import { eventually, fetchTcp, type Runner, serveTcp } from '../packets/traffic.ts';
+import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
+import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
+import { runSubnetes } from '../support/bed/subnetes.ts';
+import { endpointSlices, forPod, ip, namespaceNamed, service, subnet, vpc } from '../support/expect/objects.ts';
+import { networkPolicy } from '../support/expect/policies.ts';
+import { eventually, fetchTcp, type Runner, serveTcp } from '../support/packets/traffic.ts';
 
 const tenants = ['red', 'blue'] as const;
 const ports = [{ name: 'https', protocol: 'TCP', port: 443 }];
@@ -70,7 +70,7 @@ describe('Services for nodes', function () {
     assert.match(stdout, /in Vpc red.*add \{namespace: red, name: hook\} to spec\.servicesForNodes/);
   });
 
-  it('lead every node to the pods of the right Vpc, in both families [every OVN, test-all]', async () => {
+  it('lead every node to the pods of the right Vpc, in both families', async () => {
     await cluster.apply(...tenants.map((name) => offering(name, 'hook')));
     for (const name of tenants) {
       await told(name, 'hook', 'True');

@@ -1,9 +1,9 @@
 // Services over both families, from pods and from nodes. This cluster has no kube-controller-manager, so the tests write the EndpointSlices.
 import assert from 'node:assert/strict';
-import type { Cluster, RunningPod } from '../bed/cluster.ts';
-import { borrowCluster, returnCluster } from '../bed/shared-cluster.ts';
-import { endpointSlices, namespaceNamed, service, subnet, vpc } from '../expect/objects.ts';
-import { networkPolicy } from '../expect/policies.ts';
+import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
+import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
+import { endpointSlices, namespaceNamed, service, subnet, vpc } from '../support/expect/objects.ts';
+import { networkPolicy } from '../support/expect/policies.ts';
 import {
   askUdp,
   assertReaches,
@@ -12,8 +12,8 @@ import {
   fetchTcpTimes,
   type Runner,
   serveUdp,
-} from '../packets/traffic.ts';
-import { UdpClient } from '../packets/udp-client.ts';
+} from '../support/packets/traffic.ts';
+import { UdpClient } from '../support/packets/udp-client.ts';
 
 const http = { name: 'http', protocol: 'TCP', port: 80 };
 const served = { name: 'http', protocol: 'TCP', port: 8080 };
@@ -81,7 +81,7 @@ describe('Services', function () {
     await returnCluster();
   });
 
-  it('answer pods and nodes over both families, and refuse connections without endpoints [every OVN]', async () => {
+  it('answer pods and nodes over both families, and refuse connections without endpoints', async () => {
     const { a, b, c, d } = pods;
     const addresses = await serviceOf('web', [a, b]);
     assert.equal(addresses.length, 2, 'one per family');
@@ -107,7 +107,7 @@ describe('Services', function () {
     });
   });
 
-  it('let a pod call itself, also if NetworkPolicies allow it nothing [every OVN]', async () => {
+  it('let a pod call itself, also if NetworkPolicies allow it nothing', async () => {
     const { a, c } = pods;
     const addresses = await serviceOf('self', [c]);
     for (const address of addresses) await answeredBy(c.from, address, 'c');
@@ -135,7 +135,7 @@ describe('Services', function () {
     }
   });
 
-  it('answer on the client’s node or not at all with internalTrafficPolicy Local [every OVN]', async () => {
+  it('answer on the client’s node or not at all with internalTrafficPolicy Local', async () => {
     const { a, b, c, d } = pods;
     const local = { internalTrafficPolicy: 'Local' };
     const addresses = await serviceOf('near', [a, b], local);
@@ -166,7 +166,7 @@ describe('Services', function () {
     }
   });
 
-  it('follow topology hints, and use all endpoints where no hint matches [every OVN, test-all]', async () => {
+  it('follow topology hints, and use all endpoints where no hint matches', async () => {
     const { a, b, c, d } = pods;
     await cluster.kubectl('label', 'node', 'n1', 'topology.kubernetes.io/zone=west');
     await cluster.kubectl('label', 'node', 'n2', 'topology.kubernetes.io/zone=east');
@@ -224,7 +224,7 @@ describe('Services', function () {
       await eventually(`b answers at ${address}`, 15, async () => (await ask(address))?.trim() === 'b');
   });
 
-  it('serve a UDP client that asked from the same port before its node had an endpoint [every OVN]', async () => {
+  it('serve a UDP client that asked from the same port before its node had an endpoint', async () => {
     const { a, b, c } = pods;
     const port = 5454;
     await Promise.all([a, b].map((pod) => serveUdp(cluster.bed.manifest, pod.netns, port, pod.name)));
@@ -268,7 +268,7 @@ describe('Services', function () {
     await become(undefined);
   });
 
-  it('move a UDP client that never pauses to the endpoint that remains [every OVN]', async () => {
+  it('move a UDP client that never pauses to the endpoint that remains', async () => {
     const { a, b, c } = pods;
     const port = 5455;
     await Promise.all([a, b].map((pod) => serveUdp(cluster.bed.manifest, pod.netns, port, pod.name)));

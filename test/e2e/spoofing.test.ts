@@ -1,8 +1,8 @@
 // Packets, ARP and neighbour discovery with an address or MAC that the sending pod does not own are dropped.
-import type { Cluster, RunningPod } from '../bed/cluster.ts';
-import { borrowCluster, returnCluster } from '../bed/shared-cluster.ts';
-import type { SpoofedFrame } from '../packets/spoof.ts';
-import { assertDropped, assertReaches } from '../packets/traffic.ts';
+import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
+import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
+import type { SpoofedFrame } from '../support/packets/spoof.ts';
+import { assertDropped, assertReaches } from '../support/packets/traffic.ts';
 
 describe('spoofed packets of a pod', function () {
   this.timeout(180_000);
@@ -52,12 +52,12 @@ describe('spoofed packets of a pod', function () {
   ];
 
   for (const { what, kind, lie } of cases) {
-    it(`are dropped: ${what} [every OVN]`, async () => {
+    it(`are dropped: ${what}`, async () => {
       for (const { pod, mac } of victims) await lieTo(pod, mac, kind, lie);
     });
   }
 
-  it('are dropped: the addresses of a neighbour [every OVN]', async () => {
+  it('are dropped: the addresses of a neighbour', async () => {
     const [near, far] = victims;
     for (const { pod, mac } of victims) {
       const other = (pod === near?.pod ? far : near)!;

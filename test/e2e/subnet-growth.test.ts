@@ -1,11 +1,11 @@
 // A full Subnet grows, downwards too, while its pods run. Older pods keep their prefix length.
 import assert from 'node:assert/strict';
-import type { Cluster, RunningPod } from '../bed/cluster.ts';
-import { borrowCluster, returnCluster } from '../bed/shared-cluster.ts';
-import { endpointSlices, namespaceNamed, service, subnet, vpc } from '../expect/objects.ts';
-import { Conversation, serveEcho } from '../packets/conversation.ts';
-import { assertReaches, assertSilent, eventually } from '../packets/traffic.ts';
-import { seenAs, serveWhoAsks } from '../packets/who-asks.ts';
+import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
+import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
+import { endpointSlices, namespaceNamed, service, subnet, vpc } from '../support/expect/objects.ts';
+import { Conversation, serveEcho } from '../support/packets/conversation.ts';
+import { assertReaches, assertSilent, eventually } from '../support/packets/traffic.ts';
+import { seenAs, serveWhoAsks } from '../support/packets/who-asks.ts';
 
 const apiVersion = 'subnetes.io/v1alpha1';
 const port = 7020;

@@ -7,15 +7,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Picture } from '../../src/preview/topology-data.ts';
 import type { TrafficMap } from '../../src/preview/traffic/map-data.ts';
-import type { Cluster, RunningPod } from '../bed/cluster.ts';
-import { distribution } from '../bed/distribution.ts';
-import { FlowWatch } from '../bed/flow-watch.ts';
-import { borrowCluster, returnCluster } from '../bed/shared-cluster.ts';
-import { type Answer, runSubnetes } from '../bed/subnetes.ts';
-import { endpointSlices, service } from '../expect/objects.ts';
-import { inForce, networkPolicy } from '../expect/policies.ts';
-import { type Probe, Prober } from '../packets/prober.ts';
-import { eventually } from '../packets/traffic.ts';
+import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
+import { distribution } from '../support/bed/distribution.ts';
+import { FlowWatch } from '../support/bed/flow-watch.ts';
+import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
+import { type Answer, runSubnetes } from '../support/bed/subnetes.ts';
+import { endpointSlices, service } from '../support/expect/objects.ts';
+import { inForce, networkPolicy } from '../support/expect/policies.ts';
+import { type Probe, Prober } from '../support/packets/prober.ts';
+import { eventually } from '../support/packets/traffic.ts';
 
 /** Namespace, workload and node of each pod. */
 const places = {

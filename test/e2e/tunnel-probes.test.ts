@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { findCondition, type NodeNetwork } from '../../src/api/index.ts';
 import { run } from '../../tools/command.ts';
-import type { Cluster } from '../bed/cluster.ts';
-import { borrowCluster, returnCluster } from '../bed/shared-cluster.ts';
-import { eventually } from '../packets/traffic.ts';
+import type { Cluster } from '../support/bed/cluster.ts';
+import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
+import { eventually } from '../support/packets/traffic.ts';
 
 const nodes = ['n1', 'n2'];
 const probing = { args: ['--probe-interval', '1'] };

@@ -1,14 +1,14 @@
 // A virtual IP that moves between two pods on different nodes, as keepalived moves it.
 
 import assert from 'node:assert/strict';
-import type { Cluster, RunningPod } from '../bed/cluster.ts';
-import { borrowCluster, returnCluster } from '../bed/shared-cluster.ts';
-import { forPod, ip, namespaceNamed, subnet } from '../expect/objects.ts';
-import { physicalNetwork } from '../expect/physical-network.ts';
-import { networkPolicy } from '../expect/policies.ts';
-import { inspect } from '../expect/traces.ts';
-import { announce, changeAddresses, vrrpHeard } from '../packets/announce.ts';
-import { eventually, fetchTcp, type Runner, serveTcp } from '../packets/traffic.ts';
+import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
+import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
+import { forPod, ip, namespaceNamed, subnet } from '../support/expect/objects.ts';
+import { physicalNetwork } from '../support/expect/physical-network.ts';
+import { networkPolicy } from '../support/expect/policies.ts';
+import { inspect } from '../support/expect/traces.ts';
+import { announce, changeAddresses, vrrpHeard } from '../support/packets/announce.ts';
+import { eventually, fetchTcp, type Runner, serveTcp } from '../support/packets/traffic.ts';
 
 const port = 7020;
 const addresses = ['10.81.0.100', 'fd00:81::100'];
@@ -86,7 +86,7 @@ describe('a virtual IP', function () {
 
   after(returnCluster);
 
-  it('moves with its announcements once the admin permits it, for pods and nodes [every OVN, test-all]', async () => {
+  it('moves with its announcements once the admin permits it, for pods and nodes', async () => {
     await cluster.wait(
       'ips.subnetes.io/vip',
       'jsonpath={.status.conditions[?(@.type=="Ready")].reason}=RefNotPermitted',
@@ -109,7 +109,7 @@ describe('a virtual IP', function () {
       assert.match(answer ?? '', /neighbour reaches (ha\/)?b on TCP/);
   });
 
-  it('is of no use to a pod that it does not select [every OVN, test-all]', async () => {
+  it('is of no use to a pod that it does not select', async () => {
     await changeAddresses(neighbour.from, 'add', addresses);
     for (const address of addresses) {
       await announce(neighbour.from, address);
@@ -120,7 +120,7 @@ describe('a virtual IP', function () {
     assert.equal(await status('holders[*].pod'), 'b b');
   });
 
-  it('counts as its pods in policies, which do not stop their VRRP [every OVN, test-all]', async () => {
+  it('counts as its pods in policies, which do not stop their VRRP', async () => {
     const peer = { namespaceSelector: {}, podSelector: pair };
     await cluster.apply(networkPolicy('default', 'pair', { podSelector: {}, ingress: [{ from: [peer] }] }));
     await hears('neighbour', neighbour.from, far.ipv4 ?? '', undefined);
@@ -170,7 +170,7 @@ describe('a virtual IP', function () {
     await hears('far', far.from, b.ipv4 ?? '', 'b');
   });
 
-  it('moves on a physical network too, for its hosts [every OVN, test-all]', async () => {
+  it('moves on a physical network too, for its hosts', async () => {
     const own = ['192.0.2.100', 'fd02::100'];
     const host = await physicalNetwork(cluster, {
       ...namespaceNamed('ha'),

@@ -1,16 +1,16 @@
 // Virtual machines as KubeVirt runs them with bridge binding: the pods have its owner references and labels, and a network namespace stands for the
-// machine (test/packets/virtual-machine.ts). KubeVirt itself does not run here.
+// machine (test/support/packets/virtual-machine.ts). KubeVirt itself does not run here.
 import assert from 'node:assert/strict';
 import { fileURLToPath } from 'node:url';
-import type { Cluster, RunningPod } from '../bed/cluster.ts';
-import { type ExternalHost, underlayHostAddress } from '../bed/external.ts';
-import { Daemon } from '../bed/processes.ts';
-import { borrowCluster, returnCluster } from '../bed/shared-cluster.ts';
-import { ip, namespaceNamed, subnet } from '../expect/objects.ts';
-import { Conversation, serveEcho } from '../packets/conversation.ts';
-import { eventually, pingSeries } from '../packets/traffic.ts';
-import { VirtualMachine } from '../packets/virtual-machine.ts';
-import { seenAs, serveWhoAsks } from '../packets/who-asks.ts';
+import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
+import { type ExternalHost, underlayHostAddress } from '../support/bed/external.ts';
+import { Daemon } from '../support/bed/processes.ts';
+import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
+import { ip, namespaceNamed, subnet } from '../support/expect/objects.ts';
+import { Conversation, serveEcho } from '../support/packets/conversation.ts';
+import { eventually, pingSeries } from '../support/packets/traffic.ts';
+import { VirtualMachine } from '../support/packets/virtual-machine.ts';
+import { seenAs, serveWhoAsks } from '../support/packets/who-asks.ts';
 
 const apiVersion = 'subnetes.io/v1alpha1';
 const namespace = 'machines';
@@ -79,7 +79,7 @@ describe('virtual machines', function () {
     await returnCluster();
   });
 
-  it('get the address of their IP by DHCP [every OVN, test-all]', async () => {
+  it('get the address of their IP by DHCP', async () => {
     const pod = await launch('virt-launcher-legacy-1', 'n1', 'first');
     assert.deepEqual([...pod.addresses].sort(), addresses);
     await VirtualMachine.prepare(pod.netns);
@@ -98,7 +98,7 @@ describe('virtual machines', function () {
       netns: client.netns,
       command: [
         '/usr/bin/python3',
-        fileURLToPath(new URL('../packets/streams.py', import.meta.url)),
+        fileURLToPath(new URL('../support/packets/streams.py', import.meta.url)),
         'push',
         '9',
         ...addresses,
@@ -119,7 +119,7 @@ describe('virtual machines', function () {
     }
   });
 
-  it('keep their connections when they move to another node [every OVN, test-all]', async () => {
+  it('keep their connections when they move to another node', async () => {
     await serveEcho(cluster.bed.manifest, machine.netns, port);
     for (const address of addresses)
       talks.push(await Conversation.start(`client to ${address}`, client.netns, address, port));
@@ -142,7 +142,7 @@ describe('virtual machines', function () {
     for (const talk of talks) await talk.goesOn();
   });
 
-  it('keep addresses and MAC when they start again on another node [every OVN, test-all]', async () => {
+  it('keep addresses and MAC when they start again on another node', async () => {
     await cluster.deletePod('virt-launcher-legacy-2', namespace);
     const pod = await launch('virt-launcher-legacy-3', 'n1', 'second');
     assert.deepEqual([...pod.addresses].sort(), addresses);
@@ -238,7 +238,7 @@ describe('virtual machines', function () {
       return guest;
     }
 
-    it('keep these connections when they move, except those that leave through the node [every OVN, test-all]', async () => {
+    it('keep these connections when they move, except those that leave through the node', async () => {
       const { bed } = cluster;
       const [desk, shop, home] = await Promise.all([
         start('desk', 'gated', 78),

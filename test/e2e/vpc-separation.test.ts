@@ -1,9 +1,9 @@
 // Two Vpcs with the same addresses: each works, and no packet crosses, also when one of them reaches the nodes.
 import assert from 'node:assert/strict';
-import type { Cluster, RunningPod } from '../bed/cluster.ts';
-import { borrowCluster, returnCluster } from '../bed/shared-cluster.ts';
-import { namespaceNamed, subnet, vpc } from '../expect/objects.ts';
-import { assertReaches, assertSilent, Capture, fetchTcp, ping } from '../packets/traffic.ts';
+import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
+import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
+import { namespaceNamed, subnet, vpc } from '../support/expect/objects.ts';
+import { assertReaches, assertSilent, Capture, fetchTcp, ping } from '../support/packets/traffic.ts';
 
 describe('Vpcs with the same addresses', function () {
   this.timeout(180_000);
@@ -36,7 +36,7 @@ describe('Vpcs with the same addresses', function () {
 
   after(returnCluster);
 
-  it('assign the same addresses, and each Vpc works [every OVN, test-all]', async () => {
+  it('assign the same addresses, and each Vpc works', async () => {
     for (const node of ['n1', 'n2']) {
       for (const other of ['blue', 'green'])
         assert.deepEqual(
@@ -56,7 +56,7 @@ describe('Vpcs with the same addresses', function () {
     }
   });
 
-  it('never reach an address that only another Vpc has [every OVN, test-all]', async () => {
+  it('never reach an address that only another Vpc has', async () => {
     const [control = '', control6 = ''] = pod('red-n2').addresses;
     const extra = await cluster.runPod('extra', { node: 'n1', namespace: 'blue' });
     assert.notEqual(extra.ipv4, pod('red-n1').ipv4);
@@ -84,7 +84,7 @@ describe('Vpcs with the same addresses', function () {
     }
   });
 
-  it('exchange packets with nodes only in the Vpc with the node attachment [every OVN, test-all]', async () => {
+  it('exchange packets with nodes only in the Vpc with the node attachment', async () => {
     const [address = '', address6 = ''] = pod('green-n2').addresses;
     const { ipv4, ipv6 } = cluster.bed.node('n1').address;
     for (const each of [address, address6]) await assertReaches(cluster.fromNode('n1'), each);

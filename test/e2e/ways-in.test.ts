@@ -2,12 +2,12 @@
 // it hears only what the Gateway translates.
 import assert from 'node:assert/strict';
 import { run } from '../../tools/command.ts';
-import type { Cluster, RunningPod } from '../bed/cluster.ts';
-import type { ExternalHost } from '../bed/external.ts';
-import { borrowCluster, returnCluster } from '../bed/shared-cluster.ts';
-import { endpointSlices, ip, namespaceNamed, service, subnet, vpc } from '../expect/objects.ts';
-import { askUdp, eventually, fetchTcp, serveUdp } from '../packets/traffic.ts';
-import { seenAs, serveWhoAsks } from '../packets/who-asks.ts';
+import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
+import type { ExternalHost } from '../support/bed/external.ts';
+import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
+import { endpointSlices, ip, namespaceNamed, service, subnet, vpc } from '../support/expect/objects.ts';
+import { askUdp, eventually, fetchTcp, serveUdp } from '../support/packets/traffic.ts';
+import { seenAs, serveWhoAsks } from '../support/packets/who-asks.ts';
 
 const apiVersion = 'subnetes.io/v1alpha1';
 const port = 7000;
@@ -109,7 +109,7 @@ describe('ways in through a Gateway', function () {
 
   after(returnCluster);
 
-  it('floating addresses lead to a pod, which sees who asks, and are what the outside sees of it [every OVN]', async () => {
+  it('floating addresses lead to a pod, which sees who asks, and are what the outside sees of it', async () => {
     await reason('db', 'Ready', 'Reachable');
     for (const [index, own] of host.addresses.entries()) {
       const [toDb, toAttached] = [['192.0.2.150', 'fd02::150'][index]!, ['192.0.2.160', 'fd02::160'][index]!];
@@ -121,14 +121,14 @@ describe('ways in through a Gateway', function () {
     }
   });
 
-  it('floating addresses are reached from the same Vpc, by the pod itself and from other Vpcs [every OVN]', async () => {
+  it('floating addresses are reached from the same Vpc, by the pod itself and from other Vpcs', async () => {
     for (const address of ['192.0.2.150', 'fd02::150']) {
       for (const pod of [web, db, attached])
         await eventually(`${pod.name} reaches ${address}`, patience, () => fetchTcp(pod.from, address, port, 1));
     }
   });
 
-  it('floating addresses of an attached Vpc are reached from nodes, which pods answer directly [every OVN]', async () => {
+  it('floating addresses of an attached Vpc are reached from nodes, which pods answer directly', async () => {
     for (const address of ['192.0.2.160', 'fd02::160'])
       for (const node of ['n1', 'n2'])
         await eventually(`${node} reaches ${address}`, patience, () =>
@@ -159,7 +159,7 @@ describe('ways in through a Gateway', function () {
         await eventually(`${address}:${number} answers`, patience, () => seenAs(from, address, number, 1));
   });
 
-  it('floating addresses are translated on the nodes of their pods if the Gateway says so [every OVN]', async () => {
+  it('floating addresses are translated on the nodes of their pods if the Gateway says so', async () => {
     const macs = { '192.0.2.150': '0a:58:c0:00:02:96', '192.0.2.160': '0a:58:c0:00:02:a0' };
     const translate = async (floatingAddresses: string) => {
       for (const name of ['red', 'default'])
@@ -289,7 +289,7 @@ describe('ways in through a Gateway', function () {
       });
     });
 
-    it('is served at a free address, and sees the client [every OVN]', async () => {
+    it('is served at a free address, and sees the client', async () => {
       for (const own of address.split(' ')) {
         const client = host.addresses[own.includes(':') ? 1 : 0];
         await eventually(`${own} answers`, patience, async () => (await seenAs(host.from, own, 80, 1)) === client);
@@ -306,7 +306,7 @@ describe('ways in through a Gateway', function () {
       }
     });
 
-    it('answers over UDP from its own address, and its endpoints still answer over TCP [every OVN]', async () => {
+    it('answers over UDP from its own address, and its endpoints still answer over TCP', async () => {
       await Promise.all(endpoints.map(({ netns }) => serveUdp(cluster.bed.manifest, netns, 5353, 'datagram')));
       await cluster.apply(
         service('datagrams', 'shop', [{ name: 'udp', port: 53, protocol: 'UDP' }], { type: 'LoadBalancer' }),

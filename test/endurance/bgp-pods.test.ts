@@ -2,14 +2,14 @@
 import assert from 'node:assert/strict';
 import { bgpImage } from '../../tools/bgp-image.ts';
 import { productImage } from '../../tools/product-image.ts';
-import { Router } from '../bed/bgp.ts';
-import { bgpPeer, onNodes } from '../bed/bgp-scene.ts';
-import { type Cluster, defaultNetworkConfig } from '../bed/cluster.ts';
-import { underlayHostAddress } from '../bed/external.ts';
-import { uninstallPods } from '../bed/installed.ts';
-import { realCluster } from '../bed/real-cluster.ts';
-import { service } from '../expect/objects.ts';
-import { eventually } from '../packets/traffic.ts';
+import { Router } from '../support/bed/bgp.ts';
+import { bgpPeer, onNodes } from '../support/bed/bgp-scene.ts';
+import { type Cluster, defaultNetworkConfig } from '../support/bed/cluster.ts';
+import { underlayHostAddress } from '../support/bed/external.ts';
+import { uninstallPods } from '../support/bed/installed.ts';
+import { realCluster } from '../support/bed/real-cluster.ts';
+import { service } from '../support/expect/objects.ts';
+import { eventually } from '../support/packets/traffic.ts';
 
 describe("the BGP speaker's DaemonSet", function () {
   this.timeout(300_000);

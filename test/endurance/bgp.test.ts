@@ -2,13 +2,13 @@
 import assert from 'node:assert/strict';
 import { dirname } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { BGPScene, bgpPeer, nodes, only, onNodes, reaches } from '../bed/bgp-scene.ts';
-import type { Cluster } from '../bed/cluster.ts';
-import { underlayHostAddress as outside } from '../bed/external.ts';
-import { endpointSlices, service, subnet, vpc } from '../expect/objects.ts';
-import { Stream } from '../packets/stream.ts';
-import { eventually, serveUdp } from '../packets/traffic.ts';
-import { seenAs } from '../packets/who-asks.ts';
+import { BGPScene, bgpPeer, nodes, only, onNodes, reaches } from '../support/bed/bgp-scene.ts';
+import type { Cluster } from '../support/bed/cluster.ts';
+import { underlayHostAddress as outside } from '../support/bed/external.ts';
+import { endpointSlices, service, subnet, vpc } from '../support/expect/objects.ts';
+import { Stream } from '../support/packets/stream.ts';
+import { eventually, serveUdp } from '../support/packets/traffic.ts';
+import { seenAs } from '../support/packets/who-asks.ts';
 
 const apiVersion = 'subnetes.io/v1alpha1';
 

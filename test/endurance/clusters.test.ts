@@ -3,11 +3,11 @@ import assert from 'node:assert/strict';
 import { fileURLToPath } from 'node:url';
 import { apiVersion } from '../../src/api/index.ts';
 import { run } from '../../tools/command.ts';
-import type { RunningPod } from '../bed/cluster.ts';
-import { type Side, TwoClusters } from '../bed/two-clusters.ts';
-import { namespaceNamed, subnet, vpc } from '../expect/objects.ts';
-import { Conversation, serveEcho } from '../packets/conversation.ts';
-import { assertReaches, eventually, fetchTcp, ping, pingSeries } from '../packets/traffic.ts';
+import type { RunningPod } from '../support/bed/cluster.ts';
+import { type Side, TwoClusters } from '../support/bed/two-clusters.ts';
+import { namespaceNamed, subnet, vpc } from '../support/expect/objects.ts';
+import { Conversation, serveEcho } from '../support/packets/conversation.ts';
+import { assertReaches, eventually, fetchTcp, ping, pingSeries } from '../support/packets/traffic.ts';
 
 const [near, far] = [['10.1.0.0/24'], ['10.2.0.0/24']];
 const router = '192.0.2.1';

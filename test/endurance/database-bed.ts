@@ -6,13 +6,13 @@ import type { Status } from '../../operator/cli/commands/status.ts';
 import { controlOf, listeners } from '../../operator/ovn/databases/listeners.ts';
 import { type Both, both, type Database, databases, isSettled } from '../../operator/ovn/databases/plan.ts';
 import { type DatabaseRecord, readRecord, recordRef } from '../../operator/ovn/databases/record.ts';
-import { bundledImages, inOvn } from '../bed/bundled.ts';
-import { Cluster, type RunningPod } from '../bed/cluster.ts';
-import { kernelDatapath } from '../bed/datapath.ts';
-import { removePlugins } from '../bed/installed.ts';
-import { runSubnetes } from '../bed/subnetes.ts';
-import { Conversation, serveEcho } from '../packets/conversation.ts';
-import { assertReaches, eventually } from '../packets/traffic.ts';
+import { bundledImages, inOvn } from '../support/bed/bundled.ts';
+import { Cluster, type RunningPod } from '../support/bed/cluster.ts';
+import { kernelDatapath } from '../support/bed/datapath.ts';
+import { removePlugins } from '../support/bed/installed.ts';
+import { runSubnetes } from '../support/bed/subnetes.ts';
+import { Conversation, serveEcho } from '../support/packets/conversation.ts';
+import { assertReaches, eventually } from '../support/packets/traffic.ts';
 
 export const datapathFlags = ['--datapath', kernelDatapath ? 'kernel' : 'userspace'] as const;
 

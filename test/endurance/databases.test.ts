@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { setTimeout as delay } from 'node:timers/promises';
 import { systemNamespace } from '../../src/api/group.ts';
-import { inOvn } from '../bed/bundled.ts';
-import { eventually } from '../packets/traffic.ts';
+import { inOvn } from '../support/bed/bundled.ts';
+import { eventually } from '../support/packets/traffic.ts';
 import { DatabaseBed, secondsSince } from './database-bed.ts';
 import { installLastRelease, nodesForUpgrade } from './last-release.ts';
 

@@ -6,13 +6,13 @@ import { daemonSet } from '../../operator/install/ovn-workloads.ts';
 import { dpdkProgram } from '../../src/model/dpdk.ts';
 import { run } from '../../tools/command.ts';
 import { dpdkImage } from '../../tools/dpdk-image.ts';
-import { bundledImages, bundledManifests, inOvn, installBundled, ovnSettings } from '../bed/bundled.ts';
-import { Cluster, defaultNetworkConfig, type RunningPod } from '../bed/cluster.ts';
-import { kernelDatapath, underlayDevice } from '../bed/datapath.ts';
-import { answersPings, attachment, interfaceOf, pollingCore, testpmdImage, testpmdPod } from '../bed/dpdk.ts';
-import { runSubnetes } from '../bed/subnetes.ts';
-import { subnet } from '../expect/objects.ts';
-import { assertReaches, assertSilent, eventually, fetchHttp, ping } from '../packets/traffic.ts';
+import { bundledImages, bundledManifests, inOvn, installBundled, ovnSettings } from '../support/bed/bundled.ts';
+import { Cluster, defaultNetworkConfig, type RunningPod } from '../support/bed/cluster.ts';
+import { kernelDatapath, underlayDevice } from '../support/bed/datapath.ts';
+import { answersPings, attachment, interfaceOf, pollingCore, testpmdImage, testpmdPod } from '../support/bed/dpdk.ts';
+import { runSubnetes } from '../support/bed/subnetes.ts';
+import { subnet } from '../support/expect/objects.ts';
+import { assertReaches, assertSilent, eventually, fetchHttp, ping } from '../support/packets/traffic.ts';
 
 describe('DPDK with the bundled Open vSwitch', function () {
   this.timeout(600_000);

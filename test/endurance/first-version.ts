@@ -2,8 +2,8 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type CommandOutput, run } from '../../tools/command.ts';
-import type { Bed } from '../bed/bed.ts';
-import { systemNamespace } from '../bed/bed-kubernetes.ts';
+import type { Bed } from '../support/bed/bed.ts';
+import { systemNamespace } from '../support/bed/bed-kubernetes.ts';
 
 /** The image as the tests name it. */
 const image = 'subnetes:first-version';

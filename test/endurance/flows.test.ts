@@ -1,11 +1,11 @@
 // A reader of flows over time: across a peering, through restarts, and after it was killed.
 import assert from 'node:assert/strict';
 import { flowLine } from '../../src/preview/flows/text.ts';
-import { Cluster } from '../bed/cluster.ts';
-import { FlowWatch } from '../bed/flow-watch.ts';
-import { namespaceNamed, subnet, vpc } from '../expect/objects.ts';
-import { inForce, networkPolicy } from '../expect/policies.ts';
-import { eventually, fetchTcp } from '../packets/traffic.ts';
+import { Cluster } from '../support/bed/cluster.ts';
+import { FlowWatch } from '../support/bed/flow-watch.ts';
+import { namespaceNamed, subnet, vpc } from '../support/expect/objects.ts';
+import { inForce, networkPolicy } from '../support/expect/policies.ts';
+import { eventually, fetchTcp } from '../support/packets/traffic.ts';
 
 describe('a reader of flows', function () {
   this.timeout(400_000);

@@ -5,12 +5,12 @@ import { join } from 'node:path';
 import { defaultOvnImage } from '../../operator/install/ovn.ts';
 import { defaultImage } from '../../operator/install/settings.ts';
 import { run } from '../../tools/command.ts';
-import { bundledImages } from '../bed/bundled.ts';
-import { Cluster } from '../bed/cluster.ts';
-import { clusterNetworkPolicyCrd } from '../bed/cluster-network-policy-crd.ts';
-import { removePlugins } from '../bed/installed.ts';
-import { runSubnetes } from '../bed/subnetes.ts';
-import { clusterNetworkPolicy, clusterPoliciesTaken } from '../expect/policies.ts';
+import { bundledImages } from '../support/bed/bundled.ts';
+import { Cluster } from '../support/bed/cluster.ts';
+import { clusterNetworkPolicyCrd } from '../support/bed/cluster-network-policy-crd.ts';
+import { removePlugins } from '../support/bed/installed.ts';
+import { runSubnetes } from '../support/bed/subnetes.ts';
+import { clusterNetworkPolicy, clusterPoliciesTaken } from '../support/expect/policies.ts';
 
 describe('subnetes install in trouble', function () {
   this.timeout(420_000);

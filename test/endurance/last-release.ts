@@ -6,10 +6,10 @@ import { componentLabel } from '../../operator/install/programs.ts';
 import { type Pod, readinessOf, withoutSuccessors } from '../../operator/ovn/workloads.ts';
 import { run } from '../../tools/command.ts';
 import type { BuiltImage } from '../../tools/image-cache.ts';
-import { systemNamespace } from '../bed/bed-kubernetes.ts';
-import { bundledImages } from '../bed/bundled.ts';
-import { Cluster } from '../bed/cluster.ts';
-import { builtRelease } from '../bed/release.ts';
+import { systemNamespace } from '../support/bed/bed-kubernetes.ts';
+import { bundledImages } from '../support/bed/bundled.ts';
+import { Cluster } from '../support/bed/cluster.ts';
+import { builtRelease } from '../support/bed/release.ts';
 import { datapathFlags } from './database-bed.ts';
 
 /** Its checkout. */

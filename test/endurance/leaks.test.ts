@@ -5,13 +5,13 @@
 // prints how long it took, and the end which program used how much processor time.
 import assert from 'node:assert/strict';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Cluster } from '../bed/cluster.ts';
-import { realCluster, testServers } from '../bed/real-cluster.ts';
-import { cpuTimes, cpuUsed, residentMiB } from '../expect/cpu-time.ts';
-import { difference, type Inventory, type InventoryDifference, inventory } from '../expect/inventory.ts';
-import { networkPolicy } from '../expect/policies.ts';
-import { podTraces } from '../expect/residue.ts';
-import { assertReaches, eventually } from '../packets/traffic.ts';
+import type { Cluster } from '../support/bed/cluster.ts';
+import { realCluster, testServers } from '../support/bed/real-cluster.ts';
+import { cpuTimes, cpuUsed, residentMiB } from '../support/expect/cpu-time.ts';
+import { difference, type Inventory, type InventoryDifference, inventory } from '../support/expect/inventory.ts';
+import { networkPolicy } from '../support/expect/policies.ts';
+import { podTraces } from '../support/expect/residue.ts';
+import { assertReaches, eventually } from '../support/packets/traffic.ts';
 
 const rounds = Number(process.env.ROUNDS ?? 3);
 const size = Number(process.env.PODS ?? 20);

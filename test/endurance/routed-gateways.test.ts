@@ -1,8 +1,8 @@
 // How long a floating address of a routed Gateway is away when the Gateway moves, and when its node dies while no controller runs.
 import assert from 'node:assert/strict';
-import { BGPScene, only, reaches } from '../bed/bgp-scene.ts';
-import { addRoutedGateways, addresses } from '../bed/routed-scene.ts';
-import { eventually, pingSeries } from '../packets/traffic.ts';
+import { BGPScene, only, reaches } from '../support/bed/bgp-scene.ts';
+import { addRoutedGateways, addresses } from '../support/bed/routed-scene.ts';
+import { eventually, pingSeries } from '../support/packets/traffic.ts';
 
 const { floating } = addresses.red;
 

@@ -1,6 +1,6 @@
 // What was changed in OVN_Northbound, and when: from the log that a database server without a cluster keeps in its file.
 import { run } from '../../tools/command.ts';
-import type { Bed } from '../bed/bed.ts';
+import type { Bed } from '../support/bed/bed.ts';
 
 /** One change of one row. */
 export interface RowChange {

@@ -5,13 +5,13 @@
 // minutes, too, so that Kubernetes takes the node for lost.
 import assert from 'node:assert/strict';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Cluster, RunningPod } from '../bed/cluster.ts';
-import { realCluster, testServers } from '../bed/real-cluster.ts';
-import { inForce, networkPolicy } from '../expect/policies.ts';
-import { assertNoPodTraces, podTraces } from '../expect/residue.ts';
-import { Attempts } from '../packets/attempts.ts';
-import { Conversation, serveEcho } from '../packets/conversation.ts';
-import { assertReaches, eventually, fetchHttp } from '../packets/traffic.ts';
+import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
+import { realCluster, testServers } from '../support/bed/real-cluster.ts';
+import { inForce, networkPolicy } from '../support/expect/policies.ts';
+import { assertNoPodTraces, podTraces } from '../support/expect/residue.ts';
+import { Attempts } from '../support/packets/attempts.ts';
+import { Conversation, serveEcho } from '../support/packets/conversation.ts';
+import { assertReaches, eventually, fetchHttp } from '../support/packets/traffic.ts';
 
 const away = Number(process.env.SURVIVAL_SECONDS ?? 30);
 const whole = away >= 120;

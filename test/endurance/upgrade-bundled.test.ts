@@ -1,10 +1,10 @@
 // An installation of commit 08fcdc4 with the bundled OVN is upgraded on real nodes, and then gets an image that does not work.
 import assert from 'node:assert/strict';
 import { defaultOvnImage } from '../../operator/install/ovn.ts';
-import { systemNamespace } from '../bed/bed-kubernetes.ts';
-import type { Cluster } from '../bed/cluster.ts';
-import { runSubnetes } from '../bed/subnetes.ts';
-import { assertReaches, eventually } from '../packets/traffic.ts';
+import { systemNamespace } from '../support/bed/bed-kubernetes.ts';
+import type { Cluster } from '../support/bed/cluster.ts';
+import { runSubnetes } from '../support/bed/subnetes.ts';
+import { assertReaches, eventually } from '../support/packets/traffic.ts';
 import { assertUpgradedInOrder, installLastRelease, nodesForUpgrade, podsOf } from './last-release.ts';
 
 describe('upgrading the bundled OVN of the last release', function () {

@@ -7,10 +7,10 @@ import { defaultOvnImage } from '../../operator/install/ovn.ts';
 import { run } from '../../tools/command.ts';
 import { helmBinary } from '../../tools/helm/build.ts';
 import { ovnImage } from '../../tools/ovn-image.ts';
-import { serviceCidrs } from '../bed/api-server.ts';
-import { systemNamespace } from '../bed/bed-kubernetes.ts';
-import { inOvn, ovnSettings } from '../bed/bundled.ts';
-import { podCidrs } from '../bed/cluster.ts';
+import { serviceCidrs } from '../support/bed/api-server.ts';
+import { systemNamespace } from '../support/bed/bed-kubernetes.ts';
+import { inOvn, ovnSettings } from '../support/bed/bundled.ts';
+import { podCidrs } from '../support/bed/cluster.ts';
 import { DatabaseBed, secondsSince } from './database-bed.ts';
 import { assertUpgradedInOrder, lastRelease, nodesForUpgrade } from './last-release.ts';
 

@@ -2,14 +2,14 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { run as runProgram } from '../../tools/command.ts';
-import { Cluster } from '../bed/cluster.ts';
-import { kernelDatapath } from '../bed/datapath.ts';
-import { underlayHostAddress } from '../bed/external.ts';
-import { builtRelease } from '../bed/release.ts';
-import { endpointSlices, ip, namespaceNamed, service, subnet, vpc } from '../expect/objects.ts';
-import { networkPolicy } from '../expect/policies.ts';
-import { Stream } from '../packets/stream.ts';
-import { assertReaches, eventually } from '../packets/traffic.ts';
+import { Cluster } from '../support/bed/cluster.ts';
+import { kernelDatapath } from '../support/bed/datapath.ts';
+import { underlayHostAddress } from '../support/bed/external.ts';
+import { builtRelease } from '../support/bed/release.ts';
+import { endpointSlices, ip, namespaceNamed, service, subnet, vpc } from '../support/expect/objects.ts';
+import { networkPolicy } from '../support/expect/policies.ts';
+import { Stream } from '../support/packets/stream.ts';
+import { assertReaches, eventually } from '../support/packets/traffic.ts';
 
 const port = 7000;
 const nodePort = 30700;

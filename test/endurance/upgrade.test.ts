@@ -2,18 +2,18 @@
 // breaks, no address changes, and OVN's rows stay as they are. The first run builds the first version, which takes two minutes more.
 import assert from 'node:assert/strict';
 import { productImage } from '../../tools/product-image.ts';
-import { systemNamespace } from '../bed/bed-kubernetes.ts';
-import { Cluster, defaultNetworkConfig, type RunningPod } from '../bed/cluster.ts';
-import { clusterNetworkPolicyCrd } from '../bed/cluster-network-policy-crd.ts';
-import type { ExternalHost } from '../bed/external.ts';
-import { isUnavailable } from '../bed/real-cluster.ts';
-import { builtRelease } from '../bed/release.ts';
-import { runSubnetes } from '../bed/subnetes.ts';
-import { northboundSnapshot } from '../expect/northbound-snapshot.ts';
-import { forPod, ip, mirrorSession, namespaceNamed, service, subnet, vpc } from '../expect/objects.ts';
-import { clusterNetworkPolicy, networkPolicy } from '../expect/policies.ts';
-import { Conversation, serveEcho } from '../packets/conversation.ts';
-import { assertReaches } from '../packets/traffic.ts';
+import { systemNamespace } from '../support/bed/bed-kubernetes.ts';
+import { Cluster, defaultNetworkConfig, type RunningPod } from '../support/bed/cluster.ts';
+import { clusterNetworkPolicyCrd } from '../support/bed/cluster-network-policy-crd.ts';
+import type { ExternalHost } from '../support/bed/external.ts';
+import { isUnavailable } from '../support/bed/real-cluster.ts';
+import { builtRelease } from '../support/bed/release.ts';
+import { runSubnetes } from '../support/bed/subnetes.ts';
+import { northboundSnapshot } from '../support/expect/northbound-snapshot.ts';
+import { forPod, ip, mirrorSession, namespaceNamed, service, subnet, vpc } from '../support/expect/objects.ts';
+import { clusterNetworkPolicy, networkPolicy } from '../support/expect/policies.ts';
+import { Conversation, serveEcho } from '../support/packets/conversation.ts';
+import { assertReaches } from '../support/packets/traffic.ts';
 import { installFirstVersion } from './first-version.ts';
 import { type RowChange, rowChanges } from './row-changes.ts';
 

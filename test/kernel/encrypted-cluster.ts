@@ -4,12 +4,12 @@ import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { findCondition, type NetworkConfig, type NetworkConfigEncryption, type NodeKey } from '../../src/api/index.ts';
 import { run } from '../../tools/command.ts';
-import type { Cluster, RunningPod } from '../bed/cluster.ts';
-import { kernelDatapath } from '../bed/datapath.ts';
-import { Daemon } from '../bed/processes.ts';
-import { Stream } from '../packets/stream.ts';
-import { assertReaches, eventually } from '../packets/traffic.ts';
-import { marker, Wire } from '../packets/wire.ts';
+import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
+import { kernelDatapath } from '../support/bed/datapath.ts';
+import { Daemon } from '../support/bed/processes.ts';
+import { Stream } from '../support/packets/stream.ts';
+import { assertReaches, eventually } from '../support/packets/traffic.ts';
+import { marker, Wire } from '../support/packets/wire.ts';
 
 const objects = '/apis/subnetes.io/v1alpha1';
 const loads = ['/usr/bin/python3', '-S', fileURLToPath(new URL('loads.py', import.meta.url))];

@@ -1,4 +1,4 @@
-/** Why the API server refuses an object, said without one. test/preview/server compares the two. */
+/** Why the API server refuses an object, said without one. test/integration/extended/manifests compares the two. */
 import { type KindName, kinds, violations } from '../../api/index.ts';
 import type { Shape } from '../../generate/shape.ts';
 import { familyOf, formatAddress, parseAddress } from '../../net/address.ts';

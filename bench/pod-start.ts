@@ -1,0 +1,120 @@
+// Item `pod-start`: from a new pod until it is Ready, with the real scheduler, kubelet and containerd. Ceiling, in turns: a second cluster of
+// the same parts without Subnetes, whose node has the reference plugins `ptp` and `host-local`.
+import { copyFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { DebianPrograms, ownArchitecture } from '../tools/debian-programs.ts';
+import { Cluster } from '../test/support/bed/cluster.ts';
+import type { KubeObject } from '../test/support/bed/kube-api.ts';
+import { cpuTimes, cpuUsed } from '../test/support/expect/cpu-time.ts';
+import { eventually } from '../test/support/packets/traffic.ts';
+import { type Finding, paired } from './measurement.ts';
+import { interleave, size, step } from './runner.ts';
+import { kubernetesVersions, ovsdbVersions } from './versions.ts';
+
+const pods = '/api/v1/namespaces/default/pods';
+const node = { nodes: 1, kubelets: true } as const;
+
+/** This item. */
+export async function podStart(): Promise<readonly Finding[]> {
+  const sizes = { START_ROUNDS: size('START_ROUNDS', 3), LONE_PODS: size('LONE_PODS', 4), BURST: size('BURST', 50) };
+  const clusters: Cluster[] = [];
+  try {
+    clusters.push(await Cluster.up(node));
+    clusters.push(await Cluster.bare(node));
+    const [ours, plain] = clusters as [Cluster, Cluster];
+    await useReferencePlugins(plain);
+    const versions = { ...(await kubernetesVersions()), ...(await ovsdbVersions()) };
+    const figure = async (what: string, atMost: number, measure: (cluster: Cluster) => Promise<number>) => {
+      step(what);
+      const side = (cluster: Cluster) => async () => ({ wall: await measure(cluster), cpu: 0 });
+      const costs = await interleave(
+        { ours: side(ours), plain: side(plain) },
+        { rounds: sizes.START_ROUNDS, warmUp: 0 },
+      );
+      const rounds = costs.ours.rounds.map(({ wall }, round) => [wall, costs.plain.rounds[round]!.wall] as const);
+      const baseline = paired('the plugins ptp and host-local', rounds);
+      return {
+        ...baseline,
+        item: 'pod-start',
+        what,
+        headline: what,
+        unit: 's',
+        goal: { of: 'ratio', atMost },
+        sizes,
+        versions,
+      } as const;
+    };
+    // The first pod of a node unpacks the image.
+    for (const cluster of clusters) await startPods(cluster, 1);
+    const lone = await figure('A new pod, until it is Ready', 1.15, (cluster) =>
+      meanOfLonePods(cluster, sizes.LONE_PODS),
+    );
+    let note = '';
+    const burst = await figure(`${sizes.BURST} new pods on one node, until all are Ready`, 1.3, (cluster) => {
+      if (cluster === plain) return startPods(plain, sizes.BURST);
+      const before = cpuTimes(ours);
+      return startPods(ours, sizes.BURST, () => {
+        const used = [...cpuUsed(before, cpuTimes(ours))].sort((a, b) => b[1] - a[1]);
+        note = `Seconds of CPU time in the last round: ${used.map(([name, seconds]) => `${name.replace('n1 ', '')} ${seconds.toFixed(1)}`).join(', ')}.`;
+      });
+    });
+    return [lone, { ...burst, note }];
+  } finally {
+    await Promise.all(clusters.map((cluster) => cluster.down()));
+  }
+}
+
+async function useReferencePlugins(cluster: Cluster): Promise<void> {
+  const { binDirectory, confDirectory } = cluster.bed.node('n1');
+  const { tree } = await DebianPrograms.unpack(['containernetworking-plugins'], ownArchitecture, step, 'bookworm');
+  for (const name of ['ptp', 'host-local']) await copyFile(join(tree, 'usr/lib/cni', name), join(binDirectory, name));
+  // IPv4 only: with IPv6, ptp waits a second or two for duplicate address detection, which would flatter us.
+  const ipam = { type: 'host-local', ranges: [[{ subnet: '10.244.0.0/24' }]], routes: [{ dst: '0.0.0.0/0' }] };
+  const list = { cniVersion: '1.0.0', name: 'reference', plugins: [{ type: 'ptp', ipam }] };
+  await writeFile(join(confDirectory, '10-reference.conflist'), JSON.stringify(list));
+  await cluster.wait('node/n1', 'condition=Ready', 120);
+  await cluster.wait('serviceaccount/default', 'create', 120);
+}
+
+/** The kubelet looks at its containers once a second. So the pods begin at evenly spread parts of a second. */
+async function meanOfLonePods(cluster: Cluster, count: number): Promise<number> {
+  let sum = 0;
+  for (let index = 0; index < count; index++) {
+    await delay((index * 1000) / count);
+    sum += await startPods(cluster, 1);
+  }
+  return sum / count;
+}
+
+/** Seconds from the creation of so many pods until the last is Ready. Returns when they are gone again. */
+async function startPods(cluster: Cluster, count: number, whenReady = (): void => {}): Promise<number> {
+  const { api } = cluster.bed.kube;
+  const readyAt = new Map<string, number>();
+  const present = new Set<string>();
+  const watch = new AbortController();
+  const hear = (event: 'put' | 'delete', { metadata: { name }, status }: KubeObject): void => {
+    present[event === 'put' ? 'add' : 'delete'](name);
+    const conditions = (status?.conditions ?? []) as readonly { type: string; status: string }[];
+    const isReady = conditions.some((each) => each.type === 'Ready' && each.status === 'True');
+    if (isReady && !readyAt.has(name)) readyAt.set(name, performance.now());
+  };
+  await new Promise<void>((listed, failed) => void api.follow(pods, {}, hear, watch.signal, listed).catch(failed));
+  try {
+    // With no grace, the API server would forget a pod while its node still tears it down beside the next measurement.
+    const spec = {
+      terminationGracePeriodSeconds: 1,
+      containers: [{ name: 'main', image: cluster.bed.images.agnhost, args: ['pause'] }],
+    };
+    const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { generateName: 'new-' }, spec };
+    const began = performance.now();
+    await Promise.all(Array.from({ length: count }, () => api.call('POST', pods, pod)));
+    await eventually(`${count} pods are Ready`, 300, async () => readyAt.size === count);
+    whenReady();
+    await api.call('DELETE', pods);
+    await eventually('the pods are gone', 300, async () => present.size === 0);
+    return (Math.max(...readyAt.values()) - began) / 1000;
+  } finally {
+    watch.abort();
+  }
+}

@@ -1,0 +1,39 @@
+// Which changes of a Subnet's ranges the API server accepts.
+import assert from 'node:assert/strict';
+import { apiServer, create, patch, remove } from '../../support/api/server.ts';
+
+describe('the API server, when the ranges of a Subnet are changed', function () {
+  this.timeout(60_000);
+  before(apiServer);
+
+  it('lets them grow, and says what to do instead of shrinking them', async () => {
+    await create('Subnet', 'wider', { vpc: 'team-a', cidrs: ['10.1.0.0/24'] });
+    assert.equal((await patch('Subnet', 'wider', { spec: { cidrs: ['10.0.0.0/15'] } })).status, 200);
+    const { status, body } = await patch('Subnet', 'wider', { spec: { cidrs: ['10.1.0.0/24'] } });
+    await remove('Subnet', 'wider');
+    assert.equal(status, 422);
+    assert.match(body.message, /spec\.cidrs.*for a smaller range.*create a second Subnet/);
+  });
+
+  it('measures the ranges of a Subnet by those in force, and lets a Subnet that never was choose freely', async () => {
+    const condition = { type: 'Accepted', reason: 'Overlap', message: '', lastTransitionTime: '2026-01-01T00:00:00Z' };
+    const report = (status: object) => patch('Subnet', 'growing', { status }, { part: '/status' });
+    const change = async (spec: object) => (await patch('Subnet', 'growing', { spec }, { dryRun: true })).status;
+    await create('Subnet', 'growing', { vpc: 'team-a', cidrs: ['10.1.0.0/23', 'fd01::/64'] });
+    const other = { cidrs: ['10.2.0.0/24'], gateways: ['10.2.0.9'] };
+    assert.equal(await change(other), 422, 'the controller has not decided yet');
+    await report({ conditions: [{ ...condition, status: 'False' }] });
+    assert.equal(await change(other), 200);
+    await report({ gateways: ['10.1.1.1', 'fd01::1'] });
+    assert.equal(await change({ cidrs: ['10.1.0.0/22', 'fd01::/64'] }), 422, 'an older controller runs');
+    await report({ cidrs: ['10.1.1.0/24', 'fd01::/64'] });
+    assert.equal(await change(other), 422);
+    assert.equal(await change({ cidrs: ['10.1.1.0/24', 'fd01::/64'] }), 200, 'a growth that waits is withdrawn');
+    assert.equal(await change({ cidrs: ['10.1.0.0/22', 'fd01::/48'] }), 200);
+    assert.equal(await change({ cidrs: ['10.1.0.0/24', 'fd01::/64'] }), 422);
+    assert.equal(await change({ cidrs: ['fd01::/64', '10.1.0.0/22'] }), 422);
+    assert.equal(await change({ gateways: ['10.1.1.1', 'fd01::1'] }), 200, 'the gateways that it has');
+    assert.equal(await change({ gateways: ['10.1.0.1', 'fd01::1'] }), 422);
+    await remove('Subnet', 'growing');
+  });
+});

@@ -1,0 +1,57 @@
+// What proves that a NIC is connected after its move into a bridge.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { fileURLToPath } from 'node:url';
+import { makeNetns, type TestNetns } from '../../../support/operator/agent/netns.ts';
+
+const module = fileURLToPath(new URL('../../../../operator/agent/uplinks/network-card.ts', import.meta.url));
+const [nodeAddress, router] = ['192.0.2.11', '192.0.2.1'];
+
+describe('a neighbour', function () {
+  this.timeout(30_000);
+  let node: TestNetns;
+  let outside: TestNetns;
+
+  /** Whether the node hears the router through its NIC. */
+  const hears = (): boolean => {
+    const script = `const { hears } = await import(${JSON.stringify(module)});
+      console.log(await hears('eth1', ['${router}'], 1, new AbortController().signal));`;
+    return node.exec(process.execPath, '--import', 'tsx', '--input-type=module', '-e', script).trim() === 'true';
+  };
+  const drop = (netns: TestNetns, ...rules: readonly string[]): void => {
+    const tables = rules.map((rule) => {
+      const [family, ...match] = rule.split(' ');
+      return `table ${family} deaf { chain output { type filter hook output priority 0; ${match.join(' ')} drop; }; }`;
+    });
+    execFileSync('nsenter', [`--net=${netns.path}`, 'nft', '-f', '-'], { input: tables.join('\n') });
+  };
+
+  beforeEach(() => {
+    [node, outside] = [makeNetns(), makeNetns()];
+    node.exec('ip', 'link', 'add', 'eth1', 'type', 'veth', 'peer', 'name', 'eth0', 'netns', outside.name);
+    for (const [netns, device, address] of [
+      [node, 'eth1', nodeAddress],
+      [outside, 'eth0', router],
+    ] as const) {
+      netns.exec('ip', 'address', 'add', `${address}/24`, 'dev', device);
+      netns.exec('ip', 'link', 'set', device, 'up');
+    }
+  });
+
+  afterEach(() => {
+    node?.remove();
+    outside?.remove();
+  });
+
+  it('is heard when it answers to ARP and not to ping', () => {
+    drop(outside, 'ip');
+    assert.equal(hears(), true);
+  });
+
+  it('is not heard when it asks and does not hear us', () => {
+    drop(node, 'arp', 'ip');
+    assert.throws(() => outside.exec('ping', '-n', '-c', '1', '-W', '1', nodeAddress));
+    assert.match(node.exec('ip', 'neigh', 'show', router), /lladdr/);
+    assert.equal(hears(), false);
+  });
+});

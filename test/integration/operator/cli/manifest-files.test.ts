@@ -1,0 +1,61 @@
+// Manifests as commands read them: a manifest that cannot be applied is refused with its location, before anything is planned or shown.
+import assert from 'node:assert/strict';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { readObjects, versionOf } from '../../../../operator/cli/manifests/manifest-files.ts';
+import { runSubnetes } from '../../../support/bed/subnetes.ts';
+
+const subnet = (cidrs: string) =>
+  `apiVersion: subnetes.io/v1alpha1\nkind: Subnet\nmetadata: {name: web}\nspec:\n  vpc: shop\n  cidrs: ${cidrs}\n`;
+
+describe('manifest files', function () {
+  this.timeout(120_000);
+  let folder: string;
+  const write = (name: string, content: string | Buffer) => writeFile(join(folder, name), content);
+
+  beforeEach(async () => {
+    folder = await mkdtemp(join(tmpdir(), 'subnetes-manifests-'));
+  });
+  afterEach(() => rm(folder, { recursive: true, force: true }));
+
+  it('are read in the encoding that PowerShell writes', async () => {
+    await write('a.yaml', Buffer.from(`\uFEFF${subnet('[10.2.0.0/24]')}`, 'utf16le'));
+    assert.equal((await readObjects([folder]))[0]?.metadata.name, 'web');
+  });
+
+  it('are refused with the line of a field that has the wrong type', async () => {
+    await write('a.yaml', subnet('10.2.0.0/24'));
+    await assert.rejects(readObjects([folder]), /a\.yaml:6: spec\.cidrs .*list/);
+    const policy = 'kind: NetworkPolicy\nmetadata: {name: a}\nspec: {podSelector: {}, ingress: {from: []}}\n';
+    await write('a.yaml', `apiVersion: networking.k8s.io/v1\n${policy}`);
+    await assert.rejects(readObjects([folder]), /a\.yaml:4: spec\.ingress has the wrong type/);
+  });
+
+  it('are refused above their limit, before any is parsed', async () => {
+    await write('a.yaml', '[');
+    await write('b.yaml', Buffer.alloc(32 * 2 ** 20, '#'));
+    await assert.rejects(readObjects([folder]), /with .*b\.yaml the input has more than 32 MiB/);
+  });
+
+  it('are counted by lint and plan, as far as they are skipped', async () => {
+    const run = async (...args: readonly string[]) => {
+      const { code, stdout, stderr } = await runSubnetes(join(folder, 'none'), args);
+      return `${code} ${stderr}${stdout}`;
+    };
+    await write('a.yaml', '');
+    assert.match(await run('plan', folder), /^1 .*no object to apply/s);
+    const policy = '{apiVersion: policy.networking.k8s.io/v1alpha1, kind: AdminNetworkPolicy, metadata: {name: a}}';
+    await write('b.yaml', `# two\n${policy}\n---\n{apiVersion: v1, kind: Namespace, metadata: {name: a}}\n`);
+    assert.match(await run('lint', folder), /^0 .*subnetes migrate.*1 object checked, 1 skipped: 0 errors, 1 warning/s);
+    assert.match(await run('plan', folder, '--against', folder), /^0 .*does not enforce.*skipped 1 of 2 objects/s);
+  });
+
+  it('have another version after each change', async () => {
+    await write('a.yaml', subnet('[10.2.0.0/24]'));
+    const before = await versionOf([folder]);
+    assert.equal(await versionOf([folder]), before);
+    await write('b.yaml', subnet('[10.2.0.0/25]'));
+    assert.notEqual(await versionOf([folder]), before);
+  });
+});

@@ -1,0 +1,88 @@
+// `subnetes migrate` as a user runs it: objects on standard output, all else on standard error.
+import assert from 'node:assert/strict';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { apiVersion } from '../../../../src/api/index.ts';
+import type { ManifestObject } from '../../../../src/preview/documents.ts';
+import { manifestOf, migrate, type PluginName, plugins } from '../../../../src/preview/migration/index.ts';
+import { ApiServer } from '../../../support/bed/api-server.ts';
+import { clusterNetworkPolicyCrd } from '../../../support/bed/cluster-network-policy-crd.ts';
+import { runSubnetes } from '../../../support/bed/subnetes.ts';
+import { clusterFile, clusterOf, read } from '../../../support/migrate/outcome.ts';
+
+describe('subnetes migrate', function () {
+  this.timeout(300_000);
+  let folder: string;
+  const run = async (...args: readonly string[]) => runSubnetes(join(folder, 'none'), args);
+
+  before(async () => {
+    folder = await mkdtemp(join(tmpdir(), 'subnetes-migrate-'));
+  });
+  after(async () => rm(folder, { recursive: true }));
+
+  it('prints a manifest that lint accepts, and ends with what allows more', async () => {
+    const { code, stdout, stderr } = await run('migrate', 'calico', clusterFile('calico'));
+    assert.equal(code, 0, stderr);
+    assert.equal(read(stdout).length, 8);
+    assert.match(
+      stderr,
+      /✘ GlobalNetworkPolicy\/nodes \(not converted, allows more\): .*\n! 8 objects written; .* 2 may allow more/,
+    );
+    await writeFile(join(folder, 'new.yaml'), stdout);
+    assert.equal((await run('lint', '--strict', join(folder, 'new.yaml'))).code, 0);
+  });
+
+  it('prints objects that an API server accepts, also over the defaults of an installation', async () => {
+    const server = await ApiServer.start();
+    try {
+      const apply = (objects: readonly object[]) =>
+        server.kubectl(['create', '-f', '-'], JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objects }));
+      await server.kubectl(['create', '-f', fileURLToPath(new URL('../../../../crds', import.meta.url))]);
+      await apply([clusterNetworkPolicyCrd]);
+      await server.kubectl([
+        'wait',
+        '--for=condition=Established',
+        '--timeout=90s',
+        'customresourcedefinitions',
+        '--all',
+      ]);
+      const outputs = (Object.keys(plugins) as PluginName[]).map(
+        (plugin) => migrate(plugin, clusterOf(plugin)).objects,
+      );
+      const namespaces = new Set(outputs.flat().flatMap(({ metadata }) => metadata.namespace ?? []));
+      namespaces.delete('default');
+      await apply([...namespaces].map((name) => ({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } })));
+      const dryRun = async (objects: readonly ManifestObject[]) => {
+        const answer = await server.kubectl(
+          ['apply', '--dry-run=server', '--validate=strict', '-o', 'name', '-f', '-'],
+          manifestOf(objects),
+        );
+        assert.equal(answer.trim().split('\n').length, objects.length);
+      };
+      for (const objects of outputs) await dryRun(objects);
+      const installed = (kind: string, spec: object) => ({ apiVersion, kind, metadata: { name: 'default' }, spec });
+      await apply([
+        installed('Vpc', { nodeAttachment: {} }),
+        installed('Subnet', { vpc: 'default', default: true, cidrs: ['10.16.0.0/16'] }),
+      ]);
+      await dryRun(migrate('kube-ovn', clusterOf('kube-ovn')).objects);
+    } finally {
+      await server.stop();
+    }
+  });
+
+  it('exits with 1 if lint finds an error in its output', async () => {
+    const pool = (name: string) =>
+      `{apiVersion: metallb.io/v1beta1, kind: IPAddressPool, metadata: {name: ${name}}, spec: {addresses: [192.0.2.0/28]}}\n`;
+    await writeFile(join(folder, 'old.yaml'), `${pool('a')}---\n${pool('b')}`);
+    const { code, stdout } = await run('migrate', 'metallb', join(folder, 'old.yaml'), '-o', 'json');
+    const { findings } = JSON.parse(stdout) as { findings: { object: string; code: string }[] };
+    assert.deepEqual(
+      findings.map((each) => `${each.object} ${each.code}`),
+      ['LoadBalancerIPPool/b Overlap'],
+    );
+    assert.equal(code, 1);
+  });
+});

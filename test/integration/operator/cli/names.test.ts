@@ -1,0 +1,133 @@
+// What the commands find under the names that kubectl and curl take, and which image they start, on an API server without nodes.
+import assert from 'node:assert/strict';
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { Api } from '../../../../operator/cli/cluster/api.ts';
+import { connectionOf } from '../../../../operator/cli/cluster/kubeconfig.ts';
+import { programImage } from '../../../../operator/cli/cluster/temporary-pods.ts';
+import { findEnd, hostAndPortOf, mistakeBehind } from '../../../../operator/cli/trace/trace-ends.ts';
+import { defaultImage } from '../../../../operator/install/settings.ts';
+import { ApiServer } from '../../../support/bed/api-server.ts';
+import { runSubnetes } from '../../../support/bed/subnetes.ts';
+
+const containers = 'containers: [{name: main, image: none, ports: [{name: sql, containerPort: 5432}]}]';
+const objects = `
+apiVersion: v1
+kind: List
+items:
+- {apiVersion: v1, kind: Namespace, metadata: {name: shop}}
+- {apiVersion: v1, kind: Namespace, metadata: {name: subnetes-system}}
+- {apiVersion: v1, kind: ServiceAccount, metadata: {name: default, namespace: shop}}
+- {apiVersion: v1, kind: ServiceAccount, metadata: {name: default, namespace: subnetes-system}}
+- {apiVersion: v1, kind: Pod, metadata: {name: db-0, namespace: shop, labels: {app: db}}, spec: {${containers}}}
+- {apiVersion: v1, kind: Service, metadata: {name: db, namespace: shop}, spec: {selector: {app: bd}, ports: [{port: 80}]}}
+- {apiVersion: v1, kind: Service, metadata: {name: db, namespace: default}, spec: {ports: [{port: 80}]}}
+- apiVersion: discovery.k8s.io/v1
+  kind: EndpointSlice
+  metadata: {name: all, namespace: shop, labels: {kubernetes.io/service-name: all}}
+  addressType: IPv4
+  endpoints: [{addresses: [10.2.0.2], hostname: first, targetRef: {kind: Pod, name: db-0}}]
+- apiVersion: apps/v1
+  kind: Deployment
+  metadata: {name: store, namespace: shop}
+  spec: {selector: {matchLabels: {app: db}}, template: {metadata: {labels: {app: db}}, spec: {${containers}}}}
+`;
+
+describe('names on the command line', function () {
+  this.timeout(120_000);
+  let server: ApiServer;
+  let api: Api;
+
+  before(async () => {
+    server = await ApiServer.start();
+    await server.kubectl(['apply', '-f', '-'], objects);
+    api = new Api(await connectionOf({ kubeconfig: server.kubeconfig }));
+  });
+  after(async () => {
+    api?.close();
+    await server?.stop();
+  });
+
+  const setStatus = (object: string, status: object) =>
+    server.kubectl(['patch', object, '--subresource=status', '--type=merge', '-p', JSON.stringify({ status })]);
+
+  it('are those of curl and kubectl for trace', async () => {
+    for (const [text, expected] of Object.entries({
+      'db.shop': 'Service shop/db',
+      'db.shop.svc.cluster.local.': 'Service shop/db',
+      'db:80': 'Service shop/db 80',
+      db: 'Service default/db',
+      'svc/db:80': 'Service default/db 80',
+      'http://db.shop/health?a=b:c': 'Service shop/db 80',
+      'https://me:secret@db.default:8443/': 'Service default/db 8443',
+      'db-0:sql': 'pod shop/db-0 sql',
+      'first.all.shop.svc': 'pod shop/db-0',
+      'first.all': 'pod shop/db-0',
+      'deploy/shop/store': 'pod shop/db-0',
+      'deployment.apps/shop/store:5432': 'pod shop/db-0 5432',
+      '10.2.0.2:80': '10.2.0.2 80',
+      '[fd00::2]:80': 'fd00::2 80',
+      'fd00::2': 'fd00::2',
+    })) {
+      const { host, port = '', isHost } = hostAndPortOf(text);
+      const { title } = await findEnd(api, host, 'default', { beside: 'shop', isHost });
+      assert.equal(`${title} ${port}`.trim(), expected, text);
+    }
+    await assert.rejects(findEnd(api, 'deploy/store', 'default'), /there is no Deployment default\/store/);
+    await assert.rejects(findEnd(api, 'nothing.shop.svc', 'default'), /there is no pod or Service nothing.shop.svc/);
+  });
+
+  it('lead to the mistake in a Service', async () => {
+    const service = await findEnd(api, 'svc/db', 'shop');
+    assert.match((await mistakeBehind(api, service, { protocol: 'TCP', port: 80 })) ?? '', /Write app: db/);
+    assert.equal(await mistakeBehind(api, service, { protocol: 'TCP', port: 81 }), undefined);
+  });
+
+  it("are those of kubectl for why, in the context's namespace", async () => {
+    const folder = await mkdtemp(join(tmpdir(), 'subnetes-names-'));
+    const kubeconfig = join(folder, 'config');
+    try {
+      await writeFile(kubeconfig, await readFile(server.kubeconfig));
+      await server.kubectl(['--kubeconfig', kubeconfig, 'config', 'set-context', '--current', '--namespace=shop']);
+      const { code, stdout, stderr } = await runSubnetes(kubeconfig, ['why', 'deploy', 'store']);
+      assert.equal(code, 1, stderr);
+      assert.match(
+        stdout,
+        /^Deployment shop\/store: 0 of 1 pods are Ready\n✘ Pod shop\/db-0 is not Ready: NotScheduled\n/,
+      );
+    } finally {
+      await rm(folder, { recursive: true });
+    }
+  });
+
+  it('need no image where the nodes or any pod of Subnetes have one', async () => {
+    await server.kubectl(['create', '-f', '-'], '---\n{apiVersion: v1, kind: Node, metadata: {name: n1}}');
+    await setStatus('node/n1', { images: [{ names: [`tenant.example/${defaultImage}`] }] });
+    await assert.rejects(programImage(api), /with --image$/);
+    await setStatus('node/n1', { images: [{ names: [`docker.io/library/${defaultImage}`] }] });
+    assert.equal((await programImage(api)).image, defaultImage);
+    const agent = ['agent', '--image=mirror.example/net:1', '--labels=app.kubernetes.io/component=agent'];
+    await server.kubectl(['run', '-n', 'subnetes-system', ...agent]);
+    assert.equal((await programImage(api)).image, 'mirror.example/net:1');
+    assert.equal((await programImage(api, 'mine')).image, 'mine');
+  });
+
+  it('leave a MirrorSession that has expired out of the problems', async () => {
+    const definition = fileURLToPath(new URL('../../../../crds/mirror-session.yaml', import.meta.url));
+    await server.kubectl(['apply', '--server-side', '-f', definition]);
+    await server.kubectl(['wait', '--for=condition=Established', '--timeout=60s', '-f', definition]);
+    await server.kubectl(
+      ['create', '-f', '-'],
+      `---
+{apiVersion: subnetes.io/v1alpha1, kind: MirrorSession, metadata: {name: look}, spec: {podSelector: {}, sink: {pod: {name: a}}}}
+---
+{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: controller, namespace: subnetes-system}, spec: {holderIdentity: a}}`,
+    );
+    const expired = { type: 'Ready', status: 'False', reason: 'Expired', message: 'Expired.', observedGeneration: 1 };
+    await setStatus('mirrorsession/look', { conditions: [{ ...expired, lastTransitionTime: '2026-01-01T00:00:00Z' }] });
+    const { stdout, stderr } = await runSubnetes(server.kubeconfig, ['status']);
+    assert.match(stdout, /✔ objects: 0 of 0 Ready, and 1 expired\n$/, stderr);
+  });
+});

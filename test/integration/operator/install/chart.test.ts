@@ -1,0 +1,205 @@
+// The Helm chart gives the same objects as the command, by Helm itself, and can be installed, upgraded and installed again.
+import assert from 'node:assert/strict';
+import { copyFile, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { parseAllDocuments, stringify } from 'yaml';
+import { settingsOfFile } from '../../../../operator/cli/install/values.ts';
+import { installation, type Manifest } from '../../../../operator/install/install.ts';
+import { loadKindSchemas } from '../../../../src/generate/json-schema.ts';
+import { run } from '../../../../tools/command.ts';
+import { GoBuildError } from '../../../../tools/go-build.ts';
+import { helmBinary } from '../../../../tools/helm/build.ts';
+import { ApiServer } from '../../../support/bed/api-server.ts';
+
+const root = fileURLToPath(new URL('../../../../', import.meta.url));
+const chart = join(root, 'charts/subnetes');
+const networkConfig = {
+  podCidrs: ['10.1.0.0/16'],
+  serviceCidrs: ['10.96.0.0/16'],
+  database: { northbound: ['ssl:10.0.0.1:6641'], tlsSecret: 'ovn' },
+};
+
+describe('the Helm chart', function () {
+  this.timeout(120_000);
+  let folder: string;
+  let program: string;
+
+  before(async function () {
+    this.timeout(1_200_000);
+    folder = await mkdtemp(join(tmpdir(), 'subnetes-chart-'));
+    try {
+      program = await helmBinary();
+    } catch (error) {
+      if (!(error instanceof GoBuildError) || process.env.CI) throw error;
+      console.log(`      ${error.message}`);
+      this.skip();
+    }
+  });
+  after(() => rm(folder, { recursive: true, force: true }));
+
+  const helm = async (...args: readonly string[]) => {
+    const env = { HOME: folder, HELM_CACHE_HOME: folder, HELM_CONFIG_HOME: folder, HELM_DATA_HOME: folder };
+    return (await run(program, [...args, '--namespace', 'subnetes-system'], { env })).stdout;
+  };
+
+  const valuesFile = async (values: object): Promise<string> => {
+    const file = join(folder, 'values.yaml');
+    await writeFile(file, stringify(values));
+    return file;
+  };
+
+  for (const [name, values] of Object.entries({
+    'its own values': {},
+    'all values set': {
+      image: { repository: 'registry.example/subnetes', tag: '9.9', pullPolicy: 'Always' },
+      imagePullSecrets: [{ name: 'registry' }],
+      apiServer: { host: 'fd00::1', port: 6443 },
+      networkConfig,
+      insecureOvsdbTcp: true,
+      cni: { binDir: '/usr/lib/cni', confDir: '/etc/other' },
+      controller: {
+        replicas: 3,
+        resources: {},
+        nodeSelector: { role: 'infra' },
+        tolerations: [{ operator: 'Exists' }],
+        leaseDurationSeconds: 60,
+        renewDeadlineSeconds: 40,
+        retryPeriodSeconds: 2.5,
+      },
+      agent: { resources: { limits: { memory: '1Gi' } }, updateStrategy: { type: 'OnDelete' } },
+      logLevel: 'debug',
+      metrics: {
+        address: '::',
+        labels: { release: 'stack' },
+        podMonitor: { enabled: true },
+        prometheusRule: { enabled: true },
+      },
+    },
+    'OVN as pods': {
+      ovn: { databaseNodes: [1, 2, 3].map((number) => ({ name: `n${number}`, address: `10.0.0.${number}` })) },
+    },
+    'OVN as pods, without the kernel': {
+      ovn: { databaseNodes: [{ name: 'n1', address: 'fd00::1' }], image: 'ovn:1', datapath: 'Userspace' },
+      networkConfig: { podCidrs: ['10.1.0.0/16'] },
+    },
+    'OVN as pods on nodes that a selector chooses': { ovn: { databaseSelector: 'example.com/pool=true,ssd' } },
+    'DPDK with large pages': {
+      ovn: { databaseSelector: 'a' },
+      dpdk: { image: 'dpdk:1', hugePageSize: '1Gi', memoryGiB: 8 },
+    },
+    'DPDK without huge pages': { ovn: { databaseSelector: 'a' }, dpdk: { hugePageSize: 'None' } },
+    'one controller': { controller: { replicas: 1 } },
+    'no kinds': { crds: { enabled: false } },
+  }))
+    it(`gives the same objects as the command with ${name}`, async () => {
+      const file = await valuesFile(values);
+      const rendered = parseAllDocuments(await helm('template', 'subnetes', chart, '--values', file))
+        .map((document) => document.toJSON() as Manifest | null)
+        .filter((manifest) => manifest !== null);
+      const schemas = await loadKindSchemas(new URL('../../../../crds/schemas/', import.meta.url));
+      const expected = installation(schemas, await settingsOfFile(file));
+      assert.deepEqual(byName(rendered), byName(expected.filter(({ kind }) => kind !== 'Namespace')));
+    });
+
+  it('refuses another namespace, with the flags to use', async () => {
+    const other = run(program, ['template', 'subnetes', chart, '--namespace', 'default'], { env: { HOME: folder } });
+    await assert.rejects(other, /--namespace subnetes-system --create-namespace/);
+  });
+
+  it('refuses a misspelt value with the right names, and takes values that are left open', async () => {
+    const rendered = async (values: object) =>
+      helm('template', 'subnetes', chart, '--values', await valuesFile(values));
+    await assert.rejects(rendered({ cni: { bindir: '/opt' } }), /binDir/);
+    await assert.rejects(rendered({ networkConfig: { podCIDRs: ['10.1.0.0/16'] } }), /podCidrs/);
+    const open = { global: { a: 1 }, logLevel: null, networkConfig: null, ovn: { datapath: 'kernel' } };
+    assert.match(await rendered({ ...open, controller: { replicas: '3', nodeSelector: null } }), /^ {2}replicas: 3$/m);
+  });
+
+  it('has no hook, which would run only after pods that wait for it', async () => {
+    const file = await valuesFile({ networkConfig });
+    // Argo CD names the kinds that the cluster serves.
+    const known = ['apps/v1/Deployment', 'subnetes.io/v1alpha1/NetworkConfig'];
+    for (const [count, kind] of ['NetworkConfig', 'Job', 'NetworkConfig'].entries()) {
+      const served = known.slice(0, count).flatMap((name) => ['--api-versions', name]);
+      const text = await helm('template', 'subnetes', chart, '--values', file, ...served);
+      assert.doesNotMatch(text, /helm\.sh\/hook/);
+      assert.deepEqual(text.match(/^kind: (Job|NetworkConfig)$/gm), [`kind: ${kind}`]);
+    }
+  });
+
+  /** Does what a kubelet would: runs the command of the chart's Job, with its environment and its account. */
+  async function runJob(api: ApiServer): Promise<void> {
+    const inSystem = (...args: readonly string[]) => api.kubectl(['-n', 'subnetes-system', ...args]);
+    const { command, env } = JSON.parse(
+      await inSystem('get', 'jobs', '-o', 'jsonpath={.items[0].spec.template.spec.containers[0]}'),
+    ) as { readonly command: readonly string[]; readonly env: readonly { name: string; value?: string }[] };
+    await writeFile(join(folder, 'token'), (await inSystem('create', 'token', 'network-config')).trim());
+    await copyFile(api.admin.ca, join(folder, 'ca.crt'));
+    const { hostname, port } = new URL(api.url);
+    const place = { ACCOUNT: folder, KUBERNETES_SERVICE_HOST: hostname, KUBERNETES_SERVICE_PORT: port };
+    const own = Object.fromEntries(env.map(({ name, value = '' }) => [name, value]));
+    await run(process.execPath, command.slice(1), { env: { ...own, ...place } });
+  }
+
+  it('is installed and upgraded without replacing the NetworkConfig, and uninstalled without the networks', async () => {
+    const api = await ApiServer.start();
+    try {
+      const to = ['--kubeconfig', api.kubeconfig];
+      const uid = () =>
+        api.kubectl(['get', 'networkconfig/default', '-o', 'jsonpath={.metadata.uid} {.spec.podCidrs[0]}']);
+      await helm(
+        'install',
+        'subnetes',
+        chart,
+        '--create-namespace',
+        '--values',
+        await valuesFile({ networkConfig }),
+        ...to,
+      );
+      await runJob(api);
+      const first = await uid();
+      assert.match(first, / 10\.1\.0\.0\/16$/);
+      const changed = {
+        networkConfig: { ...networkConfig, serviceCidrs: ['10.97.0.0/16'], quarantineSeconds: 5 },
+        logLevel: 'debug',
+      };
+      await helm('upgrade', 'subnetes', chart, '--values', await valuesFile(changed), ...to);
+      await runJob(api);
+      await helm('upgrade', 'subnetes', chart, '--values', await valuesFile(changed), ...to);
+      assert.equal(await uid(), first);
+      assert.match(await api.kubectl(['get', 'networkconfig/default', '-o', 'yaml']), /quarantineSeconds: 5/);
+      assert.doesNotMatch(await api.kubectl(['get', 'jobs,clusterroles', '-A', '-o', 'name']), /network-config/);
+      await helm('uninstall', 'subnetes', ...to);
+      assert.equal(await uid(), first);
+    } finally {
+      await api.stop();
+    }
+  });
+});
+
+/** Objects by their names, without what only Helm needs, and without fields that say nothing. */
+function byName(manifests: readonly Manifest[]): Readonly<Record<string, unknown>> {
+  return Object.fromEntries(
+    manifests.map((manifest) => {
+      const { annotations, labels, ...metadata } = manifest.metadata;
+      const own = Object.entries(annotations ?? {}).filter(([name]) => !name.includes('helm.sh/'));
+      const { 'app.kubernetes.io/managed-by': _, ...others } = labels ?? {};
+      const object = { ...manifest, metadata: { ...metadata, annotations: Object.fromEntries(own), labels: others } };
+      return [`${manifest.kind}/${manifest.metadata.name}`, said(object)];
+    }),
+  );
+}
+
+function said(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(said);
+  if (typeof value !== 'object' || value === null) return value;
+  const members = Object.entries(value).map(([key, member]) => [key, said(member)] as const);
+  return Object.fromEntries(
+    members.filter(
+      ([, member]) =>
+        member !== null && member !== undefined && JSON.stringify(member) !== '{}' && JSON.stringify(member) !== '[]',
+    ),
+  );
+}

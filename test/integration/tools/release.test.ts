@@ -1,0 +1,82 @@
+// The parts of "make release" that need no download. test/package has the plugin for krew.
+import assert from 'node:assert/strict';
+import { createHash } from 'node:crypto';
+import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import packageFile from '../../../package.json' with { type: 'json' };
+import { run } from '../../../tools/command.ts';
+import { controlFolder } from '../../../tools/debian-programs.ts';
+import { sha256Of } from '../../../tools/download.ts';
+import { helmBinary } from '../../../tools/helm/build.ts';
+import { writeImageArchive } from '../../../tools/image-archive.ts';
+import { releaseNotes, writeChart } from '../../../tools/release/archives.ts';
+import { imageComponents } from '../../../tools/release/sbom.ts';
+
+const { version } = packageFile;
+
+describe('a release', function () {
+  this.timeout(120_000);
+  let folder: string;
+  beforeEach(async () => {
+    folder = await mkdtemp(join(tmpdir(), 'subnetes-release-'));
+  });
+  afterEach(() => rm(folder, { recursive: true }));
+
+  const write = async (path: string, text: string): Promise<void> => {
+    await mkdir(dirname(join(folder, path)), { recursive: true });
+    await writeFile(join(folder, path), text);
+  };
+
+  it('has a chart that Helm takes, with the images of its registry, and without the time of its making', async () => {
+    const [first, second] = [join(folder, 'first.tgz'), join(folder, 'second.tgz')];
+    for (const file of [first, second]) await writeChart(file, version, 'registry.example/team');
+    assert.equal(await sha256Of(first), await sha256Of(second));
+    const listing = await run('tar', ['--utc', '-tvzf', first]);
+    for (const line of listing.stdout.trim().split('\n')) assert.match(line, / 1970-01-01 00:00 subnetes\//);
+    const node = ['--set', 'ovn.databaseNodes[0].name=n1,ovn.databaseNodes[0].address=192.0.2.1'];
+    const { stdout } = await run(await helmBinary(), ['template', first, '--namespace', 'subnetes-system', ...node]);
+    const images = new Set([...stdout.matchAll(/ image: "?([^"\s]+)/g)].map(([, image]) => image));
+    assert.deepEqual([...images].sort(), [
+      `registry.example/team/subnetes-bgp:${version}`,
+      `registry.example/team/subnetes-dpdk:${version}`,
+      `registry.example/team/subnetes-ovn:${version}`,
+      `registry.example/team/subnetes:${version}`,
+    ]);
+  });
+
+  it('has the notes of its version', async () => {
+    const changelog =
+      '# Changelog\n\n## 2.0.0\n\n[New](#new), [page](docs/a.md), [site](https://a.example)\n\n## 1.0.0\n\nOld\n';
+    const expected =
+      '[New](../../blob/v2.0.0/CHANGELOG.md#new), [page](../../blob/v2.0.0/docs/a.md), [site](https://a.example)\n';
+    assert.equal(releaseNotes(changelog, '2.0.0'), expected);
+    assert.throws(() => releaseNotes(changelog, '2.0'), /no section "## 2\.0"/);
+    assert.match(releaseNotes(await readFile(new URL('../../../CHANGELOG.md', import.meta.url), 'utf8'), version), /\w/);
+  });
+
+  it('lists the packages whose files an image has, and refuses a program of unknown origin', async () => {
+    for (const name of ['used', 'unused']) {
+      const control = `debian/trixie-amd64-1/${controlFolder}/${name}.deb`;
+      await write(`${control}/control`, `Package: ${name}\nSource: all (1)\nVersion: 1:2+b1\nArchitecture: amd64\n`);
+      await write(`${control}/md5sums`, `${createHash('md5').update(`\x7fELF${name}`).digest('hex')}  usr/bin/x\n`);
+    }
+    await write('root/elsewhere/x', '\x7fELFused');
+    await write('root/usr/bin/node', '\x7fELFnode');
+    await write('root/a.js', '// src/a.ts\n// node_modules/@grpc/grpc-js/b/c.js\n');
+    await write('root/b.js', 'one();\n// node_modules/yaml/dist/index.js\ntwo();\n');
+    const components = async (): Promise<readonly string[]> => {
+      await writeImageArchive(join(folder, 'image.tar'), [{ names: ['a:1'], root: join(folder, 'root') }]);
+      const origins = { debian: join(folder, 'debian'), node: '24.1.0', go: '1.26' };
+      return (await imageComponents(join(folder, 'image.tar'), origins)).map(({ purl }) => purl).sort();
+    };
+    assert.deepEqual(await components(), [
+      'pkg:deb/debian/used@1%3A2%2Bb1?arch=amd64&distro=trixie&upstream=all',
+      'pkg:generic/node@24.1.0',
+      `pkg:npm/%40grpc/grpc-js@${packageFile.devDependencies['@grpc/grpc-js']}`,
+      `pkg:npm/yaml@${packageFile.devDependencies.yaml}`,
+    ]);
+    await write('root/usr/bin/stray', '\x7fELFstray');
+    await assert.rejects(components(), /the origin of \/usr\/bin\/stray in the image is unknown/);
+  });
+});

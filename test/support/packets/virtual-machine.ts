@@ -1,0 +1,110 @@
+// A virtual machine as KubeVirt connects it with bridge binding, without a hypervisor: a network namespace that has the MAC and addresses of the
+// pod which runs it. The launcher in the pod puts eth0 into a bridge with the machine's own link, and gives eth0 another MAC.
+import { fileURLToPath } from 'node:url';
+import { run } from '../../../tools/command.ts';
+import type { BedLedger } from '../bed/bed-ledger.ts';
+import { inNamespace, type Runner } from './traffic.ts';
+
+const dhcpClient = fileURLToPath(new URL('dhcp-client.py', import.meta.url));
+
+/** What a DHCP server told the machine. */
+export interface Lease {
+  readonly address: string;
+  readonly netmask: string;
+  readonly router: string;
+  readonly server: string;
+  readonly mtu: number;
+  /** Each as `10.96.0.0/16 10.1.0.1`. */
+  readonly routes: readonly string[];
+}
+
+/** QEMU announces a machine that has moved by RARP (RFC 903), from the machine's MAC and without addresses. */
+const announcement = `
+import socket
+link = socket.socket(socket.AF_PACKET, socket.SOCK_RAW)
+link.bind(("eth0", 0))
+mac = link.getsockname()[4]
+request = bytes.fromhex("8035" "0001" "0800" "0604" "0003")
+link.send(b"\\xff" * 6 + mac + request + mac + bytes(4) + mac + bytes(4))
+`;
+
+/** Asks for an address by DHCP from eth0. */
+export async function askForAddress(from: Runner): Promise<Lease> {
+  const { stdout } = await from('/usr/bin/python3', [dhcpClient, 'eth0'], { timeout: 60_000 });
+  return JSON.parse(stdout) as Lease;
+}
+
+/** A running machine. */
+export class VirtualMachine {
+  readonly netns: string;
+  readonly from: Runner;
+  readonly #mac: string;
+  /** Its addresses with prefix length, and the router of each family. */
+  #addresses: readonly string[] = [];
+  #routers: readonly string[] = [];
+
+  private constructor(netns: string, mac: string) {
+    this.netns = netns;
+    this.from = inNamespace(netns);
+    this.#mac = mac;
+  }
+
+  /** @param mac that of the pod's eth0 */
+  static async create(manifest: BedLedger, name: string, mac: string): Promise<VirtualMachine> {
+    const netns = `${manifest.prefix}-${name}`;
+    manifest.recordNetns(netns);
+    await run('ip', ['netns', 'add', netns]);
+    await run('ip', ['-n', netns, 'link', 'set', 'lo', 'up']);
+    return new VirtualMachine(netns, mac);
+  }
+
+  /** What the launcher does in a pod before the machine runs there. From then on the pod itself has no address. */
+  static async prepare(pod: string): Promise<void> {
+    const lines = [
+      'address flush dev eth0',
+      'link set eth0 address 0a:00:00:00:00:01',
+      'link add k6t-eth0 type bridge',
+      'link set eth0 master k6t-eth0',
+      'link set k6t-eth0 up',
+    ];
+    await run('ip', ['-n', pod, '-batch', '-'], { input: `${lines.join('\n')}\n` });
+  }
+
+  /** Connects the machine in a prepared pod; it has its addresses at once if it had them before. */
+  async connect(pod: string): Promise<void> {
+    const lines = [
+      `link add eth0 address ${this.#mac} mtu 1400 type veth peer name tap0 netns ${pod}`,
+      ...this.#addresses.map((cidr) => `address add ${cidr} dev eth0${cidr.includes(':') ? ' nodad' : ''}`),
+      'link set eth0 up',
+      ...this.#routers.map((router) => `route replace default via ${router}`),
+    ];
+    await run('ip', ['-n', pod, 'link', 'show', 'k6t-eth0']);
+    await run('ip', ['-n', this.netns, '-batch', '-'], { input: `${lines.join('\n')}\n` });
+    await run('ip', ['-n', pod, 'link', 'set', 'tap0', 'master', 'k6t-eth0', 'up']);
+    // Open vSwitch's userspace datapath does not complete checksums.
+    await this.from('ethtool', ['-K', 'eth0', 'tx', 'off']);
+  }
+
+  /** Moves the running machine: it vanishes in one pod, appears in the other, and announces itself. */
+  async move(to: string): Promise<void> {
+    await run('ip', ['-n', this.netns, 'link', 'delete', 'eth0']);
+    await this.connect(to);
+    await this.from('/usr/bin/python3', ['-c', announcement]);
+  }
+
+  /** Gets an address by DHCP. */
+  askForAddress(): Promise<Lease> {
+    return askForAddress(this.from);
+  }
+
+  /** Gives the machine addresses with prefix length, and the routers that it leaves by. */
+  async configure(addresses: readonly string[], routers: readonly string[]): Promise<void> {
+    this.#addresses = addresses;
+    this.#routers = routers;
+    const lines = [
+      ...addresses.map((cidr) => `address add ${cidr} dev eth0${cidr.includes(':') ? ' nodad' : ''}`),
+      ...routers.map((router) => `route replace default via ${router}`),
+    ];
+    await run('ip', ['-n', this.netns, '-batch', '-'], { input: `${lines.join('\n')}\n` });
+  }
+}

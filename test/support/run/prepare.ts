@@ -1,0 +1,19 @@
+// Builds what only some test files need, before any test runs: beside a compiler, the clusters of other tests miss their deadlines.
+import { helmBinary } from '../../../tools/helm/build.ts';
+import { ovnImage } from '../../../tools/ovn-image.ts';
+import { productImage } from '../../../tools/product-image.ts';
+import { speakerRoot } from '../bed/bgp.ts';
+import type { TestFile } from './schedule.ts';
+
+const needs = [
+  { named: /\bhelmBinary\(/, build: helmBinary },
+  { named: /\b(?:productImage|bundledImages|asPods|demo\.ts)\b/, build: productImage },
+  { named: /\b(?:ovnImage|bundledImages)\b/, build: ovnImage },
+  { named: /\b(?:startSpeaker|BGPScene)\b/, build: speakerRoot },
+] as const;
+
+/** Finds or builds what these files call for. After a failure their tests try again, and fail or skip themselves. */
+export async function prepare(files: readonly TestFile[], log: (line: string) => void): Promise<void> {
+  for (const { named, build } of needs)
+    if (files.some(({ text }) => named.test(text))) await build(log).catch((error: unknown) => log(String(error)));
+}

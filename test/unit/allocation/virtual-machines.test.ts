@@ -1,0 +1,180 @@
+/** The IP of a virtual machine: found by the machine's name, moved with it, and kept as long as the machine needs it. */
+import assert from 'node:assert/strict';
+import { ipStep } from '../../../src/allocation/lifecycle.ts';
+import { podNeed } from '../../../src/allocation/need.ts';
+import { newIP } from '../../../src/allocation/new-ip.ts';
+import { labels } from '../../../src/api/index.ts';
+import { report } from '../../../src/kinds/ip/report.ts';
+import type { Inputs } from '../../../src/model/facts.ts';
+import { trimmedMachine } from '../../../src/model/virtual-machines.ts';
+import { parseAddress } from '../../../src/net/address.ts';
+import { machineOf } from '../../../src/topology/addressing/virtual-machines.ts';
+import { storeOf, translate } from '../../support/laws/controller-line.ts';
+import { type AnyObject, config, namespace, node, object, subnet, vpc } from '../../support/laws/objects.ts';
+
+const owner = (kind: string, uid: string) => ({ apiVersion: 'kubevirt.io/v1', kind, name: 'm', uid });
+const launcher = (name: string, nodeName: string, instance: string, more: object = {}): AnyObject =>
+  object({
+    kind: 'Pod',
+    metadata: {
+      name,
+      namespace: 't',
+      ownerReferences: [owner('VirtualMachineInstance', instance)],
+      ...more,
+    } as object as AnyObject['metadata'],
+    spec: { nodeName },
+    status: { phase: 'Running' },
+  });
+const incoming = { labels: { 'kubevirt.io/migrationJobUID': 'x' } };
+const ended = (pod: AnyObject): AnyObject => ({ ...pod, status: { phase: 'Succeeded' } });
+const machine = (spec: object): AnyObject =>
+  object({ kind: 'VirtualMachine', metadata: { name: 'm', namespace: 't', uid: 'vm' }, spec: { ...spec } });
+const keeps = (retain: string) => subnet('web', 'a', ['10.1.0.0/24'], { namespaceSelector: {}, retain });
+const small = [config(), vpc('a'), keeps('Never'), namespace('t'), node('n1', '192.0.2.11'), node('n2', '192.0.2.12')];
+
+/** The IP of machine m, bound to a pod. */
+const ip = (status: AnyObject['status'] = {}, metadata: object = {}): AnyObject =>
+  object({
+    kind: 'IP',
+    metadata: { name: 'm', namespace: 't', ...metadata },
+    spec: { subnet: 'web', addresses: ['10.1.0.9'], target: { kind: 'VirtualMachine', name: 'm' } },
+    status,
+  });
+const onFirst = { uid: 'uid-of-t-p1', node: 'n1', pod: 'p1' };
+
+describe('the IP of a virtual machine', () => {
+  const needs = (pod: string, ...objects: readonly AnyObject[]) =>
+    podNeed(storeOf([...small, ...objects]).world, `t/${pod}`).kind;
+
+  it('is bound to the pod that runs the machine', () => {
+    assert.equal(needs('p1', launcher('p1', 'n1', 'i1')), 'create');
+    assert.equal(needs('p1', launcher('p1', 'n1', 'i1'), ip()), 'bind');
+    assert.equal(needs('p1', launcher('p1', 'n1', 'i1'), ip(onFirst)), 'nothing');
+  });
+
+  it('follows a running machine when its former pod has ended', () => {
+    const next = launcher('p2', 'n2', 'i1', incoming);
+    assert.equal(needs('p2', launcher('p1', 'n1', 'i1'), next, ip(onFirst)), 'nothing', 'both run');
+    assert.equal(needs('p2', ended(launcher('p1', 'n1', 'i1')), next, ip(onFirst)), 'bind');
+    const { world } = storeOf([...small, ended(launcher('p1', 'n1', 'i1')), next, ip(onFirst)]);
+    assert.equal(ipStep(world, 't/m'), 'none', 'and is not released in between');
+  });
+
+  it('waits for the former pod of a machine that starts again', () => {
+    const store = storeOf([...small, launcher('p1', 'n1', 'i1'), launcher('p2', 'n2', 'i2'), ip(onFirst)]);
+    assert.equal(podNeed(store.world, 't/p2').kind, 'nothing');
+    store.put('Port', 't.m', { up: true, addresses: ['10.1.0.9'] });
+    store.remove('Pod', 't/p1');
+    assert.equal(podNeed(store.world, 't/p2').kind, 'nothing', 'its port still answers');
+    store.remove('Port', 't.m');
+    assert.equal(podNeed(store.world, 't/p2').kind, 'bind');
+  });
+
+  it('belongs to the VirtualMachine, or to an instance that has none', () => {
+    const keeper = (...objects: readonly AnyObject[]) => {
+      const { world } = storeOf([...small, launcher('p1', 'n1', 'i1'), ...objects]);
+      return machineOf(world, world.get('Pod', 't/p1')!);
+    };
+    assert.deepEqual(keeper(machine({ running: true })), { kind: 'VirtualMachine', name: 'm', uid: 'vm' });
+    assert.deepEqual(keeper(), { kind: 'VirtualMachineInstance', name: 'm', uid: 'i1' });
+  });
+
+  it('has a port while a stopped machine keeps it, and none when it ends', () => {
+    const metadata = { labels: { [labels.managedBy]: 'controller' }, ownerReferences: [owner('VirtualMachine', 'vm')] };
+    const rows = (kept: AnyObject, ...objects: readonly AnyObject[]) =>
+      translate(storeOf([...small, keeps('VirtualMachines'), ...objects, kept]), 'IP', 't/m').output.rows.length;
+    const stopped = machine({ runStrategy: 'Halted' });
+    assert.equal(rows(ip({}, metadata), stopped), 1);
+    assert.equal(rows(ip({}, metadata)), 0, 'the VirtualMachine is gone');
+    assert.equal(rows(ip({}, { deletionTimestamp: '2026-01-02T00:00:00Z' })), 0, 'a user deletes it');
+    const restored = ip({}, { labels: metadata.labels });
+    assert.equal(ipStep(storeOf([...small, stopped, restored]).world, 't/m'), 'adopt', 'a backup tool saved no owner');
+  });
+
+  const asWatched = (spec: object, status: object = {}): AnyObject =>
+    trimmedMachine({ ...machine(spec), status } as never) as unknown as AnyObject;
+
+  it('follows the requests in the status where the run strategy stays the same', () => {
+    const metadata = { labels: { [labels.managedBy]: 'controller' }, ownerReferences: [owner('VirtualMachine', 'vm')] };
+    const step = (runStrategy: string, status: object) =>
+      ipStep(storeOf([...small, asWatched({ runStrategy }, status), ip({}, metadata)]).world, 't/m');
+    for (const runStrategy of ['Manual', 'RerunOnFailure']) {
+      const stopped = { runStrategy, printableStatus: 'Stopped' };
+      assert.equal(step(runStrategy, { ...stopped, stateChangeRequests: [{ action: 'Start' }] }), 'none', 'a restart');
+      assert.equal(
+        step(runStrategy, { runStrategy, created: true, printableStatus: 'Starting' }),
+        'none',
+        'no pod yet',
+      );
+      assert.equal(step(runStrategy, stopped), 'delete');
+      assert.equal(step(runStrategy, { ...stopped, created: true }), 'delete', 'the guest has shut down');
+    }
+    assert.equal(step('RerunOnFailure', { printableStatus: 'Stopped' }), 'none', 'an old KubeVirt starts it again');
+  });
+
+  const withMac = (binding: object, macAddress = '02-00-00-00-00-AB'): AnyObject => {
+    const interfaces = [{ name: 'default', macAddress, ...binding }];
+    const template = { spec: { domain: { devices: { interfaces } }, networks: [{ name: 'default', pod: {} }] } };
+    return asWatched({ runStrategy: 'Always', template });
+  };
+
+  it('gets the MAC that the guest sends with, if that is free', () => {
+    const mac = (...objects: readonly AnyObject[]) => {
+      const { world } = storeOf([...small, launcher('p1', 'n1', 'i1'), ...objects]);
+      const place = { network: { name: 'web' }, addresses: [parseAddress('10.1.0.5')!] };
+      return (newIP(world, 'new', world.get('Pod', 't/p1')!, place) as { spec?: { mac?: string } }).spec?.mac;
+    };
+    const derived = '0a:58:0a:01:00:05';
+    assert.equal(mac(withMac({ bridge: {} })), '02:00:00:00:00:ab');
+    assert.equal(mac(withMac({ masquerade: {} })), derived);
+    assert.equal(mac(withMac({ bridge: {} }, '03:00:00:00:00:ab')), derived, 'a group address');
+    const other = object({
+      kind: 'IP',
+      metadata: { name: 'o', namespace: 't' },
+      spec: { subnet: 'web', mac: '02:00:00:00:00:ab' },
+    });
+    assert.equal(mac(withMac({ bridge: {} }), other), derived);
+  });
+
+  it('is not Ready while the guest sends with another MAC', () => {
+    const ready = (vm: AnyObject) => {
+      const store = storeOf([...small, launcher('p1', 'n1', 'i1'), vm, ip(onFirst)]);
+      store.put('Port', 't.m', { up: true, addresses: ['10.1.0.9'] });
+      store.put('Programming', 'IP/t/m', { state: 'programmed' } as Inputs['Programming']);
+      return report(store.world, 't/m')?.verdicts.Ready;
+    };
+    assert.match(
+      ready(withMac({ bridge: {} }))?.message ?? '',
+      /macAddress 02:00:00:00:00:ab, .* only 0a:58:0a:01:00:09/,
+    );
+    assert.equal(ready(withMac({ bridge: {} }))?.reason, 'MACMismatch');
+    assert.equal(ready(withMac({ bridge: {} }, '0a:58:0a:01:00:09'))?.reason, 'PortUp');
+    assert.equal(ready(withMac({ masquerade: {} }))?.reason, 'PortUp');
+  });
+
+  it('is kept while the machine starts again, and for a stopped one if the Subnet says so', () => {
+    const step = (kind: string, uid: string, ...objects: readonly AnyObject[]) => {
+      const metadata = { labels: { [labels.managedBy]: 'controller' }, ownerReferences: [owner(kind, uid)] };
+      return ipStep(storeOf([...small, ...objects, ip({}, metadata)]).world, 't/m');
+    };
+    const stopped = machine({ runStrategy: 'Halted' });
+    assert.equal(step('VirtualMachine', 'vm', machine({ runStrategy: 'Always' })), 'none');
+    assert.equal(step('VirtualMachine', 'vm', machine({ running: true })), 'none');
+    assert.equal(step('VirtualMachine', 'vm', stopped), 'delete');
+    assert.equal(step('VirtualMachine', 'vm', stopped, keeps('StatefulSets')), 'delete');
+    assert.equal(step('VirtualMachine', 'vm', stopped, keeps('VirtualMachines')), 'none');
+    assert.equal(step('VirtualMachine', 'vm', stopped, keeps('StatefulSetsAndVirtualMachines')), 'none');
+    assert.equal(step('VirtualMachine', 'vm', keeps('VirtualMachines')), 'delete', 'the VirtualMachine is gone');
+    const deleted = (...finalizers: readonly string[]): AnyObject => {
+      const metadata = { ...stopped.metadata, deletionTimestamp: '2026-01-02T00:00:00Z', finalizers };
+      return trimmedMachine({ ...stopped, metadata } as never) as unknown as AnyObject;
+    };
+    const own = 'kubevirt.io/virtualMachineControllerFinalize';
+    assert.equal(step('VirtualMachine', 'vm', deleted(own), keeps('VirtualMachines')), 'delete');
+    assert.equal(step('VirtualMachine', 'vm', deleted(own, 'orphan')), 'delete', 'the Subnet keeps nothing');
+    const orphaning = step('VirtualMachine', 'vm', deleted(own, 'orphan'), keeps('VirtualMachines'));
+    assert.equal(orphaning, 'none', 'deleted with --cascade=orphan');
+    assert.equal(step('VirtualMachineInstance', 'i1', launcher('p1', 'n1', 'i1')), 'none');
+    assert.equal(step('VirtualMachineInstance', 'i1', launcher('p2', 'n1', 'i2')), 'delete', 'another instance');
+  });
+});

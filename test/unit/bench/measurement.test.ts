@@ -1,0 +1,142 @@
+import assert from 'node:assert/strict';
+import { type Finding, judged, median, paired, quantile } from '../../../bench/measurement.ts';
+import { goalText, type ItemResult, markdown, merged, plot, summary } from '../../../bench/report.ts';
+import { interleave, rounded } from '../../../bench/runner.ts';
+
+const finding: Finding = {
+  item: 'pods',
+  what: 'pods <&>',
+  value: 8,
+  unit: '/s',
+  sizes: { PODS: 5 },
+  versions: { OVN: '25.03' },
+};
+const ceiling = { what: 'nobody behind', value: 10 };
+const result = (measurements: readonly Finding[], busyCores = 0): ItemResult => ({
+  item: 'pods',
+  title: 'Pods',
+  at: '2026-01-02T03:04:05.000Z',
+  commit: 'abc',
+  machine: {},
+  seconds: 1,
+  busyCores,
+  measurements: measurements.map(judged),
+});
+
+describe('the arithmetic of make bench', () => {
+  it('takes medians and quantiles', () => {
+    assert.equal(median([5, 1, 3]), 3);
+    assert.equal(median([4, 1, 3, 2]), 2.5);
+    assert.ok(Number.isNaN(median([])));
+    const hundred = Array.from({ length: 100 }, (_, index) => 100 - index);
+    assert.deepEqual([quantile(hundred, 0.5), quantile(hundred, 0.99), quantile([7], 0.99)], [50, 99, 7]);
+  });
+
+  it('judges a ratio or a value against its goal', () => {
+    const verdict = (more: Partial<Finding>) => judged({ ...finding, ...more }).verdict;
+    assert.equal(verdict({}), 'shown');
+    assert.equal(judged({ ...finding, ceiling }).ratio, 0.8);
+    assert.equal(verdict({ ceiling, goal: { of: 'ratio', atLeast: 0.84 } }), 'met', 'within 5 %');
+    assert.equal(verdict({ ceiling, goal: { of: 'ratio', atLeast: 0.85 } }), 'missed');
+    assert.equal(verdict({ goal: { of: 'value', atMost: 8 } }), 'met');
+    assert.equal(verdict({ goal: { of: 'value', atMost: 7 } }), 'missed');
+    assert.equal(verdict({ value: Number.NaN, goal: { of: 'value', atMost: 7 } }), 'missed', 'what was not measured');
+    assert.throws(() => verdict({ goal: { of: 'ratio', atMost: 2 } }), /needs a ceiling/);
+  });
+
+  it('takes the round with the middle ratio', () => {
+    const rounds = [
+      [9, 3],
+      [2, 2],
+      [8, 4],
+    ] as const;
+    assert.deepEqual(paired('plain', rounds), { value: 8, ceiling: { what: 'plain', value: 4 }, ratios: [1, 2, 3] });
+  });
+
+  it('runs sides in turn, every second round the other way round, and forgets the first', async () => {
+    const order: string[] = [];
+    const side = (name: string, cost: number) => async (round: number) => {
+      order.push(`${name}${round}`);
+      return { wall: round < 0 ? 1000 : cost + round, cpu: cost };
+    };
+    const costs = await interleave({ a: side('a', 1), b: side('b', 10) }, { rounds: 3, warmUp: 1 });
+    assert.deepEqual(order, ['b-1', 'a-1', 'a0', 'b0', 'b1', 'a1', 'a2', 'b2']);
+    assert.deepEqual([costs.a.wall, costs.a.cpu, costs.b.wall, costs.a.rounds.length], [2, 1, 11, 3]);
+  });
+});
+
+describe('the report of make bench', () => {
+  it('tells losses first, and who else was busy', () => {
+    const missed = { ...finding, ceiling, goal: { of: 'ratio', atLeast: 0.9 }, note: 'Because.' } as const;
+    const text = markdown([result([finding, missed], 1.5)]);
+    assert.match(
+      text,
+      /0 of 1 goals are met\. Missed:\n\n.*\n.*\n\| pods \| pods <&> \| 0\.800 × baseline \| ≥ 0\.9 × baseline \|\n/,
+    );
+    assert.match(text, /^- pods <&>: Because\.$/m);
+    assert.match(text, /\*\*Beside other load:\*\* 1\.5 cores/);
+    assert.match(text, /Sizes: PODS 5\. Programs: OVN 25\.03\./);
+    assert.doesNotMatch(markdown([result([finding])]), /other load/);
+    assert.equal(goalText({ of: 'value', atMost: 2 }), '≤ 2');
+  });
+
+  it('begins with the main figures, each with baseline, spread and goal', () => {
+    const main = {
+      ...finding,
+      ceiling,
+      headline: 'New pods',
+      ratios: [0.7, 0.8, 1],
+      goal: { of: 'ratio', atLeast: 0.9 },
+    } as const;
+    const [, , , , row, next] = summary([result([finding, main])]).split('\n');
+    assert.equal(
+      row,
+      '| [New pods](details.md#pods) | 8.00 /s | 10.0 /s: nobody behind | **0.800** | 0.700 to 1.00 | ≥ 0.9: **missed** |',
+    );
+    assert.equal(next, '');
+  });
+
+  it('says when only the tolerance meets a goal', () => {
+    const page = (atLeast: number) =>
+      summary([result([{ ...finding, ceiling, headline: 'New pods', goal: { of: 'ratio', atLeast } }])]);
+    assert.match(page(0.82), /≥ 0\.82: met within 5 % \|/);
+    assert.match(page(0.8), /≥ 0\.8: met \|/);
+  });
+
+  it('cuts long notes', () => {
+    const text = markdown([result([{ ...finding, note: `Live memory. ${'A long profile. '.repeat(30)}` }])]);
+    assert.match(text, /: Live memory\. More in results\.json\.$/m);
+    assert.doesNotMatch(text, /long profile/);
+  });
+
+  it('keeps what earlier runs say of other items, and the figure that a new one replaces', () => {
+    const other: ItemResult = { ...result([]), item: 'cni' };
+    const all = merged([other, result([{ ...finding, value: 5 }])], [result([finding])]);
+    assert.deepEqual(
+      all.map(({ item, measurements }) => [item, measurements.map(({ value, before }) => [value, before])]),
+      [
+        ['pods', [[8, 5]]],
+        ['cni', []],
+      ],
+    );
+  });
+
+  it('draws a bar for each ratio, in well-formed SVG', () => {
+    const svg = plot(
+      result([finding, { ...finding, ceiling }, { ...finding, ceiling: { what: 'none', value: Number.NaN } }]),
+    );
+    assert.equal(svg.match(/<rect x=/g)?.length, 1);
+    assert.match(svg, />pods &lt;&amp;&gt;</);
+  });
+
+  it('writes numbers with three digits that count', () => {
+    assert.deepEqual([1234.5, 12.345, 1.2345, 0.12345, 0.0012345, 0].map(rounded), [
+      '1235',
+      '12.3',
+      '1.23',
+      '0.123',
+      '0.0012',
+      '0',
+    ]);
+  });
+});

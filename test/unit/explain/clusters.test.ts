@@ -1,0 +1,92 @@
+// What why, plan and the picture say about other clusters. What trace says is in e2e/cluster-services.test.ts.
+import assert from 'node:assert/strict';
+import { remoteClusterLines } from '../../../operator/cli/commands/cluster-status.ts';
+import { whyText } from '../../../operator/cli/commands/why.ts';
+import { derivedName } from '../../../src/model/service-exports.ts';
+import type { ManifestObject } from '../../../src/preview/documents.ts';
+import { plan } from '../../../src/preview/plan.ts';
+import { observe, simulate } from '../../../src/preview/simulation.ts';
+import { topology } from '../../../src/preview/topology.ts';
+import { answerOf } from '../../../src/preview/trace/answer.ts';
+import { packetOf } from '../../../src/preview/trace/packet.ts';
+import { why } from '../../../src/preview/why.ts';
+import { type AnyObject, object, pod, vpc } from '../../support/laws/objects.ts';
+import { border, east, imported, offered, west } from '../../support/topology/exporting.ts';
+
+/** East at rest. It has a Vpc of the same name as west's, which is none of the peering's business. */
+function settled(...more: readonly AnyObject[]): readonly ManifestObject[] {
+  const all = [...east, vpc('green'), pod('shop', 'web'), ...more] as unknown as readonly ManifestObject[];
+  return [...simulate(all).objects.values()];
+}
+
+const explained = (objects: readonly ManifestObject[], id: string): string => whyText(id, why(observe(objects), id)!);
+
+describe('another cluster', () => {
+  it('is shown by why and status with its link, its peerings and its Services', () => {
+    const objects = settled(west([offered('db', ['10.2.0.7'])]));
+    assert.deepEqual(explained(objects, 'RemoteCluster/west').split('\n'), [
+      '✔ RemoteCluster west is Ready',
+      '  cluster    west at https://west.example:6443',
+      '  link       clear link, border nodes n1; over there 198.51.100.11',
+      '  peering    red-green: Vpc red with its Vpc green (10.2.0.0/24), through node n1',
+      '  Services   0 exported, 1 imported',
+    ]);
+    assert.deepEqual(remoteClusterLines([why(observe(objects), 'RemoteCluster/west')!.cluster!]), [
+      '✔ cluster west: clear link, border nodes n1; 1 of 1 peerings Ready; Services: 0 exported, 1 imported',
+    ]);
+  });
+
+  it('is the cause of its peering, and the local Vpc of the same name is not', () => {
+    const causes = (objects: readonly ManifestObject[]) =>
+      why(observe(objects), 'VpcPeering/red-green')?.causes.map((cause) => cause.object);
+    assert.deepEqual(causes(settled().filter(({ kind, metadata }) => kind !== 'Vpc' || metadata.name !== 'green')), []);
+    assert.deepEqual(causes(settled({ ...west(), status: {} })), ['VpcPeering/red-green', 'RemoteCluster/west']);
+  });
+
+  it('answers for the Service of an import while its link is up', () => {
+    const id = `Service/shop/${derivedName('db')}`;
+    const [, own] = imported('db') as [AnyObject, AnyObject];
+    const objects = [
+      west([offered('db', ['10.2.0.7'])]),
+      { ...own, spec: { ...own.spec, clusterIPs: ['10.96.0.99'] } },
+    ];
+    assert.match(explained(settled(...objects), id), /is Ready/);
+    assert.match(explained(settled(...objects, border(false)), id), /NoEndpoints.*why serviceimport db -n shop/s);
+  });
+
+  it('is named by a trace that reaches a local pod of an import', () => {
+    const { world } = simulate(settled(west([offered('db', ['10.2.0.7'])]), ...imported('db'), pod('shop', 'db')));
+    const packet = packetOf(world, 'shop', { pod: 'web', to: '10.96.0.99', protocol: 'TCP', port: 80 });
+    assert.ok('flow' in packet);
+    const trace = { steps: [], ending: { kind: 'output', port: 'shop.db', type: '' } } as const;
+    const { answer } = answerOf(world, 'shop', packet, trace, { acls: [], datapath: () => undefined });
+    assert.match(answer, /here pod shop\/db, on TCP 80\. Other connections .* trace to 10\.2\.0\.7 too\.$/);
+  });
+
+  it('is lost to the pods in a plan that deletes it or its peering', () => {
+    const present = settled();
+    for (const id of ['RemoteCluster/west', 'VpcPeering/red-green']) {
+      const doomed = present.filter(({ kind, metadata }) => `${kind}/${metadata.name}` === id);
+      const { pods } = plan(present, doomed, true);
+      assert.deepEqual(
+        pods.map(({ effect, loss, pods: names }) => [names, effect, loss]),
+        [[['web'], 'can no longer reach 10.2.0.0/24', true]],
+      );
+    }
+  });
+
+  it('has to agree before a plan promises its ranges', () => {
+    const spec = { vpc: 'red', cluster: 'west', peer: 'yellow', peerCidrs: ['10.7.0.0/24'] };
+    const { kind, metadata } = object({ kind: 'VpcPeering', metadata: { name: 'red-yellow' } });
+    const manifest = { apiVersion: 'subnetes.io/v1alpha1', kind, metadata: { name: metadata.name }, spec };
+    const { objects, pods } = plan(settled(), [manifest]);
+    assert.deepEqual([objects.map(({ problem }) => problem?.reason), pods], [['WaitingForPeer'], []]);
+  });
+
+  it('is at the end of its peering in the picture', () => {
+    const { peerings, vpcs } = topology(observe(settled()), 'east', new Date(0));
+    const { cluster, cidrs, peerCidrs, remote } = peerings.find(({ name }) => name === 'red-green')!;
+    assert.deepEqual([cluster, cidrs, peerCidrs, remote?.link], ['west', ['10.1.0.0/16'], ['10.2.0.0/24'], 'Clear']);
+    assert.deepEqual(vpcs.find(({ name }) => name === 'green')?.peers, []);
+  });
+});

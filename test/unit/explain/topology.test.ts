@@ -1,0 +1,87 @@
+// The topology page's data, and the server that gives it.
+import assert from 'node:assert/strict';
+import { request } from 'node:http';
+import { serveTopology } from '../../../operator/cli/topology/server.ts';
+import { readManifest } from '../../../src/preview/documents.ts';
+import { simulate } from '../../../src/preview/simulation.ts';
+import { topology } from '../../../src/preview/topology.ts';
+
+const objects = readManifest(
+  'test.yaml',
+  `
+apiVersion: subnetes.io/v1alpha1
+kind: Vpc
+metadata: {name: red}
+---
+apiVersion: subnetes.io/v1alpha1
+kind: Vpc
+metadata: {name: green}
+---
+apiVersion: subnetes.io/v1alpha1
+kind: VpcPeering
+metadata: {name: red-green}
+spec: {vpc: red, peer: green}
+---
+apiVersion: subnetes.io/v1alpha1
+kind: Subnet
+metadata: {name: red-web}
+spec: {vpc: red, cidrs: [10.1.0.0/24], namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: red}}}
+---
+apiVersion: subnetes.io/v1alpha1
+kind: Subnet
+metadata: {name: red-zone}
+spec: {vpc: red, cidrs: [10.1.0.128/25]}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web, namespace: red}
+spec: {replicas: 2, template: {spec: {containers: [{name: main}]}}}
+`,
+).documents.map(({ object }) => object);
+
+describe('the topology page', () => {
+  it('shows pods by workload, addresses in use, and what is wrong', () => {
+    const data = topology(simulate(objects), 'test', new Date(0));
+    const [web, more] = [...data.subnets].reverse();
+    assert.deepEqual([web?.name, web?.problem?.reason], ['red-zone', 'Overlap']);
+    assert.deepEqual([more?.name, more?.problem, more?.ipv4], ['red-web', undefined, { used: '2', total: '253' }]);
+    assert.deepEqual(data.vpcs, [
+      { name: 'red', attachedNodes: 0, peers: ['green'] },
+      { name: 'green', attachedNodes: 0, peers: ['red'] },
+    ]);
+    assert.deepEqual(data.workloads, [
+      {
+        subnet: 'red-web',
+        namespace: 'red',
+        kind: 'Pod',
+        name: 'web',
+        pods: [
+          ['web-0', 'any-node', '10.1.0.2', ''],
+          ['web-1', 'any-node', '10.1.0.3', ''],
+        ],
+      },
+    ]);
+  });
+
+  it('is served on loopback, and only under a name of loopback', async () => {
+    const stop = new AbortController();
+    let done: Promise<void> | undefined;
+    const url = await new Promise<string>((resolve, reject) => {
+      const present = { version: async () => '', objects: async () => objects, close: async () => {} };
+      const source = { name: 'test', stored: false, present };
+      done = serveTopology(source, 0, resolve, stop.signal);
+      done.catch(reject);
+    });
+    const page = await fetch(url);
+    assert.match(await page.text(), /<title>Subnetes/);
+    const data = (await (await fetch(`${url}topology.json`)).json()) as { cluster: string };
+    assert.equal(data.cluster, 'test');
+    assert.equal((await fetch(`${url}nothing`)).status, 404);
+    const status = await new Promise((resolve) => {
+      request(url, { headers: { host: 'example.test' } }, (response) => resolve(response.statusCode)).end();
+    });
+    assert.equal(status, 403);
+    stop.abort();
+    await done;
+  });
+});

@@ -1,0 +1,178 @@
+// Which observed connections a change cuts. The oracle of the packet tests judges the same connections under random policies.
+import assert from 'node:assert/strict';
+import fc from 'fast-check';
+import type { Flow } from '../../../src/model/flow.ts';
+import { podsOf } from '../../../src/preview/complete.ts';
+import type { ManifestObject } from '../../../src/preview/documents.ts';
+import { compare, planOf } from '../../../src/preview/plan.ts';
+import { asCluster } from '../../../src/preview/surroundings.ts';
+import { flowChanges, flowChangeText } from '../../../src/preview/traffic/flow-changes.ts';
+import { clusterNetworkPolicy, networkPolicy } from '../../support/expect/policies.ts';
+import { allows } from '../../support/expect/policy-oracle.ts';
+import { clusterPolicies, policies } from '../../support/expect/random-policies.ts';
+import { tableAddresses, tableConnections, tableObjects } from './random-table.ts';
+import * as samples from '../../support/flows/samples.ts';
+
+const { api, batch, db, dbOnly, deployment, flow, node, objects, observed, outside, policy, service, shop, web } =
+  samples;
+
+function changes(present: readonly string[], applied: readonly string[], flows: readonly Flow[], remove = false) {
+  const { before, after } = compare(asCluster(objects(...present)), objects(...applied), remove);
+  return flowChanges(before, after, observed(...flows)).changes.map(flowChangeText);
+}
+
+const own = (kind: string, metadata: string, spec: string): string =>
+  `{apiVersion: subnetes.io/v1alpha1, kind: ${kind}, metadata: {${metadata}}, spec: {${spec}}}`;
+const denyAll = policy('deny', 'podSelector: {}, policyTypes: [Ingress, Egress]');
+const denyIngress = policy('deny', 'podSelector: {}');
+
+describe('a plan with observed connections', () => {
+  it('names those that a policy cuts, by workload', () => {
+    const flows = [
+      flow(api, db, 5432),
+      flow(batch, db, 5432),
+      flow(samples.pod('batch', 41), db, 5432),
+      flow(web, api, 80),
+    ];
+    assert.deepEqual(changes(shop, [dbOnly], flows), [
+      'cuts shop/batch → shop/db TCP 5432 (2 connections): no ingress rule of NetworkPolicy shop/db-only allows it',
+    ]);
+    // Pods that are gone are judged by the labels in the flows.
+    assert.deepEqual(changes([], [dbOnly], flows), changes(shop, [dbOnly], flows));
+  });
+
+  it("needs only a tenant's own pods and policies", () => {
+    const stored = objects(deployment('db'), deployment('api'))
+      .flatMap(podsOf)
+      .map((pod) => ({
+        ...pod,
+        metadata: { ...pod.metadata, uid: pod.metadata.name },
+        spec: { ...pod.spec, nodeName: 'n1' },
+      }));
+    const comparison = compare([...stored, ...objects(dbOnly)], objects(dbOnly.replace('5432', '5433')));
+    const { changes } = flowChanges(comparison.before, comparison.after, observed(flow(api, db, 5432)));
+    assert.match(changes.map(flowChangeText).join(), /^cuts shop\/api → shop\/db/);
+    assert.deepEqual(planOf(comparison).pods, []);
+  });
+
+  it('follows a workload to its new labels', () => {
+    const relabelled = `{apiVersion: v1, kind: Pod, metadata: {name: ${api.name}, namespace: shop, labels: {app: LABEL}}, spec: {containers: [{name: a, image: a}]}}`;
+    const [was, is] = ['api', 'other'].map((label) => relabelled.replace('LABEL', label));
+    assert.match(changes([was!, dbOnly], [is!], [flow(api, db, 5432)]).join(), /^cuts shop\/api → shop\/db/);
+    const strict = dbOnly.replace('app: api', 'trusted: "yes"');
+    const present = [deployment('api', 'shop', 'app: api, trusted: "yes"'), strict];
+    assert.match(changes(present, [deployment('api')], [flow(api, db, 5432)]).join(), /^cuts shop\/api → shop\/db/);
+  });
+
+  it("spares a pod's own node and its way to itself, but not other nodes", () => {
+    const flows = [flow(node('n1', '100.64.0.2'), db, 80), flow(node('n2', '100.64.0.3'), db, 80), flow(db, db, 80)];
+    assert.deepEqual(changes(shop, [denyAll], flows), [
+      'cuts node n2 → shop/db TCP 80 (1 connection): no ingress rule of NetworkPolicy shop/deny allows it',
+    ]);
+  });
+
+  it('says which dropped ones it allows, and which are cut already', () => {
+    const flows = [
+      flow(api, db, 5432, samples.droppedBy('deny')),
+      flow(web, db, 5432, samples.droppedBy('deny')),
+      flow(web, api, 80),
+    ];
+    assert.deepEqual(changes([...shop, denyIngress], [dbOnly], flows), [
+      'already cut: shop/web → shop/api TCP 80 (1 connection): no ingress rule of NetworkPolicy shop/deny allows it',
+      'allows shop/api → shop/db TCP 5432 (1 dropped connection)',
+    ]);
+  });
+
+  it('is unsure where a rule asks for what the flows lack', () => {
+    const hidden = { ...outside('10.244.9.9'), hidden: true } as const;
+    const fromOthers = policy('in', 'podSelector: {}, ingress: [{from: [{namespaceSelector: {matchLabels: {a: b}}}]}]');
+    assert.match(changes(shop, [fromOthers], [flow(hidden, db, 80)]).join(), /^may cut 10\.244\.9\.9 → shop\/db/);
+    assert.match(changes(shop, [dbOnly], [flow(hidden, db, 5432)]).join(), /^cuts 10\.244\.9\.9/);
+    const decidedBy = [{ kind: 'NetworkPolicy', namespace: 'shop', name: 'in', direction: 'ingress' }] as const;
+    const admitted = [flow(hidden, db, 80, { decidedBy })];
+    assert.deepEqual(changes([...shop, fromOthers], [dbOnly], admitted), []);
+    assert.match(changes([...shop, fromOthers], [fromOthers.replace('a: b', 'a: c')], admitted).join(), /^may cut/);
+    const named = policy('named', 'podSelector: {}, ingress: [{ports: [{port: sql}]}]');
+    assert.match(changes([], [named], [flow(api, db, 5432)]).join(), /^may cut/);
+    assert.deepEqual(
+      changes(
+        [deployment('db', 'shop', 'app: db', '{name: sql, containerPort: 5432}')],
+        [named],
+        [flow(api, db, 5432)],
+      ),
+      [],
+    );
+  });
+
+  it('knows SecurityGroups, private Subnets and Subnets that nothing leaves', () => {
+    const group = (name: string, rules = '') =>
+      own(
+        'SecurityGroup',
+        `name: ${name}, namespace: shop`,
+        `podSelector: {matchLabels: {app: ${name}}}, ingress: [${rules}]`,
+      );
+    const groups = [group('api'), group('db', '{name: api, peers: [{group: api}]}')];
+    assert.deepEqual(changes(shop, groups, [flow(api, db, 1), flow(web, db, 1)]), [
+      'cuts shop/web → shop/db TCP 1 (1 connection): no ingress rule of SecurityGroup shop/db allows it',
+    ]);
+    const subnet = (more: string) =>
+      own(
+        'Subnet',
+        'name: data',
+        `vpc: default, cidrs: [10.9.0.0/24], namespaceSelector: {}, podSelector: {matchLabels: {app: db}}${more}`,
+      );
+    const flows = [flow(api, db, 1), flow(db, outside('192.0.2.1'), 443)];
+    assert.deepEqual(
+      changes([...shop, subnet('')], [subnet(', isolation: {mode: Private}, egress: {mode: None}')], flows),
+      [
+        'cuts shop/api → shop/db TCP 1 (1 connection): Subnet data is private',
+        'cuts shop/db → 192.0.2.1 TCP 443 (1 connection): nothing leaves Subnet data for the outside',
+      ],
+    );
+  });
+
+  it('follows a Service to its new endpoints, and notices what is deleted', () => {
+    const present = [...shop, service('db', 80, 5432), dbOnly];
+    const flows = [flow(api, db, 5432, samples.through('db', 80))];
+    assert.deepEqual(changes(present, [service('db', 80, 5432)], flows), []);
+    assert.match(changes(present, [service('db', 80, 5433)], flows).join(), /^cuts .*no ingress rule/);
+    assert.match(
+      changes(present, [service('db', 80, 5432)], flows, true).join(),
+      /Service shop\/db does not serve port 80$/,
+    );
+    assert.match(changes(present, [deployment('db')], flows, true).join(), /Service shop\/db has no endpoints$/);
+    assert.match(changes(present, [deployment('db')], [flow(api, db, 5432)], true).join(), /the receiver is deleted$/);
+    assert.deepEqual(changes(present, [deployment('api')], flows, true), []);
+  });
+
+  it('agrees with the oracle under random policies of both kinds', function () {
+    this.timeout(120_000);
+    const observation = observed(...tableConnections.map((each) => each.flow));
+    const worlds = fc.tuple(policies(tableAddresses, { minLength: 1, maxLength: 4 }), clusterPolicies(tableAddresses));
+    let cuts = 0;
+    const agrees = fc.property(worlds, ([local, global]) => {
+      const applied = [
+        ...local.map(({ namespace, spec }, index) => networkPolicy(namespace, `p${index}`, spec)),
+        ...global.map((spec, index) => clusterNetworkPolicy(`c${index}`, spec)),
+      ] as readonly ManifestObject[];
+      const { before, after, refused } = compare(asCluster(tableObjects), JSON.parse(JSON.stringify(applied)));
+      fc.pre(refused.length === 0);
+      const found = flowChanges(before, after, observation).changes;
+      const expected = tableConnections.filter(({ connection }) => !allows(local, connection, global));
+      // The host outside may have a name that a rule accepts.
+      const mayHaveName = (to: string) => to === '192.0.2.7' && JSON.stringify(global).includes('domainNames');
+      assert.deepEqual(
+        found
+          .map(
+            ({ effect, from, to, port }) =>
+              `${effect === 'mayBeCut' && mayHaveName(to) ? 'cut' : effect} ${from} ${to} ${port}`,
+          )
+          .sort(),
+        expected.map(({ text }) => `cut ${text}`).sort(),
+      );
+      cuts += found.length;
+    });
+    fc.assert(agrees, { numRuns: 60, seed: Number(process.env.SEED ?? 31) });
+    assert.ok(cuts > 1000, `only ${cuts} connections were cut`);
+  });
+});

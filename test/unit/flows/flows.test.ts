@@ -1,0 +1,289 @@
+// From what nodes saw to what a reader gets: names, one flow of two halves, filters, masks, words.
+import assert from 'node:assert/strict';
+import { statusReader } from '../../../operator/cli/cluster/flow-stream.ts';
+import { filterOf } from '../../../operator/cli/commands/flows.ts';
+import { History, mostInHistory } from '../../../operator/controller/flows/history.ts';
+import { type InspectionFlowsStatus, type InspectionStatus, systemNamespace } from '../../../src/api/index.ts';
+import type { Flow, FlowFilter } from '../../../src/model/flow.ts';
+import { digestOf, isSighting, type Mark, markText, pack, type Sighting } from '../../../src/model/sightings.ts';
+import { readSelector, viewOf } from '../../../src/preview/flows/filter.ts';
+import { Joining } from '../../../src/preview/flows/joining.ts';
+import { type Half, Naming } from '../../../src/preview/flows/naming.ts';
+import { Summary, summaryText } from '../../../src/preview/flows/summary.ts';
+import { flowLine } from '../../../src/preview/flows/text.ts';
+import { isObserved, reporting } from '../../../src/topology/flows/observation.ts';
+import { storeOf } from '../../support/laws/controller-line.ts';
+import {
+  type AnyObject,
+  config,
+  madeIp,
+  namespace,
+  node,
+  object,
+  pod,
+  service,
+  subnet,
+  vpc,
+} from '../../support/laws/objects.ts';
+
+function podWith(space: string, name: string, subnetName: string, address: string): readonly AnyObject[] {
+  const made = pod(space, name);
+  const [app = ''] = name.split('-');
+  const labels = { app, 'pod-template-hash': '5d8f' };
+  const ownerReferences = [
+    { apiVersion: 'apps/v1', kind: 'ReplicaSet', name: `${app}-5d8f`, uid: 'u', controller: true },
+  ];
+  return [
+    { ...made, metadata: { ...made.metadata, labels, ownerReferences } } as AnyObject,
+    madeIp(space, name, subnetName, [address]),
+  ];
+}
+
+const objects = [
+  config(),
+  node('n1', '192.0.2.1'),
+  ...['shop', 'other', 'blue'].map((name) => namespace(name)),
+  ...['red', 'blue'].flatMap((name) => [vpc(name), subnet(name, name, ['10.1.0.0/24'])]),
+  ...podWith('shop', 'web-0', 'red', '10.1.0.10'),
+  ...podWith('shop', 'web-1', 'red', '10.1.0.13'),
+  ...podWith('shop', 'db-0', 'red', '10.1.0.11'),
+  ...podWith('other', 'spy-0', 'red', '10.1.0.12'),
+  ...podWith('blue', 'twin-0', 'blue', '10.1.0.10'),
+  service('shop', 'db', { clusterIPs: ['10.96.0.5'], ports: [{ port: 80 }] }),
+  ...['db-only', 'deny'].map((name) =>
+    object({
+      kind: 'NetworkPolicy',
+      metadata: { name, namespace: 'shop' },
+      spec: { podSelector: {}, policyTypes: ['Ingress'] },
+    }),
+  ),
+  object({
+    kind: 'ClusterNetworkPolicy',
+    metadata: { name: 'names' },
+    spec: {
+      tier: 'Admin',
+      priority: 1,
+      subject: { namespaces: {} },
+      egress: [{ action: 'Accept', to: [{ domainNames: ['example.com'] }] }],
+    },
+  }),
+  object({ kind: 'NodeNames', metadata: { name: 'n1' }, spec: { names: { 'example.com': ['198.51.100.7'] } } }),
+];
+const { world } = storeOf(objects);
+
+type Seen = Partial<Sighting> & Partial<Pick<Mark, 'outcome' | 'vpc' | 'owner'>>;
+
+function half(
+  direction: Mark['direction'],
+  { outcome = 'Allowed', vpc = 'red', owner = 'Subnet/red', ...more }: Seen = {},
+): Half {
+  const mark = markText({ outcome, direction, vpc: digestOf(`Vpc/${vpc}`), owner: digestOf(owner) });
+  const sighting = {
+    time: 0,
+    mark,
+    protocol: 6,
+    source: '10.1.0.10',
+    sourcePort: 999,
+    destination: '10.1.0.11',
+    port: 5432,
+    ...more,
+  };
+  assert.ok(isSighting(sighting));
+  return new Naming(world).halves('n1', [sighting], 0)[0]!;
+}
+
+const dropped = (more: Seen = {}) => half('ingress', { outcome: 'NoRuleAllows', ...more });
+const lines = (flows: readonly Flow[]) => flows.map(flowLine);
+const drop = 'shop/web-0 → shop/db-0:5432 TCP dropped by NetworkPolicy shop/db-only and NetworkPolicy shop/deny';
+
+describe('names of flows', () => {
+  it('are those of pods, nodes and domains, in the Vpc of the packet', () => {
+    const halves = [
+      dropped(),
+      half('egress', { vpc: 'blue' }),
+      half('egress', { destination: '198.51.100.7', port: 443, owner: 'ClusterNetworkPolicy/names' }),
+      half('egress', {
+        destination: '2001:db8::1',
+        protocol: 17,
+        outcome: 'DenyRule',
+        owner: 'ClusterNetworkPolicy/names',
+      }),
+      half('ingress', { source: '192.0.2.1', protocol: 1, owner: 'NodeNetwork/n1' }),
+      half('ingress', { source: '169.254.128.2' }),
+      half('egress', { destination: '10.96.9.9', outcome: 'NoService' }),
+    ];
+    assert.deepEqual(lines(halves.map(({ flow }) => flow)), [
+      drop,
+      'blue/twin-0 → 10.1.0.11:5432 TCP allowed',
+      'shop/web-0 → example.com:443 TCP allowed by ClusterNetworkPolicy names',
+      'shop/web-0 → [2001:db8::1]:5432 UDP dropped by ClusterNetworkPolicy names (egress)',
+      'node n1 → shop/db-0 ICMP allowed',
+      'node n1 → shop/db-0:5432 TCP allowed',
+      'shop/web-0 → 10.96.9.9:5432 TCP dropped: no Service has this address',
+    ]);
+  });
+
+  it('are not given to what has no pod at an end, or is no sighting', () => {
+    assert.equal(half('ingress', { source: '192.0.2.1', destination: '10.1.0.99' }), undefined);
+    assert.deepEqual([null, 7, {}, { time: 1e300 }].filter(isSighting), []);
+  });
+
+  it('are those of workloads in a summary, which has drops first', () => {
+    const summary = new Summary();
+    for (const { flow } of [half('ingress'), half('ingress', { source: '10.1.0.13' }), dropped({ port: 22 })])
+      summary.add(flow);
+    assert.deepEqual(summaryText(summary.rows).split('\n'), [
+      'FROM                 TO                  PORT      CONNECTIONS  VERDICT',
+      'Deployment shop/web  Deployment shop/db  TCP 22    1            dropped by NetworkPolicy shop/db-only and NetworkPolicy shop/deny',
+      'Deployment shop/web  Deployment shop/db  TCP 5432  2            allowed',
+    ]);
+  });
+});
+
+describe('the two halves of a connection', () => {
+  it('become one flow with the verdict of the receiver, in either order', () => {
+    for (const [first, second] of [
+      [half('egress'), dropped()],
+      [dropped(), half('egress')],
+    ] as const) {
+      const joining = new Joining();
+      assert.deepEqual(
+        lines([...joining.add(first, 0), ...joining.add(second, 100), ...joining.overdue(60_000, 250)]),
+        [drop],
+      );
+    }
+  });
+
+  it('show a drop soon without the other half, and only once', () => {
+    const joining = new Joining();
+    assert.deepEqual([joining.add(dropped(), 0), joining.overdue(500, 250)], [[], []]);
+    assert.deepEqual(lines(joining.overdue(1000, 250)), [drop]);
+    assert.deepEqual([joining.add(half('egress'), 5000), joining.overdue(60_000, 250)], [[], []]);
+  });
+
+  it('never pass for delivered when only the sender reports', () => {
+    const joining = new Joining();
+    assert.deepEqual([joining.add(half('egress'), 0), joining.overdue(9000, 250)], [[], []]);
+    assert.deepEqual(lines(joining.overdue(11_000, 250)), [
+      'shop/web-0 → shop/db-0:5432 TCP allowed, not seen at the receiver',
+    ]);
+  });
+
+  it('do not wait where there is only one', () => {
+    const alone = [
+      half('egress', { outcome: 'DenyRule' }),
+      half('egress', { destination: '198.51.100.7' }),
+      half('ingress', { source: '169.254.169.5' }),
+    ];
+    for (const each of alone) assert.deepEqual(new Joining().add(each, 0), [each.flow]);
+  });
+});
+
+describe("a reader's view of flows", () => {
+  const { flow } = dropped({ source: '10.1.0.12' });
+  const shows = (asking: string, filter: FlowFilter) => viewOf(world, asking, filter)(flow) !== undefined;
+
+  it('has those that one end and the connection match', () => {
+    const wanted = [
+      {},
+      { namespace: 'other' },
+      { namespace: 'shop', pod: 'db-0' },
+      { selector: 'app in (db, x),!y' },
+      { vpc: 'red', port: 5432, verdict: 'Dropped' },
+    ] as const;
+    const others = [
+      { namespace: 'blue' },
+      { namespace: 'shop', selector: 'app=spy' },
+      { vpc: 'blue' },
+      { port: 999 },
+      { verdict: 'Allowed' },
+      { selector: '=' },
+    ] as const;
+    assert.deepEqual(
+      wanted.filter((filter) => !shows(systemNamespace, filter)),
+      [],
+    );
+    assert.deepEqual(
+      others.filter((filter) => shows(systemNamespace, filter)),
+      [],
+    );
+  });
+
+  it("has a tenant's own only, and no filter tells what is hidden", () => {
+    assert.deepEqual(
+      [
+        shows('blue', {}),
+        shows('blue', { namespace: 'shop' }),
+        shows('other', { selector: 'app=db' }),
+        shows('other', { vpc: 'red' }),
+      ],
+      [false, false, false, false],
+    );
+    const seen = viewOf(world, 'other', {})(flow)!;
+    assert.equal(flowLine(seen), 'other/spy-0 → 10.1.0.11:5432 TCP dropped by a policy of another namespace');
+    assert.deepEqual(seen.to, { kind: 'Address', address: '10.1.0.11', hidden: true });
+    assert.deepEqual(seen.decidedBy, [{ kind: 'NetworkPolicy', direction: 'ingress' }]);
+    assert.doesNotMatch(JSON.stringify(seen), /shop|red|db/);
+  });
+
+  it('refuses selectors and flags that select nothing', () => {
+    assert.deepEqual(['', 'a=b,', 'a in b', 'a b', 'a=(b)'].filter(readSelector), []);
+    assert.deepEqual(filterOf({ output: 'text', pod: 'shop/db-0', verdict: 'dropped' }), {
+      namespace: 'shop',
+      pod: 'db-0',
+      verdict: 'Dropped',
+    });
+    for (const flags of [
+      { pod: 'a/b', namespace: 'c' },
+      { pod: 'a/' },
+      { selector: 'a b' },
+      { since: 7200 },
+      { port: 0 },
+    ])
+      assert.throws(() => filterOf({ output: 'text', ...flags }), { name: 'UsageError' });
+  });
+
+  it('counts the batches that it missed as left out, and repeats none', () => {
+    const read = statusReader();
+    const conditions = [{ type: 'Ready', status: 'True', reason: 'Ready', message: '', lastTransitionTime: '' }];
+    const types = (flows: InspectionFlowsStatus) =>
+      read({ conditions, flows } as InspectionStatus).map((event) =>
+        event.type === 'leftOut' ? event.count : event.type,
+      );
+    const status = { since: 'then', total: 1, batch: pack([flow]) };
+    assert.deepEqual(
+      [types(status), types(status), types({ ...status, total: 9 })],
+      [['watching', 'flow'], [], [7, 'flow']],
+    );
+    const interrupted = { ...status, total: 9, interruptions: 1 };
+    assert.deepEqual([types(interrupted), types(interrupted)], [['interrupted'], []]);
+  });
+
+  it('is told how far a full history goes back', () => {
+    const history = new History(0);
+    for (let at = 1; at <= mostInHistory + 10; at++) history.add([flow], at === 20 ? 3 : 0, at);
+    const { since, flows, leftOut } = history.from(0);
+    assert.deepEqual([since, flows.length, leftOut], [11, mostInHistory, 3]);
+  });
+});
+
+describe('observed Vpcs', () => {
+  const asks = (space: string, flows: object) =>
+    object({ kind: 'Inspection', metadata: { name: 'q', namespace: space }, spec: { flows } });
+  const observed = (...more: readonly AnyObject[]) => {
+    const { world } = storeOf([...objects, ...more]);
+    return [
+      ...['red', 'blue'].filter((name) => world.derive(isObserved, name)),
+      world.derive(reporting, '')?.intervalMilliseconds,
+    ];
+  };
+
+  it('are those with pods that somebody watches, or all for a history', () => {
+    assert.deepEqual(observed(), [undefined]);
+    assert.deepEqual(observed(asks('shop', { sinceSeconds: 5 })), [undefined]);
+    assert.deepEqual(observed(asks('blue', { follow: true, namespace: 'shop' })), ['blue', 250]);
+    assert.deepEqual(observed(asks(systemNamespace, { follow: true, vpc: 'red' })), ['red', 250]);
+    assert.deepEqual(observed(asks(systemNamespace, { follow: true })), ['red', 'blue', 250]);
+    assert.deepEqual(observed(config({ flowHistoryMinutes: 5 })), ['red', 'blue', 1000]);
+  });
+});

@@ -1,0 +1,162 @@
+// What a node announces and tells FRR, and what it reports, without any daemon.
+import assert from 'node:assert/strict';
+import { indexes } from '../../../src/model/indexes.ts';
+import { keyOf } from '../../../src/model/meta.ts';
+import { type SourceKind, sources } from '../../../src/model/sources.ts';
+import { changesOf, parseConfig } from '../../../src/node/bgp/frr-changes.ts';
+import { bgpdConfig } from '../../../src/node/bgp/frr-config.ts';
+import { bgpStatus, type Seen } from '../../../src/node/bgp/sessions.ts';
+import { nodePrefixes, nodeSpeaker } from '../../../src/node/bgp/speaker.ts';
+import { type AgentInputs, local } from '../../../src/node/facts.ts';
+import { complete } from '../../../src/preview/complete.ts';
+import { type Index, Store } from '../../../src/store/store.ts';
+import { sketch } from '../../support/topology/history.ts';
+
+function storeOf(...lines: readonly string[]): Store<AgentInputs> {
+  const store = new Store<AgentInputs>(indexes as readonly Index<AgentInputs>[]);
+  for (const object of ['NetworkConfig default {}', 'Node n1', 'Node n2', ...lines].map(sketch).map(complete)) {
+    const kind = object.kind as SourceKind;
+    store.put(kind, keyOf(object.metadata), sources[kind].facts(object as never) as never);
+  }
+  return store;
+}
+
+const status = `{conditions: [{type: Accepted, status: "True"}], announcements: [
+  {loadBalancerIPPool: public, ranges: [198.18.0.0/24], from: Nodes}, {subnet: web, ranges: [10.1.0.0/24], from: Nodes}]}`;
+const peer = (more = '', routers = '{address: 172.30.0.1}', name = 'a'): string =>
+  `BGPPeer ${name} {localASN: 65001, routers: [${routers}], ${more}} with {status: ${status}}`;
+const pool = 'announce: [{loadBalancerIPPool: public}]';
+const service = (name: string, address: string, more = ''): string =>
+  `Service t/${name} {type: LoadBalancer, clusterIPs: [10.96.0.5], ${more}} with {status: {loadBalancer: {ingress: [{ip: ${address}}]}}}`;
+const slice = (...endpoints: readonly (readonly [node: string, conditions: string])[]): string =>
+  `EndpointSlice t/x with {labels: {kubernetes.io/service-name: near}, addressType: IPv4, endpoints: [${endpoints.map(
+    ([node, conditions], index) => `{addresses: [10.1.0.${index + 5}], nodeName: ${node}, conditions: {${conditions}}}`,
+  )}]}`;
+const near = service('near', '198.18.0.2', 'externalTrafficPolicy: Local');
+const cordoned = (node: string): string => `Node ${node} {unschedulable: true}`;
+
+/** The prefixes of n1 and of n2. */
+function announced(...lines: readonly string[]): readonly string[] {
+  const { world } = storeOf(...lines);
+  return ['n1', 'n2'].map((node) => world.derive(nodePrefixes, node).join(' '));
+}
+
+const speakerOf = (...lines: readonly string[]) => storeOf(...lines).world.derive(nodeSpeaker, 'n1')!;
+const configOf = (lines: readonly string[], password?: string): readonly string[] =>
+  bgpdConfig(speakerOf(...lines), [], new Map(password === undefined ? [] : [['172.30.0.1', password]]));
+const commands = (from: readonly string[], to: readonly string[]): readonly string[] =>
+  changesOf(parseConfig(from), parseConfig(to)).map(({ text }) => text.replace(/\b([LM])[0-9a-f]{16}/, '$1'));
+
+describe('a node with BGP', () => {
+  describe('announces', () => {
+    const web = [peer(pool), service('web', '198.18.0.1')];
+    const address = '198.18.0.1/32';
+
+    it('the addresses of Services in a pool or a cidr, and never externalIPs', () => {
+      const foreign = service('other', '203.0.113.1', 'externalIPs: [198.18.0.9, 203.0.113.9]');
+      assert.deepEqual(announced(...web, foreign), [address, address]);
+      assert.equal(announced(...web, foreign, peer('announce: [{cidr: 203.0.113.0/24}]'))[0], '203.0.113.1/32');
+    });
+
+    it('nothing that others can take while it is drained, and everything if all are', () => {
+      const excluded = 'Node n1 with {labels: {node.kubernetes.io/exclude-from-external-load-balancers: ""}}';
+      const lost = 'Node n1 with {status: {conditions: [{type: Ready, status: Unknown}]}}';
+      for (const drained of [cordoned('n1'), excluded, lost]) {
+        assert.deepEqual(announced(...web, drained), ['', address]);
+        assert.deepEqual(announced(...web, drained, cordoned('n2')), [address, address]);
+      }
+    });
+
+    it('a Local Service where its ready endpoints are, else its serving ones, whatever the cordons', () => {
+      const ending = 'ready: false, serving: true, terminating: true';
+      const own = '198.18.0.2/32';
+      assert.deepEqual(announced(peer(pool), near, slice(['n1', ''], ['n2', ending]), cordoned('n1')), [own, '']);
+      assert.deepEqual(announced(peer(pool), near, slice(['n1', 'ready: false'], ['n2', ending])), ['', own]);
+      assert.deepEqual(announced(peer(pool), near), ['', '']);
+    });
+
+    it('a Subnet, and with hostRoutes its own pods', () => {
+      const ip = `IP t/p {subnet: web} with {status: {ipv4: 10.1.0.5, uid: u, node: n2, conditions: [{type: Accepted, status: "True"}]}}`;
+      assert.deepEqual(announced(peer('announce: [{subnet: web}]'), ip), ['10.1.0.0/24', '10.1.0.0/24']);
+      assert.equal(announced(peer('announce: [{subnet: web, hostRoutes: true}]'), ip)[1], '10.1.0.0/24 10.1.0.5/32');
+    });
+
+    it('nothing while ovs-vswitchd has ended', () => {
+      const store = storeOf(...web);
+      store.put('OpenVSwitch', local, { switchEnded: true } as AgentInputs['OpenVSwitch']);
+      assert.deepEqual(store.world.derive(nodePrefixes, 'n1'), []);
+    });
+  });
+
+  describe('tells FRR', () => {
+    it('no text that an older CRD let through', () => {
+      const wrong = peer(
+        'announce: [{loadBalancerIPPool: public, communities: ["1:1\\nwrong"]}, {cidr: wrong}], learn: [wrong]',
+        '{address: 172.30.0.1}, {interface: "eth0 wrong"}, {address: wrong}',
+        'wrong',
+      );
+      assert.doesNotMatch(configOf([wrong]).join('\n'), /wrong/);
+    });
+
+    it('no session without its password', () => {
+      for (const password of [undefined, '', 'two words', 'a\nb', 'é', 'x'.repeat(81)])
+        assert.doesNotMatch(configOf([peer('passwordKey: k')], password).join('\n'), / neighbor /);
+      assert.ok(configOf([peer('passwordKey: k')], '?!#x\n').includes(' neighbor 172.30.0.1 password ?!#x'));
+    });
+
+    it('a new value without removing the old one', () => {
+      const [before, after] = [peer('passwordKey: k'), peer('passwordKey: k, holdSeconds: 9')];
+      assert.deepEqual(commands(configOf([before], 'a'), configOf([after], 'b')), [
+        'neighbor 172.30.0.1 password b',
+        'neighbor 172.30.0.1 timers 3 9',
+      ]);
+      assert.deepEqual(commands(configOf([before], 'a'), configOf([peer()])), ['no neighbor 172.30.0.1 password']);
+    });
+
+    it('a new route map before it removes the old one', () => {
+      const tagged = peer(
+        'announce: [{loadBalancerIPPool: public, communities: ["1:2"], prepend: 1, localPreference: 5}]',
+      );
+      assert.deepEqual(commands(configOf([peer(pool)]), configOf([tagged])), [
+        'route-map M permit 1',
+        'match ip address prefix-list L',
+        'set community 1:2',
+        'set as-path prepend 65001',
+        'neighbor 172.30.0.1 route-map M out',
+        'no route-map M',
+      ]);
+    });
+
+    it('to keep the pods of another entry from a wide cidr', () => {
+      const other = peer('announce: [{subnet: web, hostRoutes: true}]', '{address: 172.30.0.2}', 'b');
+      assert.match(
+        configOf([peer('announce: [{cidr: 10.0.0.0/8}]'), other]).join('\n'),
+        /seq 1 deny 10.1.0.0\/24 le 32\n.* seq 2 permit 10.0.0.0\/8 ge 32/,
+      );
+    });
+  });
+
+  it('reports why a session does not work', () => {
+    const seen: Seen = {
+      neighbours: new Map([['172.30.0.1', { bgpState: 'Established', bgpTimerUpEstablishedEpoch: 60 }]]),
+      refusals: new Map(),
+      secret: new Map([['k', 'two words']]),
+      interfaces: new Set(),
+      isBfdPortTaken: true,
+      prefixes: [],
+    };
+    const says = (line: string, more: Partial<Seen> = {}): string => {
+      const [session] = bgpStatus(speakerOf(line), { ...seen, ...more }, undefined).sessions;
+      assert.doesNotMatch(JSON.stringify(session), /two words/);
+      return `${session?.state} ${session?.reason}`;
+    };
+    assert.equal(says(peer()), 'Established undefined');
+    assert.equal(says(peer('passwordKey: k')), 'Established PasswordInvalid');
+    assert.equal(says(peer('passwordKey: other')), 'Established RefNotFound');
+    assert.equal(says(peer('bfd: Enabled')), 'Established BFDPortTaken');
+    assert.equal(says(peer(), { neighbours: undefined }), 'Down SpeakerMissing');
+    assert.equal(says(peer('', '{address: 172.30.0.2}')), 'Down NoSession');
+    assert.equal(says(peer('', '{interface: eth9}')), 'Down InterfaceNotFound');
+    assert.equal(says(peer('', '{defaultGateway: IPv6}')), 'Down InterfaceNotFound');
+  });
+});

@@ -1,0 +1,38 @@
+// Which addresses an agent takes for released, and which entries of connection tracking it then ends.
+import assert from 'node:assert/strict';
+import { Holders } from '../../../src/node/gateways/holders.ts';
+import { flushesOfPod } from '../../../src/node/gateways/stale-translations.ts';
+
+describe('the holders of addresses', () => {
+  it('lose an address once, whether the new IP or the deletion of the old one arrives first', () => {
+    const [old, next] = [['10.0.0.2', 'old'] as const, ['10.0.0.2', 'next'] as const];
+    const holders = new Holders();
+    assert.deepEqual(holders.change('red', [], [old]), []);
+    assert.deepEqual(holders.change('red', [old], [old]), [], 'a new status');
+    assert.deepEqual(holders.change('red', [], [next]), [old]);
+    assert.deepEqual(holders.change('red', [old], []), []);
+    assert.deepEqual(holders.change('red', [next], []), [next]);
+  });
+
+  it('are read from the file of an earlier agent, unless it is damaged', () => {
+    const text = '[["red",[["10.0.0.2","gone"],["10.0.0.3","staying"]]]]';
+    const now = new Map([['10.0.0.3', 'staying']]);
+    assert.equal(Holders.from(text).text, text);
+    assert.deepEqual(Holders.from(text).replace('red', now), [['10.0.0.2', 'gone']]);
+    for (const damaged of ['', text.slice(0, -1), '{}', '[1]']) assert.deepEqual(Holders.from(damaged).scopes, []);
+  });
+
+  it("end nothing in another Vpc, which may have the pod's address too", () => {
+    const gateways = [
+      { name: 'a', vpc: 'red', addresses: ['192.0.2.1', 'fd02::1'] },
+      { name: 'b', vpc: 'blue', addresses: ['192.0.2.2'] },
+    ];
+    assert.deepEqual(
+      flushesOfPod(gateways, 'red', '10.0.0.2', (name) => (name === 'a' ? 7 : 8)),
+      [
+        ['ct_nw_src=10.0.0.2', 'ct_nw_dst=192.0.2.1'],
+        ['zone=7', '', 'ct_nw_src=10.0.0.2'],
+      ],
+    );
+  });
+});

@@ -1,0 +1,85 @@
+// Which probes a node leads to the links of private Vpcs.
+import assert from 'node:assert/strict';
+import { type AgentInputs, local } from '../../../src/node/facts.ts';
+import { nodeProbes, standInsOf } from '../../../src/node/node-links/probes.ts';
+import type { Store } from '../../../src/store/store.ts';
+import { storeOf } from '../../support/laws/controller-line.ts';
+import { type AnyObject, config, madeIp, namespace, node, object, pod, slice, subnet, vpc } from '../../support/laws/objects.ts';
+
+const probed = (inNamespace: string, port: object): AnyObject => {
+  const plain = pod(inNamespace, 'p');
+  return { ...plain, spec: { ...plain.spec, containers: [port] } };
+};
+const ready = (port: number | string, more: object = {}) => ({ readinessProbe: { httpGet: { port, ...more } } });
+
+const storeWith = (objects: readonly AnyObject[]) =>
+  storeOf([config(), node('n1', '192.0.2.11'), ...objects]) as unknown as Store<AgentInputs>;
+
+function probesOf(...objects: readonly AnyObject[]) {
+  const { byVpc, conflicts } = storeWith(objects).world.derive(nodeProbes, 'n1');
+  const steered = [...byVpc].flatMap(([name, ports]) => ports.map(({ address, port }) => `${name} ${address}:${port}`));
+  return { steered, conflicts: [...conflicts] };
+}
+
+const world = (name: string, port: object, spec: object = {}): readonly AnyObject[] => [
+  ...[vpc(name, spec as AnyObject['spec']), subnet(name, name, ['10.1.0.0/24']), namespace(name)],
+  ...[probed(name, port), madeIp(name, 'p', name, ['10.1.0.2'])],
+];
+
+describe('the probes of a node', () => {
+  it('lead to the Vpc of the pod, by its address and port', () => {
+    assert.deepEqual(probesOf(...world('blue', ready(8080)), ...world('red', ready(8081))).steered, [
+      'blue 10.1.0.2:8080',
+      'red 10.1.0.2:8081',
+    ]);
+    const named = { ...ready('web'), ports: [{ name: 'web', containerPort: 9000 }] };
+    assert.deepEqual(probesOf(...world('red', named)).steered, ['red 10.1.0.2:9000']);
+  });
+
+  it('leave out what is not at the pod, and pods that the node reaches itself', () => {
+    assert.deepEqual(probesOf(...world('red', ready(8080, { host: '127.0.0.1' }))).steered, []);
+    assert.deepEqual(probesOf(...world('red', ready(8080), { nodeAttachment: {} })).steered, []);
+  });
+
+  it('never lead to a pod what the kubelet sends to the API server', () => {
+    const endpoints = slice('default', 'kubernetes', 'kubernetes', {
+      ports: [{ name: 'https', protocol: 'TCP', port: 6443 }],
+      endpoints: [{ addresses: ['10.1.0.2'], conditions: { ready: true } }],
+    });
+    assert.deepEqual(probesOf(endpoints, ...world('red', ready(6443))).steered, []);
+    const seen = { hostNetworks: [{ cidr: '10.1.0.2/32', use: 'APIServer' }] };
+    const report = object({ kind: 'NodeNetwork', metadata: { name: 'n1' }, status: seen });
+    assert.deepEqual(probesOf(report, ...world('red', ready(6443))).steered, [], 'behind a load balancer');
+  });
+
+  it('keep their stand-in ports when a pod with the same hash comes or goes', () => {
+    const red = [vpc('red'), subnet('red', 'red', ['10.1.0.0/24'])];
+    const probedIn = (name: string, address: string, port: number) => [
+      namespace(name),
+      probed(name, ready(port)),
+      madeIp(name, 'p', 'red', [address]),
+    ];
+    const [first, second] = [probedIn('a', '10.1.0.2', 8607), probedIn('b', '10.1.0.3', 8024)];
+    const next = (given: AgentInputs['StandIns'], ...pods: readonly AnyObject[]) => {
+      const store = storeWith([...red, ...pods]);
+      store.put('StandIns', local, given);
+      return standInsOf(store.world.derive(nodeProbes, 'n1'));
+    };
+    const ports = ({ byPort }: AgentInputs['StandIns']) => Object.values(byPort);
+    const none = { byPort: {} };
+    const [hashed = 0] = ports(next(none, ...second));
+    assert.deepEqual(ports(next(none, ...first)), [hashed], 'they collide');
+    const both = next(next(none, ...second), ...first, ...second);
+    assert.deepEqual(ports(both), [hashed + 1, hashed]);
+    assert.deepEqual(ports(next(both, ...first)), [hashed + 1]);
+  });
+
+  it('of two equal ones lead to one, and never away from a Vpc that the node is attached to', () => {
+    const both = probesOf(...world('red', ready(8080)), ...world('blue', ready(8080), { nodeAttachment: {} }));
+    const address = { address: '10.1.0.2', port: 8080 };
+    assert.deepEqual(both, { steered: [], conflicts: [['red/p', { winner: 'blue/p', ...address }]] });
+    const { steered, conflicts } = probesOf(...world('red', ready(8080)), ...world('blue', ready(8080)));
+    assert.equal(steered.length, 1);
+    assert.equal(conflicts.length, 1);
+  });
+});

@@ -1,0 +1,19 @@
+/** What br-int says about ovn-controller, which leaves its start time there for ever. */
+import assert from 'node:assert/strict';
+import { registrationOf } from '../../../operator/agent/local-database.ts';
+
+describe('the registration of a chassis', () => {
+  it('counts from the first start of ovn-controller in this boot of the node', () => {
+    assert.deepEqual(registrationOf(undefined, undefined, 'boot-1'), { registered: false });
+    const first = registrationOf('1000', undefined, 'boot-1');
+    assert.deepEqual(first, { registered: true, registration: 'boot-1 1000' });
+    assert.deepEqual(registrationOf('1000', 'boot-1 1000', 'boot-1'), first, 'a restart of the agent');
+    const rebooted = { registered: false, registration: 'boot-1 1000' };
+    assert.deepEqual(registrationOf('1000', 'boot-1 1000', 'boot-2'), rebooted, 'ovn-controller has not started yet');
+    assert.deepEqual(registrationOf('2000', 'boot-1 1000', 'boot-2'), {
+      registered: true,
+      registration: 'boot-2 2000',
+    });
+    assert.deepEqual(registrationOf(undefined, 'boot-1 1000', 'boot-2'), rebooted, 'br-int was deleted');
+  });
+});

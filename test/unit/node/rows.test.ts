@@ -1,0 +1,25 @@
+/** Rows of Open_vSwitch: what compiles here is what the types promise. */
+import assert from 'node:assert/strict';
+import { portRows } from '../../../src/node/port.ts';
+import { row } from '../../../src/node/rows.ts';
+
+describe('rows of Open_vSwitch', () => {
+  it('have the columns of the schema only', () => {
+    row('Bridge', 'Uplink/ext', 'br-ext', { name: 'br-ext', fail_mode: 'standalone' });
+    // @ts-expect-error a column that the schema does not have
+    row('Bridge', 'Uplink/ext', 'br-ext', { name: 'br-ext', fial_mode: 'standalone' });
+    // @ts-expect-error a column of another type
+    row('Interface', 'Uplink/ext', 'eth1', { mtu_request: '1500' });
+    // @ts-expect-error a table that the schema does not have
+    row('Bridges', 'Uplink/ext', 'br-ext', {});
+  });
+
+  it('of a port refer to each other', () => {
+    const [port, networkInterface] = portRows('Sandbox/a/eth0', 'bridge', {
+      name: 'h1',
+      columns: { type: 'internal' },
+    });
+    assert.deepEqual(port?.columns.interfaces, new Set([networkInterface?.uuid]));
+    assert.deepEqual([port?.parent, networkInterface?.parent], ['bridge', undefined]);
+  });
+});

@@ -1,0 +1,16 @@
+/** What the agent says about a pod for which it has seen no IP on its node. */
+import assert from 'node:assert/strict';
+import { isUnboundIpOf } from '../../../../operator/agent/pods/assignments.ts';
+
+describe('the IPs of no node that may be those of a waiting pod', () => {
+  const ip = (floating: boolean) => ({
+    metadata: { namespace: 'shop', name: 'db' },
+    spec: { subnet: 'campus', target: { kind: 'Pod', name: 'web' } as const, ...(floating ? { floating } : {}) },
+  });
+
+  it('leave out floating addresses, whose message would hide why the pod has no IP', () => {
+    assert.equal(isUnboundIpOf(ip(false), 'shop', 'web'), true);
+    assert.equal(isUnboundIpOf(ip(false), 'bank', 'web'), false);
+    assert.equal(isUnboundIpOf(ip(true), 'shop', 'web'), false);
+  });
+});

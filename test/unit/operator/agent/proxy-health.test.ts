@@ -1,0 +1,70 @@
+/** Port 10256: what load balancers of clouds are told about a node. */
+import assert from 'node:assert/strict';
+import { createServer } from 'node:http';
+import { isEligible, ProxyHealth } from '../../../../operator/agent/packet-filter/proxy-health.ts';
+import { silentLog } from '../../../../src/log.ts';
+import { eventually } from '../../../support/packets/traffic.ts';
+
+// Below the ports that the kernel gives to connections.
+const port = 20_000 + (process.pid % 9_000);
+
+describe('health of the service proxy', () => {
+  const state = { healthy: true, eligible: true };
+  const server = () =>
+    new ProxyHealth({
+      healthy: () => state.healthy,
+      eligible: () => state.eligible,
+      log: silentLog,
+      port,
+      retryMs: 50,
+    });
+  const ask = async (path: string) => (await fetch(`http://127.0.0.1:${port}${path}`)).status;
+
+  it('is good while the node forwards Services and is not about to go', async () => {
+    const health = server();
+    health.start();
+    try {
+      await eventually('it answers', 20, () =>
+        ask('/healthz').then(
+          (status) => status === 200,
+          () => false,
+        ),
+      );
+      state.eligible = false;
+      assert.deepEqual([await ask('/healthz'), await ask('/livez')], [503, 200]);
+      Object.assign(state, { healthy: false, eligible: true });
+      assert.deepEqual([await ask('/healthz'), await ask('/livez'), await ask('/metrics')], [503, 503, 404]);
+    } finally {
+      state.healthy = true;
+      await health.stop();
+    }
+    await assert.rejects(ask('/healthz'));
+  });
+
+  it('is told by kube-proxy while that has the port', async () => {
+    const other = createServer((_request, response) => response.writeHead(204).end());
+    await new Promise<void>((resolve) => other.listen(port, resolve));
+    const health = server();
+    health.start();
+    try {
+      assert.equal(await ask('/healthz'), 204);
+      other.closeAllConnections();
+      await new Promise((resolve) => other.close(resolve));
+      await eventually('the agent has taken over', 20, () =>
+        ask('/healthz').then(
+          (status) => status === 200,
+          () => false,
+        ),
+      );
+    } finally {
+      await health.stop();
+    }
+  });
+
+  it('counts a Node that is deleted or marked by the cluster autoscaler as going', () => {
+    assert.equal(isEligible({ metadata: {}, spec: { taints: [{ key: 'other' }] } }), true);
+    assert.equal(isEligible({ metadata: { deletionTimestamp: '2026-01-01T00:00:00Z' } }), false);
+    assert.equal(isEligible({ metadata: {}, spec: { taints: [{ key: 'ToBeDeletedByClusterAutoscaler' }] } }), false);
+    assert.equal(isEligible(undefined), false);
+  });
+});

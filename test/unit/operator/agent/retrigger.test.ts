@@ -1,0 +1,130 @@
+/** Work that is asked for: how often it is done, and when again. Pauses are told apart by their size only: 1 ms, and 30 s, which no test waits for. */
+import assert from 'node:assert/strict';
+import { CommandError } from '../../../../operator/agent/host/command.ts';
+import { Retrigger, settleEach } from '../../../../operator/agent/host/retrigger.ts';
+
+/** Work that goes on when it is told how it ends. */
+class Work {
+  #calls: { readonly end: () => void; readonly fail: (error: Error) => void }[] = [];
+  #arrived: () => void = () => {};
+  times = 0;
+
+  readonly do = (): Promise<void> =>
+    new Promise((end, fail) => {
+      this.times += 1;
+      this.#calls.push({ end, fail });
+      this.#arrived();
+    });
+
+  /** The next call, as soon as there is one. */
+  async next() {
+    while (this.#calls.length === 0)
+      await new Promise<void>((resolve) => {
+        this.#arrived = resolve;
+      });
+    return this.#calls.shift()!;
+  }
+}
+
+const refusal = new CommandError(['ip'], 'exit status 2', 'no');
+const turns = () => new Promise((resolve) => setImmediate(resolve));
+
+describe('work on request', function () {
+  this.timeout(10_000);
+
+  it('runs once for requests that come together, if it gathers them', async () => {
+    const work = new Work();
+    const signal = new Retrigger(work.do, { gatherMs: 1 });
+    signal.raise();
+    signal.raise();
+    (await work.next()).end();
+    await turns();
+    await signal.stop();
+    assert.equal(work.times, 1);
+  });
+
+  it('runs once at a time, and once more for all requests during a run', async () => {
+    const work = new Work();
+    const signal = new Retrigger(work.do);
+    signal.raise();
+    signal.raise();
+    const first = await work.next();
+    signal.raise();
+    signal.raise();
+    assert.equal(work.times, 1);
+    first.end();
+    (await work.next()).end();
+    await turns();
+    assert.equal(work.times, 2);
+    signal.raise();
+    (await work.next()).end();
+    await signal.stop();
+  });
+
+  it('is retried after a failure, which is reported', async () => {
+    const work = new Work();
+    const told: unknown[] = [];
+    const signal = new Retrigger(work.do, { onError: (error) => told.push(error), backOffMs: 1 });
+    signal.raise();
+    (await work.next()).fail(refusal);
+    (await work.next()).fail(refusal);
+    (await work.next()).end();
+    await turns();
+    assert.deepEqual([told, work.times], [[refusal, refusal], 3]);
+    await signal.stop();
+  });
+
+  it('is retried after the first pause when it is requested during a longer one', async () => {
+    const work = new Work();
+    const signal = new Retrigger(work.do, { backOffMs: 1 });
+    signal.raise();
+    for (let failures = 0; failures < 17; failures += 1) {
+      (await work.next()).fail(refusal);
+      await turns();
+      signal.raise(); // without it, the last pauses last 30 s
+    }
+    const now = await work.next();
+    signal.raise(); // asked while it runs: the same
+    now.fail(refusal);
+    (await work.next()).end();
+    await signal.stop();
+  });
+
+  it('stops: it finishes the present run, skips a pause, and ignores later requests', async () => {
+    const work = new Work();
+    const signal = new Retrigger(work.do, { onError: () => assert.fail('told after the end'), backOffMs: 30_000 });
+    signal.raise();
+    const running = await work.next();
+    let ended = false;
+    const stopped = signal.stop().then(() => {
+      ended = true;
+    });
+    await turns();
+    assert.equal(ended, false);
+    running.fail(refusal);
+    await stopped;
+    signal.raise();
+    await turns();
+    assert.equal(work.times, 1);
+
+    const pausing = new Retrigger(work.do, { backOffMs: 30_000 });
+    pausing.raise();
+    (await work.next()).fail(refusal);
+    await turns();
+    await pausing.stop();
+    assert.equal(work.times, 2);
+  });
+
+  it('finishes each of several tasks even if others fail, and throws a bug before a refusal', async () => {
+    const seen: number[] = [];
+    const bug = new TypeError('a bug');
+    const settling = settleEach([1, 2, 3], async (each) => {
+      seen.push(each);
+      if (each === 1) throw refusal;
+      if (each === 2) throw bug;
+    });
+    await assert.rejects(settling, bug);
+    assert.deepEqual(seen, [1, 2, 3]);
+    await settleEach([], () => assert.fail());
+  });
+});

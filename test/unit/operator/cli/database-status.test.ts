@@ -1,0 +1,55 @@
+import assert from 'node:assert/strict';
+import { ovnAdvice } from '../../../../operator/cli/commands/ovn-advice.ts';
+import { placementTrouble, screen } from '../../../../operator/cli/commands/status.ts';
+
+describe('the bundled databases in "subnetes status"', () => {
+  it('have their members and leaders, and each activity once', () => {
+    const clusters = {
+      northbound: { serves: true, members: ['n1', 'n2'], leader: 'n2', activities: ['removing the member on n3'] },
+      southbound: { serves: false, members: [], activities: ['removing the member on n3', 'waiting for a leader'] },
+    };
+    const text = screen({
+      ready: false,
+      programs: [],
+      leader: undefined,
+      database: { ready: true, schema: undefined, message: '', lag: {}, clusters },
+      nodesNotReady: [],
+      objects: { total: 0, notReady: 0, expired: 0 },
+      problems: [],
+    });
+    assert.deepEqual(text.match(/\w+bound.*/g), [
+      'northbound: on n1, n2; n2 leads',
+      'southbound: no member reports a leader',
+      'northbound and southbound: removing the member on n3',
+      'southbound: waiting for a leader',
+    ]);
+  });
+
+  it('come with advice only if the cluster is large and its OVN old', () => {
+    const bundled = { ovn: { databaseSelector: 'a' } };
+    assert.match(ovnAdvice('7.11.0', 5000, bundled) ?? '', /^with 5000 IPs, .* but not in 26\.03: see /);
+    assert.match(ovnAdvice('7.3.0', 5000, {}) ?? '', /: upgrade your OVN$/);
+    assert.equal(ovnAdvice('7.11.0', 4999, bundled), undefined);
+    assert.equal(ovnAdvice('7.18.0', 50_000, bundled), undefined);
+    assert.equal(ovnAdvice(undefined, 50_000, bundled), undefined);
+  });
+
+  it('need a node that may hold them', () => {
+    const node = (labels: Readonly<Record<string, string>>) => ({ metadata: { name: 'n1', labels } });
+    const settings = { ovn: { databaseSelector: 'pool=db' } };
+    assert.equal(placementTrouble([node({ pool: 'db' })], settings), undefined);
+    assert.equal(placementTrouble([node({})], {}), undefined);
+    assert.equal(
+      placementTrouble([node({})], { ovn: { databaseNodes: [{ name: 'n1' }], databaseSelector: '' } }),
+      undefined,
+    );
+    assert.match(
+      placementTrouble([node({ pool: 'web' })], settings) ?? '',
+      /none has the labels pool=db: label a node/,
+    );
+    assert.match(
+      placementTrouble([node({ pool: 'db', 'subnetes.io/foreign': '' })], settings) ?? '',
+      /subnetes move n1/,
+    );
+  });
+});

@@ -1,0 +1,114 @@
+// What the installer chooses on each distribution. The Nodes have the marks that the distributions' sources give them; none was run.
+import assert from 'node:assert/strict';
+import type { ClusterFacts, NodeObject } from '../../../../operator/cli/cluster/cluster-facts.ts';
+import { apiServerOf, detectedNetwork } from '../../../../operator/cli/install/detected-settings.ts';
+import { distributionOf } from '../../../../operator/cli/install/distributions.ts';
+import { preflight, settingsFindings } from '../../../../operator/cli/install/preflight.ts';
+import type { InstallSettings } from '../../../../operator/install/settings.ts';
+
+const cluster = (changed: Partial<ClusterFacts> = {}): ClusterFacts => ({
+  version: 'v1.36.3',
+  nodes: [],
+  daemonSets: [],
+  apiServers: ['10.0.0.1:6443', '10.0.0.2:6443'],
+  dnsServices: ['kube-dns'],
+  kubeadm: false,
+  controlPlaneEndpoint: undefined,
+  podCidrs: [],
+  serviceCidrs: [],
+  networkConfig: undefined,
+  ...changed,
+});
+const withNode = (node: Partial<NodeObject>) => cluster({ nodes: [{ metadata: { name: 'n1' }, ...node }] });
+const rancher = (program: string, ...args: readonly string[]): ClusterFacts => ({
+  ...withNode({
+    metadata: { name: 'n1', annotations: { [`${program}.io/node-args`]: JSON.stringify(['server', ...args]) } },
+  }),
+  version: `v1.36.3+${program}1`,
+});
+const apiServer = (facts: ClusterFacts, server = 'https://127.0.0.1:6443') =>
+  apiServerOf(facts, server, distributionOf(facts));
+const advice = (facts: ClusterFacts): string =>
+  preflight(facts, { podCidrs: [], serviceCidrs: ['10.96.0.0/16'], joinCidrs: [] })
+    .map(({ message }) => message)
+    .join('\n');
+const microK8s = withNode({ metadata: { name: 'n1', labels: { 'microk8s.io/cluster': 'true' } } });
+
+describe('the installer on a distribution', () => {
+  it("recognises it, and takes the node's own proxy to the API servers where there is one", () => {
+    const nodeInfo = { kubeletVersion: '', containerRuntimeVersion: '', osImage: 'Talos (v1.11.0)' };
+    const { nodes } = withNode({ spec: { providerID: 'kind://docker/kind/n1' } });
+    for (const [facts, name, address] of [
+      [rancher('k3s'), 'k3s', '127.0.0.1:6444'],
+      [rancher('k3s', '--lb-server-port', '7000'), 'k3s', '10.0.0.1:6443'],
+      [rancher('rke2'), 'RKE2', '127.0.0.1:6443'],
+      [cluster({ version: 'v1.36.3+k0s' }), 'k0s', '10.0.0.1:6443'],
+      [microK8s, 'MicroK8s', '127.0.0.1:16443'],
+      [withNode({ status: { nodeInfo } }), 'Talos', '127.0.0.1:7445'],
+      [
+        cluster({ nodes, kubeadm: true, controlPlaneEndpoint: 'kind-control-plane:6443' }),
+        'kind',
+        'kind-control-plane:6443',
+      ],
+      [cluster({ kubeadm: true }), 'kubeadm', '10.0.0.1:6443'],
+      [cluster(), undefined, '10.0.0.1:6443'],
+    ] as const)
+      assert.deepEqual([distributionOf(facts)?.name, apiServer(facts)], [name, address]);
+  });
+
+  it('takes the name of a managed API server, and never that of a proxy for many clusters', () => {
+    const eks = cluster({ version: 'v1.36.3-eks-1234567', apiServers: ['10.0.0.1:443'] });
+    assert.equal(apiServer(eks, 'https://api.example'), 'api.example:443');
+    assert.equal(apiServer(cluster(), 'https://rancher.example/k8s/clusters/c-1'), '10.0.0.1:6443');
+  });
+
+  it('knows the folders inside the snap of MicroK8s', () => {
+    assert.equal(distributionOf(microK8s)?.cni?.confDir, '/var/snap/microk8s/current/args/cni-network');
+    assert.equal(distributionOf(rancher('k3s'))?.cni, undefined);
+  });
+
+  it('reads the ranges of k3s and RKE2 from their servers', () => {
+    const { podCidrs, serviceCidrs } = detectedNetwork(rancher('k3s'));
+    assert.deepEqual([podCidrs, serviceCidrs], [['10.42.0.0/16'], ['10.43.0.0/16']]);
+    const own = detectedNetwork(rancher('rke2', '--cluster-cidr', '10.5.0.0/16,fd05::/64'));
+    assert.deepEqual(own.podCidrs, ['10.5.0.0/16', 'fd05::/64']);
+  });
+
+  it('gives pods only the families that the cluster has', () => {
+    const pods = (facts: ClusterFacts) => detectedNetwork(facts).podCidrs;
+    assert.deepEqual(pods(cluster({ serviceCidrs: ['10.96.0.0/12'] })), ['10.244.0.0/16']);
+    assert.deepEqual(pods(cluster({ serviceCidrs: ['fd00::/112', '10.96.0.0/12'] }))?.length, 2);
+    assert.deepEqual(pods(withNode({ status: { addresses: [{ type: 'InternalIP', address: 'fd00::1' }] } })), [
+      'fd00:10:244::/64',
+    ]);
+    assert.equal(pods(cluster()), undefined);
+  });
+
+  it('finds cluster DNS under another name, also before RKE2 has created it', () => {
+    for (const [facts, name] of [
+      [cluster({ dnsServices: ['coredns'] }), 'coredns'],
+      [{ ...rancher('rke2'), dnsServices: [] }, 'rke2-coredns-rke2-coredns'],
+    ] as const) {
+      const { dns, clusterServices } = detectedNetwork(facts);
+      const service = { namespace: 'kube-system', name };
+      assert.deepEqual([dns, clusterServices], [{ service }, [service]]);
+    }
+  });
+
+  it("says how to switch off the distribution's own kube-proxy and plugin", () => {
+    assert.match(advice(rancher('k3s')), /disable-kube-proxy: true.*\n.*disable-network-policy: true/);
+    assert.match(advice(rancher('rke2', '--disable-kube-proxy', 'false')), /rke2\/config\.yaml/);
+    assert.doesNotMatch(advice(rancher('k3s', '--disable-kube-proxy', '--disable-network-policy', 'true')), /disable/);
+    assert.match(advice(cluster({ kubeadm: true, daemonSets: ['kube-system/kube-proxy'] })), /configmap\/kube-proxy/);
+    assert.match(advice({ ...rancher('rke2'), daemonSets: ['kube-system/rke2-canal'] }), /Canal .* cni: none/);
+  });
+
+  it('warns of one API server among several, of missing DNS, and of a PodMonitor without a port', () => {
+    const checks = (facts: ClusterFacts, settings: InstallSettings) =>
+      settingsFindings(facts, settings).map(({ check }) => check);
+    assert.deepEqual(checks(cluster(), { apiServer: 'all.example:6443' }), []);
+    assert.deepEqual(checks(cluster(), { apiServer: '10.0.0.1:6443' }), ['api-server']);
+    assert.deepEqual(checks(cluster({ dnsServices: ['coredns'] }), {}), ['dns']);
+    assert.deepEqual(checks(cluster(), { metrics: { podMonitor: { enabled: true } } }), ['metrics']);
+  });
+});

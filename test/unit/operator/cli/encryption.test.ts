@@ -1,0 +1,39 @@
+// What the command line makes of encryption, without a cluster.
+import assert from 'node:assert/strict';
+import { resultsOfTap } from '../../../../operator/cli/check/encryption.ts';
+import type { ClusterFacts } from '../../../../operator/cli/cluster/cluster-facts.ts';
+import { settingsFindings } from '../../../../operator/cli/install/preflight.ts';
+import { settingsOfFlags } from '../../../../operator/cli/install/values.ts';
+import type { InstallSettings } from '../../../../operator/install/settings.ts';
+
+describe('subnetes install --encryption', () => {
+  it('sets the field, and leaves it alone without the flag', () => {
+    const field = (flags: { encryption?: boolean }) => settingsOfFlags(flags).networkConfig?.encryption;
+    assert.deepEqual([{ encryption: true }, { encryption: false }, {}].map(field), ['Enabled', 'Disabled', undefined]);
+  });
+
+  it('refuses the userspace datapath, and warns of old kernels', () => {
+    const levels = (kernelVersion: string, settings: InstallSettings = {}) => {
+      const nodes = [{ metadata: { name: 'n1' }, status: { nodeInfo: { kernelVersion } } }];
+      const facts = { nodes, apiServers: [], dnsServices: [], daemonSets: [] } as unknown as ClusterFacts;
+      const all = settingsFindings(facts, { ...settingsOfFlags({ encryption: true }), ...settings });
+      return all.filter(({ check }) => check === 'encryption').map(({ level }) => level);
+    };
+    assert.deepEqual(
+      ['5.4.0-200-generic', '5.10.0', '6.1.0'].map((each) => levels(each)),
+      [['warning'], [], []],
+    );
+    assert.deepEqual(levels('6.1.0', { ovn: { databaseNodes: [], datapath: 'Userspace' } }), ['error']);
+  });
+});
+
+describe('a capture of subnetes check connectivity', () => {
+  it('passes only if it ran, saw encrypted packets, and saw no clear one', () => {
+    const passes = (log: string) => resultsOfTap('n1', log).map(({ expected, measured }) => expected === measured);
+    assert.deepEqual(passes('listening\nencrypted eth0 Out\n'), [true, true]);
+    assert.deepEqual(passes('listening\nencrypted eth0 Out\nclear eth0 Out\n'), [true, false]);
+    assert.deepEqual(passes('listening\n'), [false, true]);
+    for (const log of ['', 'listening\nencrypted eth0 Out\nfailed tcpdump: gone\n'])
+      assert.deepEqual(passes(log), [false, false]);
+  });
+});

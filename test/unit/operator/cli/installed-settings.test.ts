@@ -1,0 +1,66 @@
+import assert from 'node:assert/strict';
+import { lastSettings, settingsInForce, settingsObject } from '../../../../operator/cli/install/installed-settings.ts';
+import { chooseOvn } from '../../../../operator/cli/install/ovn-choice.ts';
+import { kindSchemas } from '../../../../operator/cli/kind-schemas.ts';
+import { installation } from '../../../../operator/install/objects.ts';
+import packageFile from '../../../../package.json' with { type: 'json' };
+
+/** An API server with these objects, by name. */
+const server = (objects: Readonly<Record<string, object>>) => ({
+  find: async (_type: object, name: string) => objects[name] as never,
+});
+
+describe('the settings that an installation leaves behind', () => {
+  it('are those that were given, with the image of this version', async () => {
+    const settings = { image: 'registry.example/subnetes:0.0.1', insecureOvsdbTcp: true };
+    const { data, ...object } = settingsObject(settings);
+    const old = server({ 'install-settings': { ...object, data: { ...(data as object), version: '0.0.1' } } });
+    assert.deepEqual(await settingsInForce(old), settings);
+    assert.deepEqual(await lastSettings(old), {
+      ...settings,
+      image: `registry.example/subnetes:${packageFile.version}`,
+    });
+  });
+
+  it('keep the version of OVN that was chosen, also with another registry', async () => {
+    const { data, ...object } = settingsObject({ ovn: { databaseSelector: 'a=b', image: 'subnetes-ovn:0.0.1-26.03' } });
+    const old = server({ 'install-settings': { ...object, data: { ...(data as object), version: '0.0.1' } } });
+    const settings = await lastSettings(old);
+    const image = `subnetes-ovn:${packageFile.version}-26.03`;
+    assert.equal(settings.ovn?.image, image);
+    assert.equal(
+      chooseOvn({ registry: 'registry.example' }, settings, undefined, undefined)?.image,
+      `registry.example/${image}`,
+    );
+  });
+
+  it('name what an uninstallation must remove when Helm installed it', async () => {
+    const databaseNodes = ['c', 'a', 'b'].map((name) => ({ name }));
+    const settings = {
+      image: 'registry.example/subnetes:1',
+      imagePullSecrets: [{ name: 'registry' }],
+      cni: { binDir: '/var/lib/bin', confDir: '/var/lib/net.d' },
+      ovn: {
+        databaseNodes,
+        databaseSelector: 'pool=system',
+        image: 'registry.example/subnetes-ovn:1',
+        datapath: 'Userspace',
+      },
+    } as const;
+    const workloads = installation(await kindSchemas(), settings).filter(({ kind }) =>
+      /Deployment|DaemonSet/.test(kind),
+    );
+    const api = server(Object.fromEntries(workloads.map((each) => [each.metadata.name, each])));
+    assert.deepEqual(await settingsInForce(api), settings);
+  });
+
+  it('are read from the controller when kubectl installed it', async () => {
+    const containers = [{ image: 'registry.example/net/subnetes:0.0.1', args: ['--insecure-ovsdb-tcp'] }];
+    const api = server({ controller: { spec: { template: { spec: { containers } } } } });
+    assert.deepEqual(await lastSettings(api), {
+      image: `registry.example/net/subnetes:${packageFile.version}`,
+      insecureOvsdbTcp: true,
+    });
+    assert.deepEqual(await lastSettings(server({})), {});
+  });
+});

@@ -1,0 +1,64 @@
+import assert from 'node:assert/strict';
+import type { NodeObject } from '../../../../operator/cli/cluster/cluster-facts.ts';
+import { controllerReplicas, isDown } from '../../../../operator/cli/cluster/node-states.ts';
+
+interface Traits {
+  readonly ready?: string;
+  readonly message?: string;
+  readonly os?: string;
+  readonly taint?: string;
+  readonly effect?: string;
+}
+
+const node = (
+  number: number,
+  { ready = 'False', message = '', os = 'linux', taint, effect = 'NoSchedule' }: Traits = {},
+): NodeObject => ({
+  metadata: { name: `n${number}`, labels: { 'kubernetes.io/os': os } },
+  spec: { taints: taint === undefined ? [] : [{ key: taint, effect }] },
+  status: {
+    addresses: [{ type: 'InternalIP', address: `10.0.0.${number}` }],
+    conditions: [{ type: 'Ready', status: ready, message }],
+  },
+});
+
+describe('what the installer concludes from nodes', () => {
+  it('is that one is down when no pod can start there, and not when it only lacks a network', () => {
+    assert.ok(isDown(node(1, { ready: 'Unknown' })));
+    assert.ok(isDown(node(1, { message: '[container runtime is down, PLEG is not healthy]' })));
+    assert.ok(!isDown(node(1, { message: 'container runtime network not ready: cni plugin not initialized' })));
+  });
+
+  it('is at most one controller for each node that can run it', () => {
+    const beside = (traits: Traits) => controllerReplicas([node(1), node(2, traits)], {});
+    assert.equal(controllerReplicas([node(1)], {}), 1);
+    assert.equal(controllerReplicas([], {}), 2);
+    assert.equal(
+      controllerReplicas(
+        [1, 2, 3, 4].map((number) => node(number)),
+        { controller: { replicas: 3 } },
+      ),
+      3,
+    );
+    for (const traits of [
+      { ready: 'Unknown' },
+      { os: 'windows' },
+      { taint: 'gpu' },
+      { taint: 'node.kubernetes.io/unschedulable' },
+    ])
+      assert.equal(beside(traits), 1, JSON.stringify(traits));
+    for (const taint of [
+      'node.cloudprovider.kubernetes.io/uninitialized',
+      'CriticalAddonsOnly',
+      'node-role.kubernetes.io/control-plane',
+    ])
+      assert.equal(beside({ taint }), 2, taint);
+    assert.equal(beside({ taint: 'gpu', effect: 'PreferNoSchedule' }), 2);
+    assert.equal(
+      controllerReplicas([node(1), node(2, { taint: 'gpu' })], {
+        controller: { tolerations: [{ operator: 'Exists' }] },
+      }),
+      2,
+    );
+  });
+});

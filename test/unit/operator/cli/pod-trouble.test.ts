@@ -1,0 +1,58 @@
+import assert from 'node:assert/strict';
+import { type ContainerState, type PodState, podTrouble } from '../../../../operator/cli/cluster/pod-trouble.ts';
+import { folderCure } from '../../../../operator/cli/install/ready-nodes.ts';
+
+const pod = (container: Partial<ContainerState>): PodState =>
+  ({
+    metadata: { name: 'openvswitch-x', namespace: 'subnetes-system' },
+    spec: { nodeName: 'n1' },
+    status: { containerStatuses: [{ name: 'ovsdb-server', image: 'ovn:1', restartCount: 0, ...container }] },
+  }) as unknown as PodState;
+
+describe('the cause why a pod does not run', () => {
+  const terminated = { exitCode: 1, message: 'starting\nthis node runs its own Open vSwitch\n' };
+
+  it('is the last line of a container, from its first exit on', () => {
+    const trouble = podTrouble(pod({ state: { terminated } }), () => false);
+    assert.equal(trouble?.gravity, 'wrong');
+    assert.match(trouble.message, /^ovsdb-server on node n1 exits with 1: "this node runs its own Open vSwitch"; see/);
+  });
+
+  it('is the last error of a program that logs JSON', () => {
+    const message =
+      '{"level":"error","message":"no database","error":{"message":"refused"}}\n{"level":"info","message":"bye"}';
+    const trouble = podTrouble(pod({ state: { terminated: { exitCode: 1, message } } }), () => false);
+    assert.match(trouble?.message ?? '', /"no database: refused"/);
+  });
+
+  it('is final only when the container exited again while the installer watched', () => {
+    const looping = pod({
+      restartCount: 3,
+      state: { waiting: { reason: 'CrashLoopBackOff' } },
+      lastState: { terminated },
+    });
+    assert.equal(podTrouble(looping, () => true)?.gravity, 'final');
+    assert.equal(podTrouble(looping, () => false)?.gravity, 'wrong');
+  });
+
+  it('is none for a container that runs again', () => {
+    assert.equal(
+      podTrouble(pod({ restartCount: 5, state: {}, lastState: { terminated } }), () => true),
+      undefined,
+    );
+  });
+
+  it('is the architecture when the image or its program is for another', () => {
+    for (const state of [
+      { waiting: { reason: 'ErrImagePull', message: 'no match for platform in manifest: not found' } },
+      { terminated: { exitCode: 255, message: 'exec /usr/bin/node: exec format error' } },
+    ])
+      assert.match(podTrouble(pod({ state }), () => false)?.message ?? '', /ARCH=all make image/);
+  });
+
+  it('names the flag for the folder in which the runtime looks', () => {
+    assert.match(folderCure('failed to find plugin "subnetes" in path [/snap/bin]', {}), /--cni-bin-dir \/snap\/bin$/);
+    assert.equal(folderCure('failed to find plugin "subnetes" in path [/opt/cni/bin]', {}), '');
+    assert.match(folderCure('cni plugin not initialized', { cni: { confDir: '/wrong' } }), /\/wrong: .*--cni-conf-dir/);
+  });
+});

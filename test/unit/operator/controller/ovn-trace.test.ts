@@ -1,0 +1,18 @@
+// Which ovn-trace of the image answers. Shell commands play the programs.
+import assert from 'node:assert/strict';
+import { ovnTrace } from '../../../../operator/controller/inspections/ovn-trace.ts';
+
+describe('ovn-trace of the image', () => {
+  const understands = (answer: string) => ['/bin/sh', '-c', `echo ${answer}`];
+  const tooOld = ['/bin/sh', '-c', 'echo guess; echo "ct_state_save(): parsing actions failed" >&2'];
+  const trace = (...commands: readonly (readonly string[])[]) =>
+    ovnTrace({ endpoints: ['unix:/nowhere'], tls: undefined }, 'ip', { name: 'n1', variables: new Map() }, commands);
+
+  it('is the oldest that understands all flows', async () => {
+    assert.equal(await trace(understands('old'), understands('new')), 'old\n');
+    assert.equal(await trace(tooOld, understands('new')), 'new\n');
+  });
+
+  it('names the command to run by hand if none does', () =>
+    assert.rejects(trace(tooOld, tooOld), /ovn-trace --ct=new 'ip'/));
+});

@@ -1,0 +1,80 @@
+// What must hold for every pod that installation and removal start.
+import assert from 'node:assert/strict';
+import { installation } from '../../../../operator/install/objects.ts';
+import { bundledOvnRemoval } from '../../../../operator/install/ovn.ts';
+import { removal } from '../../../../operator/install/removal.ts';
+import type { InstallSettings } from '../../../../operator/install/settings.ts';
+import type { Placement } from '../../../../operator/ovn/workloads.ts';
+
+interface Pod {
+  readonly imagePullSecrets?: unknown;
+  readonly nodeSelector?: unknown;
+  readonly affinity?: Placement['affinity'];
+  readonly tolerations: readonly { readonly key?: string; readonly effect?: string }[];
+  readonly securityContext?: { readonly seLinuxOptions?: { readonly type: string } };
+  readonly volumes?: readonly { readonly hostPath?: unknown }[];
+  readonly containers: readonly {
+    readonly imagePullPolicy?: string;
+    readonly securityContext: { readonly privileged?: boolean };
+  }[];
+}
+
+describe('every pod template', () => {
+  const ovn = { databaseNodes: [{ name: 'n1', address: '10.0.0.1' }] };
+  const settings: InstallSettings = { ovn, imagePullSecrets: [{ name: 'login' }], imagePullPolicy: 'Always' };
+  const pods = [...installation([], settings), ...removal(settings), bundledOvnRemoval(ovn, settings)].flatMap(
+    ({ kind, metadata, spec }) => {
+      const pod = (spec as { readonly template?: { readonly spec: Pod } } | undefined)?.template?.spec;
+      return pod === undefined ? [] : [{ name: `${kind}/${metadata.name}`, kind, pod }];
+    },
+  );
+
+  it('pulls its images as the settings say', () => {
+    assert.equal(pods.length, 12);
+    for (const { name, pod } of pods) {
+      assert.deepEqual(pod.imagePullSecrets, settings.imagePullSecrets, name);
+      for (const container of pod.containers) assert.equal(container.imagePullPolicy, 'Always', name);
+    }
+  });
+
+  it('is for nodes with Linux, also those that a cloud provider has not initialized', () => {
+    for (const { name, pod } of pods) {
+      const label = { 'DaemonSet/bgp': 'bgp-speaker', 'DaemonSet/openvswitch-dpdk': 'dpdk' }[name];
+      const more = label === undefined ? {} : { [`subnetes.io/${label}`]: 'true' };
+      assert.deepEqual(pod.nodeSelector, { 'kubernetes.io/os': 'linux', ...more }, name);
+      const taint = 'node.cloudprovider.kubernetes.io/uninitialized';
+      assert.ok(
+        pod.tolerations.some(({ key = taint }) => key === taint),
+        name,
+      );
+    }
+  });
+
+  it('avoids foreign nodes, whichever term of its affinity a node meets', () => {
+    for (const { name, pod } of pods) {
+      const terms = pod.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
+      assert.ok(terms.length > 0, name);
+      for (const { matchExpressions } of terms)
+        assert.deepEqual(matchExpressions?.at(-1), { key: 'subnetes.io/foreign', operator: 'DoesNotExist' }, name);
+    }
+  });
+
+  it('of a Deployment leaves a node that is down', () => {
+    for (const { name, pod } of pods.filter(({ kind }) => kind === 'Deployment'))
+      assert.ok(
+        pod.tolerations.every(({ key, effect }) => key !== undefined || effect === 'NoSchedule'),
+        name,
+      );
+  });
+
+  it('may write the folders of the node that it mounts under SELinux', () => {
+    for (const { name, pod } of pods.filter((each) => each.pod.volumes?.some(({ hostPath }) => hostPath)))
+      for (const { securityContext } of pod.containers)
+        assert.ok(securityContext.privileged || pod.securityContext?.seLinuxOptions?.type === 'spc_t', name);
+  });
+
+  it('of a single controller has no budget that would block a drain', () => {
+    const budget = installation([], { controller: { replicas: 1 } }).find(({ kind }) => kind === 'PodDisruptionBudget');
+    assert.equal((budget?.spec as { readonly minAvailable: number } | undefined)?.minAvailable, 0);
+  });
+});

@@ -1,0 +1,43 @@
+// Which pods of ovn-certificates and ovn-keeper must leave their node.
+import assert from 'node:assert/strict';
+import { onDatabaseNodes, onEligibleNodes } from '../../../../operator/install/ovn-placement.ts';
+import { databaseLabel } from '../../../../operator/ovn/databases/plan.ts';
+import { isStray } from '../../../../operator/ovn/strays.ts';
+
+const node = (name: string, labels = {}, status = 'True') => ({
+  apiVersion: 'v1',
+  kind: 'Node',
+  metadata: { name, labels },
+  status: { conditions: [{ type: 'Ready', status }] },
+});
+const holder = { [databaseLabel]: 'true' };
+
+describe('a pod that can get the keys of the databases', () => {
+  const issuer = { nodeName: 'n1', affinity: onDatabaseNodes({ databaseSelector: 'pool=db' }) };
+
+  it('leaves a node that has lost its database', () => {
+    assert.equal(isStray(issuer, [node('n1'), node('n2', holder)]), true);
+    assert.equal(isStray(issuer, [node('n1', holder), node('n2', holder)]), false);
+  });
+
+  it('leaves a node that has become foreign', () => {
+    const foreign = { ...holder, 'subnetes.io/foreign': 'flannel' };
+    assert.equal(isStray(issuer, [node('n1', foreign), node('n2', holder)]), true);
+    assert.equal(isStray(issuer, [node('n1'), node('n2', foreign)]), false);
+  });
+
+  it('stays while no other node can take it', () => {
+    assert.equal(isStray(issuer, [node('n1'), node('n2')]), false);
+    assert.equal(isStray(issuer, [node('n1'), node('n2', holder, 'Unknown')]), false);
+  });
+
+  it('follows the selector, and stays on a named node', () => {
+    const nodes = [node('n1', { pool: 'web' }), node('n2', { pool: 'db' })];
+    const keeper = (settings = {}) => ({
+      nodeName: 'n1',
+      affinity: onEligibleNodes({ databaseSelector: 'pool=db', ...settings }),
+    });
+    assert.equal(isStray(keeper(), nodes), true);
+    assert.equal(isStray(keeper({ databaseNodes: [{ name: 'n1' }] }), nodes), false);
+  });
+});

@@ -1,0 +1,31 @@
+// The folder of a test says what it needs.
+import assert from 'node:assert/strict';
+import { readdirSync } from 'node:fs';
+import { isInGate, needsRealNodes, standaloneTiers, tierOf } from '../../support/run/tiers.ts';
+
+const files = readdirSync(new URL('../..', import.meta.url), { recursive: true, encoding: 'utf8' })
+  .filter((name) => name.endsWith('.test.ts'))
+  .map((name) => `test/${name}`);
+
+describe('the tiers of tests', () => {
+  it('hold every test file, so that some command runs it', () => {
+    const isStandalone = (path: string) => standaloneTiers.some((tier) => path.startsWith(`test/${tier}/`));
+    assert.deepEqual(files.filter((path) => tierOf(path) === undefined && !isStandalone(path)), []);
+  });
+
+  it("keep the kernel's datapath, a Gateway's failover and the stored data in make test", () => {
+    const gate = files.filter(isInGate);
+    for (const part of ['test/kernel/', '/gateway-failover.', '/upgrade/stored.'])
+      assert.ok(gate.some((path) => path.includes(part)), part);
+  });
+
+  it('leave the folders extended and servers to make test-all', () => {
+    const paths = ['test/e2e/a.test.ts', 'test/e2e/extended/a.test.ts', 'test/servers/a.test.ts'];
+    assert.deepEqual(paths.map(isInGate), [true, false, false]);
+  });
+
+  it('know real nodes by the folder kubernetes, on either datapath', () => {
+    const paths = ['test/kubernetes/a.test.ts', 'test/kernel/extended/kubernetes/a.test.ts', 'test/e2e/a.test.ts'];
+    assert.deepEqual(paths.map(needsRealNodes), [true, true, false]);
+  });
+});

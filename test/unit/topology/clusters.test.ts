@@ -1,0 +1,197 @@
+// Peerings with other clusters: the wire format, what an offer and a node can do, and which border node carries a link.
+import assert from 'node:assert/strict';
+import type { ClusterOffer, VpcPeeringTunnel } from '../../../src/api/index.ts';
+import { borderAddress, innerAddress, linkKey, linkRoom } from '../../../src/net/cluster-link.ts';
+import { hearingOf } from '../../../src/topology/clusters/heard.ts';
+import { carriers } from '../../../src/topology/clusters/links.ts';
+import { agent, node, red } from '../cures/case.ts';
+import { storeOf } from '../../support/laws/controller-line.ts';
+import { campus, History } from '../../support/topology/history.ts';
+import { across, border, mirror, named, west } from '../../support/topology/remote-objects.ts';
+
+const key = `${'B'.repeat(42)}A=`;
+const tunnelOf = (history: History) => history.status('VpcPeering/across').tunnel as VpcPeeringTunnel | undefined;
+const offerOf = (history: History) => history.status('RemoteCluster/west').offer as ClusterOffer;
+const linked = (): History =>
+  History.of(...campus, named(), ...red, agent('n1', 'Ready', border())).apply(west(), across());
+
+describe('the wire format between clusters', () => {
+  it('never changes', () => {
+    const [one, other] = [
+      { cluster: 'east', vpc: 'red' },
+      { cluster: 'west', vpc: 'green' },
+    ];
+    assert.deepEqual([linkKey(one, other), linkKey(other, one)], [1351228, 1351228]);
+    assert.equal(linkKey({ ...one, vpc: 'green' }, { ...other, vpc: 'red' }), 5941888);
+    assert.equal(innerAddress('west', '198.51.100.1'), '169.254.188.255');
+    assert.deepEqual(
+      [borderAddress('east', 'west', 'ipv4'), borderAddress('west', 'east', 'ipv6')],
+      ['169.254.160.1', 'fdc7:9b1e:5ad2:6::2'],
+    );
+    assert.deepEqual(
+      [linkRoom(1500, 'ipv4', false), linkRoom(1500, 'ipv6', false), linkRoom(1500, 'ipv4', true)],
+      [1450, 1430, 1390],
+    );
+  });
+});
+
+describe('the offer of another cluster', () => {
+  const peering = { vpc: 'green', peer: 'red', cidrs: ['10.2.0.0/24'], peerCidrs: ['10.1.0.0/24'] };
+  const offer = { cluster: 'west', nodes: [{ address: '198.51.100.1', publicKey: key }], peerings: [peering] };
+
+  it('is heard without the fields of a later release', () => {
+    const later = { ...offer, future: 1, peerings: [{ ...peering, future: {} }] };
+    assert.deepEqual(hearingOf('west', 'east', later), { offer });
+  });
+
+  it('is ignored if it is malformed', () => {
+    const addresses = ['', 'flow', '127.0.0.1', '169.254.176.9', '224.0.0.1', '::1', 'FD00::1', '1.2.3.4,key=1'];
+    const wrong = [
+      ...[null, 'text', [], {}, { ...offer, mtu: 5 }, { ...offer, nodes: 1 }, { ...offer, cluster: 'a b' }],
+      ...addresses.map((address) => ({ ...offer, nodes: [{ address }] })),
+      { ...offer, nodes: [{ address: '198.51.100.1', publicKey: 'remove' }] },
+      { ...offer, peerings: [{ ...peering, cidrs: ['all'] }] },
+      { ...offer, peerings: Array(65).fill(peering) },
+    ];
+    for (const each of wrong)
+      assert.equal(hearingOf('west', 'east', each).failure?.reason, 'InvalidOffer', JSON.stringify(each));
+  });
+
+  it('decides no route and no policy', () => {
+    const before = linked();
+    const greedy = '{vpc: green, peer: red, cidrs: [0.0.0.0/0], peerCidrs: [0.0.0.0/0]}';
+    assert.deepEqual(
+      before.apply(west(`peerings: [${greedy}]`)).rows('VpcPeering/across'),
+      before.rows('VpcPeering/across'),
+    );
+  });
+
+  it('takes no address and no key of an older cluster', () => {
+    const encrypted = `peerings: [${mirror()}], encryption: Required`;
+    const history = History.of(...campus, named('encryption: Enabled'), ...red)
+      .apply(west('peerings: [], encryption: Required', '', `{address: 198.51.100.1, publicKey: "${key}"}`, 'north'))
+      .apply(west(encrypted, '', `{address: 198.51.100.1}, {address: 198.51.100.2, publicKey: "${key}"}`), across());
+    assert.deepEqual(tunnelOf(history)?.remotes, []);
+    assert.match(history.says('RemoteCluster/west'), /^TunnelAddressTaken: .* a border node of cluster north/);
+    assert.equal(history.says('RemoteCluster/north'), 'Ready: ');
+  });
+});
+
+describe('a peering with another cluster', () => {
+  it('leaves a local Vpc with the name of its peer alone', () => {
+    const before = History.of(
+      ...campus,
+      named(),
+      ...red,
+      'Vpc green {}',
+      'Subnet green {vpc: green, cidrs: [10.2.0.0/24]}',
+    );
+    const after = before.apply(west(), across(), 'Subnet more {vpc: green, cidrs: [10.1.0.0/24]}');
+    for (const owner of ['Vpc/green', 'Subnet/green']) assert.deepEqual(after.rows(owner), before.rows(owner));
+    assert.equal(after.says('Subnet/more'), 'Ready: ');
+    assert.deepEqual(
+      after.remove('Subnet/more', 'Subnet/green', 'Vpc/green').rows('VpcPeering/across'),
+      after.rows('VpcPeering/across'),
+    );
+  });
+
+  it('changes no row of a peering within the cluster', () => {
+    const local = [
+      'Vpc blue {}',
+      'Subnet blue {vpc: blue, cidrs: [10.3.0.0/24]}',
+      'VpcPeering local {vpc: red, peer: blue}',
+    ];
+    const before = History.of(...campus, ...red, ...local);
+    const after = before.apply(named(), west(), across());
+    assert.deepEqual(
+      new Map([...after.now.rows].filter(([, { owner }]) => owner !== 'VpcPeering/across')),
+      before.now.rows,
+    );
+  });
+
+  it('keeps its ranges against a Subnet, a route and a peering that come later', () => {
+    const before = linked();
+    const after = before.apply(
+      'Subnet late {vpc: red, cidrs: [10.2.0.0/25]}',
+      'Vpc red {staticRoutes: [{name: late, destination: 10.2.0.0/24, nextHops: [10.1.0.9]}]}',
+      across('blue', '10.2.0.0/16', 'late'),
+    );
+    for (const id of ['Subnet/late', 'Vpc/red', 'VpcPeering/late'])
+      assert.match(after.says(id), /^Overlap: .*VpcPeering across/);
+    assert.deepEqual(after.rows('VpcPeering/across'), before.rows('VpcPeering/across'));
+  });
+
+  it('names the slip if a name is mistyped or the cluster is forgotten', () => {
+    const history = History.of(...campus, named(), ...red, west()).apply(
+      across('gren'),
+      'VpcPeering own {vpc: red, cluster: east, peer: green, peerCidrs: [10.3.0.0/24]}',
+      'VpcPeering forgot {vpc: red, peer: green}',
+    );
+    assert.match(history.says('VpcPeering/across'), /It has one of its Vpc green with Vpc red/);
+    assert.match(history.says('VpcPeering/own'), /east is the name of this cluster/);
+    assert.match(history.says('VpcPeering/forgot'), /recreate this VpcPeering with spec.cluster/);
+  });
+
+  it('discards packets for the peer as soon as a consent is gone', () => {
+    const before = linked();
+    for (const after of [
+      before.apply(west('peerings: []')),
+      before.remove('RemoteCluster/west'),
+      before.apply(named('encryption: Enabled')),
+    ]) {
+      assert.deepEqual(
+        after.rows('VpcPeering/across').map(({ columns }) => columns.nexthop),
+        ['discard'],
+      );
+      assert.equal(tunnelOf(after), undefined);
+    }
+  });
+});
+
+describe('a border node', () => {
+  it('cannot offer the address of another host, nor spoil the offer with its key', () => {
+    const report = 'tunnel: {address: 203.0.113.9, mtu: 1}, border: {publicKey: wrong, peerings: []}';
+    const offer = offerOf(linked().apply(named('encryption: Enabled'), agent('n1', 'Ready', report)));
+    assert.deepEqual([offer.nodes, offer.mtu], [[{ address: '172.30.0.11' }], 1280]);
+    assert.deepEqual(hearingOf('east', 'west', offer), { offer });
+  });
+
+  it('does not carry an encrypted link while it has clear tunnels', () => {
+    const heard = west(`peerings: [${mirror()}], encryption: Required`);
+    const encrypted = linked().apply(named('encryption: Enabled'), heard);
+    assert.equal(encrypted.rows('VpcPeering/across', 'HA_Chassis').length, 1);
+    const stale = encrypted.apply(agent('n1', 'Ready', border(undefined, 'clear: true')));
+    assert.deepEqual(stale.rows('VpcPeering/across', 'HA_Chassis'), []);
+  });
+
+  it('keeps its place when other nodes join', () => {
+    const others = [2, 3, 4, 5, 6].flatMap((n) => [node(`n${n}`, `172.30.0.1${n}`), agent(`n${n}`)]);
+    assert.equal(tunnelOf(linked().apply(...others))?.nodes[0]?.name, 'n1');
+  });
+
+  /** The order after n1 was first, when `claimant` has the port and the two agents report this. */
+  function orderWith(claimant: string, first: string, second: string, isSteady = true): readonly string[] {
+    const before = linked().apply(node('n2', '172.30.0.12'), agent('n2', 'Ready', border()));
+    const reports = History.of(agent('n1', 'Ready', first), agent('n2', 'Ready', second)).now.objects;
+    const objects = [...before.now.objects].map(([id, each]) =>
+      id.startsWith('NodeNetwork/') ? reports.get(id) : each,
+    );
+    const store = storeOf(objects as Parameters<typeof storeOf>[0]);
+    store.put('Database', 'southbound', { connected: true, schema: '1' });
+    store.put('GatewayPort', 'peering/across/border/outside', { chassis: claimant, ...(isSteady ? { isSteady } : {}) });
+    return store.world.derive(carriers, 'across').map(({ name }) => name);
+  }
+
+  it('that has taken over stays first, unless its claim is new', () => {
+    assert.deepEqual(orderWith('n1', border(), border()), ['n1', 'n2']);
+    assert.deepEqual(orderWith('n2', border(), border()), ['n2', 'n1']);
+    assert.deepEqual(orderWith('n2', border(), border(), false), ['n1', 'n2']);
+  });
+
+  it('that has had no session for a while gives way to one that has', () => {
+    assert.deepEqual(orderWith('n1', border(''), border()), ['n2', 'n1']);
+    assert.deepEqual(orderWith('n1', border('', ''), border()), ['n1', 'n2']);
+    assert.deepEqual(orderWith('n1', border(''), border('')), ['n1', 'n2']);
+    assert.deepEqual(orderWith('n1', border(''), border(undefined, '')), ['n1', 'n2']);
+  });
+});

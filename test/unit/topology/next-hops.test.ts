@@ -1,0 +1,40 @@
+// BFD watches each family by itself, so each family can fail over by itself.
+import assert from 'node:assert/strict';
+import { parseAddress } from '../../../src/net/address.ts';
+import { carriersOf, nexthopsOf } from '../../../src/topology/egress/carriers.ts';
+import type { GatewayWay } from '../../../src/topology/egress/gateways.ts';
+
+const families = ['ipv4', 'ipv6'] as const;
+
+/** Gateway `number`, whose transit addresses end in that number. */
+const way = (number: number, priority: number, silent: GatewayWay['silent'] = [], count = 2): GatewayWay => ({
+  name: `g${number}`,
+  vpc: 'red',
+  priority,
+  addresses: [],
+  ready: true,
+  connected: silent.length < count,
+  silent,
+  transit: families.slice(0, count).map((family) => {
+    const address = parseAddress(family === 'ipv4' ? `10.0.0.${number}` : `fd00::${number}`)!;
+    return { family, prefix: 30, vpc: address, gateway: address };
+  }),
+});
+
+const hops = (...gateways: readonly GatewayWay[]): readonly string[] =>
+  families.flatMap((family) => nexthopsOf({ carriers: carriersOf(gateways), gateways }, family));
+
+describe('a family whose routers do not answer to BFD', () => {
+  it('leaves through the other carriers, else through a Gateway that may take over', () => {
+    assert.deepEqual(hops(way(1, 100, ['ipv6']), way(2, 100), way(3, 200)), ['10.0.0.1', '10.0.0.2', 'fd00::2']);
+    assert.deepEqual(hops(way(1, 100, ['ipv6']), way(2, 200), way(3, 300)), ['10.0.0.1', 'fd00::2']);
+  });
+
+  it('stays if no Gateway is better', () => {
+    assert.deepEqual(hops(way(1, 100, ['ipv6']), way(2, 200, ['ipv6']), way(3, 300, [], 1)), ['10.0.0.1', 'fd00::1']);
+  });
+
+  it('differs from one that the carrier does not have, which never leaves', () => {
+    assert.deepEqual(hops(way(1, 100, [], 1), way(2, 200)), ['10.0.0.1']);
+  });
+});

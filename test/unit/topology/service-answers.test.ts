@@ -1,0 +1,49 @@
+/** Which endpoints of a Service a Gateway can use: those that answer through its Vpc. */
+import assert from 'node:assert/strict';
+import { egressPriority, natPriority, routerPriority } from '../../../src/topology/egress/priorities.ts';
+import { answersOfVpc, serviceInVpcs } from '../../../src/topology/services/service-vpcs.ts';
+import { storeOf } from '../../support/laws/controller-line.ts';
+import { config, madeIp, namespace, pod, podEndpoint, service, slice, subnet, vpc } from '../../support/laws/objects.ts';
+
+describe('endpoints that answer through a Vpc', () => {
+  const endpoints = [
+    podEndpoint('t', 'red', '10.1.0.5'),
+    podEndpoint('t', 'blue', '10.2.0.5'),
+    { addresses: ['192.0.2.99'], conditions: { ready: true } },
+  ];
+  const { world } = storeOf([
+    config({ serviceCidrs: ['10.96.0.0/16'] }),
+    namespace('t'),
+    vpc('red', { nodeAttachment: { interface: 'red0' } }),
+    vpc('blue'),
+    subnet('red', 'red', ['10.1.0.0/24']),
+    subnet('blue', 'blue', ['10.2.0.0/24']),
+    pod('t', 'red'),
+    pod('t', 'blue'),
+    madeIp('t', 'red', 'red', ['10.1.0.5']),
+    madeIp('t', 'blue', 'blue', ['10.2.0.5']),
+    service('t', 'web', { type: 'ClusterIP', clusterIPs: ['10.96.0.10'], ports: [{ port: 80 }] }),
+    slice('t', 'web', 'web', { ports: [{ port: 8080 }], endpoints }),
+  ]);
+  const addresses = (routes: readonly { readonly cluster: readonly { readonly address: string }[] }[] = []) =>
+    routes.flatMap(({ cluster }) => cluster.map(({ address }) => address));
+
+  it('are its own; its pods can use the hosts outside too', () => {
+    assert.deepEqual(addresses(world.derive(answersOfVpc, 't/web', 'red')), ['10.1.0.5']);
+    assert.deepEqual(addresses(world.derive(answersOfVpc, 't/web', 'blue')), ['10.2.0.5']);
+    const red = world.derive(serviceInVpcs, 't/web').find((each) => each.vpc === 'red');
+    assert.deepEqual(addresses(red?.routes), ['10.1.0.5', '192.0.2.99']);
+  });
+});
+
+describe('places of Egresses in a router', () => {
+  it('are between floating addresses and Subnets, the smaller priority and the older first', () => {
+    assert.equal(egressPriority(0, 0), 16_002);
+    assert.equal(egressPriority(1000, 2), 13_000);
+    assert.equal(egressPriority(1000, 99), 13_000);
+    assert.ok(egressPriority(5, 2) > egressPriority(6, 0));
+    assert.ok(routerPriority.floating > egressPriority(0, 0));
+    assert.ok(routerPriority.gateways < egressPriority(1000, 2));
+    assert.ok(natPriority.floating > egressPriority(0, 0) - 12_999);
+  });
+});
