@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto';
 import { ipName } from '../src/allocation/need.ts';
 import { type IP, kinds } from '../src/api/index.ts';
 import { resourcePath } from '../src/kube/index.ts';
-import { mainInterface } from '../src/model/pod-ip.ts';
+import { mainInterface } from '../src/model/addressing/pod-ip.ts';
 import { parseAddress } from '../src/net/address.ts';
 import { macOf } from '../src/net/mac.ts';
 import type { ApiServer } from '../test/support/bed/api-server.ts';

@@ -1,7 +1,7 @@
 /** What the demo shows of the command `subnetes`: it names who drops a packet, shows a real drop by name, and records the packets of a pod. */
 
 import { join } from 'node:path';
-import { flowLine } from '../../src/preview/flows/text.ts';
+import { flowLine } from '../../src/flows/text.ts';
 import type { Cluster } from '../../test/support/bed/cluster.ts';
 import { FlowWatch } from '../../test/support/bed/flow-watch.ts';
 import { type Answer, runSubnetes } from '../../test/support/bed/subnetes.ts';

@@ -13,7 +13,7 @@ import { apiVersion, defaultName, inUseFinalizer, labels } from '../../src/api/i
 import { KubeError, type KubeObject } from '../../src/kube/index.ts';
 import type { Inputs } from '../../src/model/facts.ts';
 import { sources } from '../../src/model/sources.ts';
-import { ownerReferenceOf } from '../../src/model/stateful-sets.ts';
+import { ownerReferenceOf } from '../../src/model/kubernetes/stateful-sets.ts';
 import type { World } from '../../src/store/store.ts';
 import { newOwner } from '../../src/topology/addressing/ownerless-ips.ts';
 import { patchAt, Stage, type StageContext } from './stage.ts';

@@ -5,7 +5,7 @@
  */
 import { kinds } from '../../src/api/generated/kinds.ts';
 import { group, serviceAccounts, systemNamespace, version } from '../../src/api/group.ts';
-import { derivedPrefix, importLabel } from '../../src/model/service-exports.ts';
+import { derivedPrefix, importLabel } from '../../src/model/clusters/service-exports.ts';
 import { installationLabels, type Manifest } from './manifest.ts';
 
 /** A check of a policy (admissionregistration.k8s.io/v1 `Validation`). */

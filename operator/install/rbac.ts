@@ -4,7 +4,7 @@
 import { kinds } from '../../src/api/generated/kinds.ts';
 import { group, serviceAccounts, systemNamespace } from '../../src/api/group.ts';
 import type { KindDescriptor } from '../../src/api/resource.ts';
-import { serviceExports, serviceImports } from '../../src/model/service-exports.ts';
+import { serviceExports, serviceImports } from '../../src/model/clusters/service-exports.ts';
 import { passwordsSecret } from '../../src/node/bgp/sessions.ts';
 import type { IdentityName } from '../ovn/identities.ts';
 import { installationLabels, type Manifest } from './manifest.ts';

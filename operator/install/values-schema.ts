@@ -1,8 +1,8 @@
 /** The values that a file may have, for `subnetes install -f` and, as values.schema.json, for Helm and editors. */
 import type { KindSchema } from '../../src/generate/json-schema.ts';
 import { mapped, type Shape, shapeOf } from '../../src/generate/shape.ts';
-import { kubernetesShapes } from '../../src/preview/server/generated/kubernetes.ts';
-import type { Fields } from '../../src/preview/server/shape.ts';
+import { kubernetesShapes } from '../../src/manifests/server/generated/kubernetes.ts';
+import type { Fields } from '../../src/manifests/server/shape.ts';
 import type { InstallSettings } from './settings.ts';
 
 /** What a values file writes in another way than the settings. */

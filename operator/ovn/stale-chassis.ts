@@ -4,7 +4,7 @@
  */
 import { KeyedQueue, type KubeClient, KubeError, type Reflector } from '../../src/kube/index.ts';
 import type { Log } from '../../src/log.ts';
-import { hasForeignLabels } from '../../src/model/foreign-nodes.ts';
+import { hasForeignLabels } from '../../src/model/hybrid/foreign-nodes.ts';
 import { hostPort } from '../../src/net/text.ts';
 import { OvsdbClient, type TlsMaterial } from '../../src/ovsdb/index.ts';
 import { type SouthboundTables, southboundDatabase } from '../../src/southbound/tables.ts';

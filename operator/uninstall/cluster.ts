@@ -27,7 +27,7 @@ import {
 } from '../../src/kube/index.ts';
 import type { Log } from '../../src/log.ts';
 import { currentEpoch } from '../../src/northbound/epoch.ts';
-import { type DatabaseAccess, type DatabaseFlags, databaseAccess } from '../controller/database-access.ts';
+import { type DatabaseAccess, type DatabaseFlags, databaseAccess } from '../controller/databases/database-access.ts';
 import { componentLabel } from '../install/programs.ts';
 import { removalName } from '../install/removal.ts';
 import { northboundClient, removeFromDatabases } from './databases.ts';

@@ -3,9 +3,9 @@
 import { dpdkLabel, speakerLabel } from '../../src/api/group.ts';
 import { type KubeClient, KubeError, type KubeObject } from '../../src/kube/index.ts';
 import type { Log } from '../../src/log.ts';
-import { writtenAnnotations } from '../../src/model/hybrid-annotations.ts';
+import { writtenAnnotations } from '../../src/model/hybrid/hybrid-annotations.ts';
 import { sources } from '../../src/model/sources.ts';
-import { agentReasons } from '../controller/agent-presence.ts';
+import { agentReasons } from '../controller/nodes/agent-presence.ts';
 
 type Node = KubeObject & {
   readonly status?: { readonly conditions?: readonly { readonly type: string; readonly reason?: string }[] };

@@ -44,7 +44,7 @@ export async function generatedFiles(root: URL): Promise<readonly GeneratedFile[
     ['src/api/generated/kinds.ts', kindRegistry(kinds)],
     ['src/api/generated/validators.ts', validators(kinds)],
     ['src/api/generated/rules.ts', ruleTrees(kinds)],
-    ['src/preview/server/generated/subnetes.ts', kindShapes(kinds)],
+    ['src/manifests/server/generated/subnetes.ts', kindShapes(kinds)],
     ...(await Promise.all(
       kinds.map(async (kind) => [`src/constructs/${kind.file}.ts`, await constructSource(kind, kinds)] as const),
     )),

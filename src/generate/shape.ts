@@ -53,7 +53,7 @@ export function shapeOf(schema: JsonSchema): Shape {
   };
 }
 
-/** The text of src/preview/server/generated/subnetes.ts. */
+/** The text of src/manifests/server/generated/subnetes.ts. */
 export const kindShapes = (kinds: readonly KindSchema[]): string =>
   `import type { KindName } from '../../../api/index.ts';
 import type { Shape } from '../../../generate/shape.ts';

@@ -2,8 +2,8 @@
 import { type Index, indexName, indexValue } from '../store/store.ts';
 import type { Inputs, IPFacts, NodeNetworkFacts } from './facts.ts';
 import { mirrorClaim } from './mirror-sinks.ts';
-import { podSetKey, subjectOf } from './pod-sets.ts';
-import { requiredLabel } from './selector.ts';
+import { podSetKey, subjectOf } from './policies/pod-sets.ts';
+import { requiredLabel } from './kubernetes/selector.ts';
 
 /** Subnets by the Vpc that they name. */
 export const subnetsOfVpc = indexName('Subnet by Vpc');

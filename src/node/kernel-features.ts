@@ -4,7 +4,7 @@ import { type KernelObject, type WantedKernel, withoutIPv6 } from '../kernel/obj
 import type { Derivation, World } from '../store/store.ts';
 import { attachmentsKernel, mirrorsKernel } from './attachments/kernel.ts';
 import { bgpKernel } from './bgp/kernel.ts';
-import { borderKernel } from './border/kernel.ts';
+import { borderKernel } from './clusters/kernel.ts';
 import { egressKernel } from './egress/kernel.ts';
 import { podRoutesKernel } from './egress/pod-routes-kernel.ts';
 import { encryptedRoutesKernel, guardKernel, routesOwner, wireGuardKernel } from './encryption/kernel.ts';
@@ -19,7 +19,7 @@ import { hybridOwner } from './hybrid/device.ts';
 import { hybridKernel } from './hybrid/kernel.ts';
 import { nodeLinksKernel } from './node-links/kernel.ts';
 import { fallbackKernel, probesKernel } from './node-links/probe-steering.ts';
-import { ceilingsKernel, ceilingsNote } from './pods/ceilings.ts';
+import { ceilingsKernel, ceilingsNote } from './qos/ceilings.ts';
 import { routedRoutesKernel } from './routed/routes.ts';
 import { routedUplinksKernel } from './routed/uplinks.ts';
 import { servicesKernel } from './services/kernel.ts';

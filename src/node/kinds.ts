@@ -2,7 +2,7 @@
 import type { Translation } from '../reconcile/output.ts';
 import type { Key, World } from '../store/store.ts';
 import { translateAttachments } from './attachments/attachment.ts';
-import { translateBorder } from './border/bridges.ts';
+import { translateBorder } from './clusters/bridges.ts';
 import type { AgentInputs } from './facts.ts';
 import { translateChassis } from './host/chassis.ts';
 import { translateFlowExport } from './mirrors/flow-export.ts';

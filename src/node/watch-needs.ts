@@ -3,7 +3,7 @@
  * large cluster an agent has only the watches that can show it something.
  */
 
-import { ipOfPod } from '../model/pod-ip.ts';
+import { ipOfPod } from '../model/addressing/pod-ip.ts';
 import type { Derivation, World } from '../store/store.ts';
 import { configOf } from '../topology/addressing/join-network.ts';
 import { interfacesOfPod } from '../topology/attachments/attachments.ts';

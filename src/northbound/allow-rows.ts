@@ -1,6 +1,6 @@
 /** What a rule of a NetworkPolicy or SecurityGroup allows, as ACLs in the Port_Group of the pods that it is about. What drops the rest is a row of their PodSet. */
 
-import { podSetKey } from '../model/pod-sets.ts';
+import { podSetKey } from '../model/policies/pod-sets.ts';
 import type { Owner, Row } from '../reconcile/output.ts';
 import { aclDirection, trafficMatches } from './policy-matches.ts';
 import type { PolicyView, Traffic } from './policy-view.ts';

@@ -3,7 +3,7 @@
  * Service's address. A rule about the endpoints therefore also matches that address.
  */
 
-import { podSetKey } from '../model/pod-sets.ts';
+import { podSetKey } from '../model/policies/pod-sets.ts';
 import { parseAddress } from '../net/address.ts';
 import { contains } from '../net/cidr.ts';
 import { isOn, setsOfPod } from '../topology/policies/pod-set-members.ts';

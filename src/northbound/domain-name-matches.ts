@@ -1,5 +1,5 @@
 /** Domain names in rules for egress: address sets of what DNS answers said, one for each name and family. */
-import type { PolicyPort } from '../model/kubernetes.ts';
+import type { PolicyPort } from '../model/kubernetes/kubernetes.ts';
 import type { Family } from '../net/address.ts';
 import type { Uuid } from '../ovsdb/index.ts';
 import { ownEnd, portMatch } from './policy-matches.ts';

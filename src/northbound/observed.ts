@@ -3,7 +3,7 @@
  * No ACL decides otherwise than before (docs/decisions/flows.md).
  */
 import type { Inputs } from '../model/facts.ts';
-import { digestOf, markText, type Outcome, sightingMeters } from '../model/sightings.ts';
+import { digestOf, markText, type Outcome, sightingMeters } from '../model/flows/sightings.ts';
 import type { Uuid } from '../ovsdb/index.ts';
 import { type Owner, type Row, splitOwner } from '../reconcile/output.ts';
 import type { World } from '../store/store.ts';

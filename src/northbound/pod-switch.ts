@@ -3,7 +3,7 @@
  * Gateways: on a switch with both, the load balancers of the Vpc would also translate the traffic of Gateways.
  */
 import type { Inputs } from '../model/facts.ts';
-import { isPhysical } from '../model/physical.ts';
+import { isPhysical } from '../model/addressing/physical.ts';
 import type { Uuid } from '../ovsdb/index.ts';
 import type { World } from '../store/store.ts';
 import { physicalRouterPort } from '../topology/addressing/physical-subnets.ts';

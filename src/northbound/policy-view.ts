@@ -1,7 +1,7 @@
 /** What a rule of a policy is about, before it becomes matches of ACLs. */
 import type { Inputs } from '../model/facts.ts';
-import type { PolicyPort } from '../model/kubernetes.ts';
-import type { PodSetFacts } from '../model/pod-sets.ts';
+import type { PolicyPort } from '../model/kubernetes/kubernetes.ts';
+import type { PodSetFacts } from '../model/policies/pod-sets.ts';
 import type { Cidr } from '../net/cidr.ts';
 import type { World } from '../store/store.ts';
 import type { Northbound } from './rows.ts';

@@ -4,7 +4,7 @@
  * (`ACL.sample_est`), because ovn-northd then writes conntrack for each of their packets.
  */
 import type { Inputs } from '../model/facts.ts';
-import { type Decision, decisionNumber } from '../model/policy-decisions.ts';
+import { type Decision, decisionNumber } from '../model/policies/policy-decisions.ts';
 import type { Contribution, Output, Owner, Row } from '../reconcile/output.ts';
 import { getOrCreate } from '../store/get-or-create.ts';
 import type { World } from '../store/store.ts';

@@ -1,7 +1,7 @@
 /** Why a pod can't resolve names: its Vpc has no cluster DNS, or a policy forgets it, which happens to most people once. */
 import type { Inputs } from '../model/facts.ts';
-import type { PolicyPeer, PolicyPort, PolicyRule } from '../model/kubernetes.ts';
-import { selects } from '../model/selector.ts';
+import type { PolicyPeer, PolicyPort, PolicyRule } from '../model/kubernetes/kubernetes.ts';
+import { selects } from '../model/kubernetes/selector.ts';
 import { parseAddress } from '../net/address.ts';
 import { contains, parseCidr } from '../net/cidr.ts';
 import type { World } from '../store/store.ts';
@@ -9,7 +9,7 @@ import { isolatedBy } from '../topology/policies/pod-set-members.ts';
 import { listedServices } from '../topology/services/cluster-services.ts';
 import { dnsService, isAroundDns } from '../topology/services/dns-service.ts';
 import { endpointsOfService, serviceRoutes } from '../topology/services/services.ts';
-import { type PolicyVerdict, policyVerdict } from './traffic/policy-verdict.ts';
+import { type PolicyVerdict, policyVerdict } from './policy-verdict.ts';
 
 /** The cause and its cure, without a subject; `undefined` if names should be resolved. */
 export function withoutNames(world: World<Inputs>, pod: string, vpc: string, address: string): string | undefined {

@@ -1,8 +1,8 @@
 /** What a cluster has although manifests seldom name it. */
 import { specDefaults } from '../api/generated/kinds.ts';
 import { apiVersion, defaultName } from '../api/index.ts';
-import { anyNode, isSource, ownKind } from './complete.ts';
-import type { ManifestObject } from './documents.ts';
+import { anyNode, isSource, ownKind } from '../manifests/complete.ts';
+import type { ManifestObject } from '../manifests/documents.ts';
 
 /** Of what the controller creates once. It is older than all that is applied now, so it wins conflicts, and kubectl wrote none of its fields. */
 const initial = { name: defaultName, creationTimestamp: '1970-01-01T00:00:00Z', managedFields: [] };

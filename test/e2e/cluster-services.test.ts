@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 import { parseAllDocuments } from 'yaml';
-import { derivedName } from '../../src/model/service-exports.ts';
+import { derivedName } from '../../src/model/clusters/service-exports.ts';
 import { linkPorts } from '../../src/net/cluster-link.ts';
 import type { RunningPod } from '../support/bed/cluster.ts';
 import { multiclusterKinds, startClusterSetDns, startControllerManager } from '../support/bed/multicluster.ts';

@@ -1,6 +1,6 @@
 // A reader of flows over time: across a peering, through restarts, and after it was killed.
 import assert from 'node:assert/strict';
-import { flowLine } from '../../src/preview/flows/text.ts';
+import { flowLine } from '../../src/flows/text.ts';
 import { Cluster } from '../support/bed/cluster.ts';
 import { FlowWatch } from '../support/bed/flow-watch.ts';
 import { namespaceNamed, subnet, vpc } from '../support/expect/objects.ts';

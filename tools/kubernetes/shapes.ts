@@ -1,4 +1,4 @@
-// Writes src/preview/server/generated/kubernetes.ts: the fields of the kinds of Kubernetes that lint and plan read, as the pinned release has them.
+// Writes src/manifests/server/generated/kubernetes.ts: the fields of the kinds of Kubernetes that lint and plan read, as the pinned release has them.
 // Run it after a change of go.mod: node --import tsx tools/kubernetes/shapes.ts
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -119,7 +119,7 @@ const roots = Object.entries(kinds).flatMap(([group, names]) =>
 );
 const parts = ['DaemonSetUpdateStrategy', 'LabelSelector', 'ObjectMeta', 'ResourceRequirements', 'Toleration'];
 await writeFile(
-  new URL('../../src/preview/server/generated/kubernetes.ts', import.meta.url),
+  new URL('../../src/manifests/server/generated/kubernetes.ts', import.meta.url),
   `// Generated from the API of Kubernetes ${kubernetes.Version} by tools/kubernetes/shapes.ts: do not edit.
 import type { Shape } from '../../../generate/shape.ts';
 

@@ -1,6 +1,6 @@
 /** Picks the first packet of each connection from those that ACLs log, and keeps a bounded number of them until the next report. */
 import type { LoggedPacket } from '../../../src/kernel/packet-ins.ts';
-import { mostInBatch, readMark, type Sighting } from '../../../src/model/sightings.ts';
+import { mostInBatch, readMark, type Sighting } from '../../../src/model/flows/sightings.ts';
 
 /** A connection is remembered for one or two generations. A generation ends after this time, or with this many connections. */
 const generation = { ms: 30_000, size: 20_000 } as const;

@@ -6,7 +6,7 @@ import { readLoggedPacket, subscription } from '../../../src/kernel/packet-ins.t
 import { type KubeClient, KubeError } from '../../../src/kube/index.ts';
 import type { Log } from '../../../src/log.ts';
 import { integrationBridge } from '../../../src/model/port-names.ts';
-import { pack, sightingMeters } from '../../../src/model/sightings.ts';
+import { pack, sightingMeters } from '../../../src/model/flows/sightings.ts';
 import { connectBridge, exchange } from '../host/bridge-socket.ts';
 import { CommandError } from '../host/command.ts';
 import { FirstPackets } from './first-packets.ts';

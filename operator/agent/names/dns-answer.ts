@@ -1,6 +1,6 @@
 /** Reads the addresses in a DNS answer (RFC 1035). Whatever can't be read tells nothing. */
 import { decode, encode, type OptAnswer } from 'dns-packet';
-import { canonicalName } from '../../../src/model/domain-names.ts';
+import { canonicalName } from '../../../src/model/policies/domain-names.ts';
 import { formatAddress, parseAddress } from '../../../src/net/address.ts';
 
 /** What an answer says about the name that was asked for. */

@@ -3,7 +3,7 @@
  * An address stays longer than its TTL, because many programs use addresses for longer. Then it expires: for a day more,
  * connections to it go on, and no new ones are allowed.
  */
-import { isMeant, mostAddressesOfName } from '../../../src/model/domain-names.ts';
+import { isMeant, mostAddressesOfName } from '../../../src/model/policies/domain-names.ts';
 import type { Told } from './dns-answer.ts';
 
 /** How long connections to an expired address go on, in milliseconds. */

@@ -1,6 +1,6 @@
 /** All interfaces of one pod, which are created in the one ADD of eth0. */
 
-import { mainInterface } from '../../../src/model/pod-ip.ts';
+import { mainInterface } from '../../../src/model/addressing/pod-ip.ts';
 import type { Assigned, PodRoute } from '../../../src/node/pods/pod-assignment.ts';
 import { type Assignments, type AwaitOptions, awaitAssignment } from './await-assignment.ts';
 import type { AddRequest } from './cni-request.ts';

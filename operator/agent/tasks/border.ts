@@ -1,7 +1,7 @@
 /** On a border node: feeds the BFD sessions with other clusters and the node's public key into the store, and keeps the bridges' memory fresh. */
 import { borderDevice } from '../../../src/kernel/marks.ts';
-import { bridgeOfTunnel, isBorderBridge } from '../../../src/node/border/bridges.ts';
-import { borderDeviceOwner, encryptsLinks } from '../../../src/node/border/kernel.ts';
+import { bridgeOfTunnel, isBorderBridge } from '../../../src/node/clusters/bridges.ts';
+import { borderDeviceOwner, encryptsLinks } from '../../../src/node/clusters/kernel.ts';
 import { local } from '../../../src/node/facts.ts';
 import { equal } from '../../../src/store/equal.ts';
 import { CommandError } from '../host/command.ts';

@@ -1,12 +1,12 @@
 /** Serves the container runtime: installs the CNI plugin and its configuration, and answers its requests. */
 import { dirname, join } from 'node:path';
-import { mainInterface } from '../../../src/model/pod-ip.ts';
+import { mainInterface } from '../../../src/model/addressing/pod-ip.ts';
 import { podFlows } from '../../../src/node/egress/node-egress.ts';
 import { routesOfSandbox } from '../../../src/node/egress/pod-routes.ts';
 import { local } from '../../../src/node/facts.ts';
 import { switchedDatapath } from '../../../src/node/host/dpdk.ts';
 import { vpcOfPod } from '../../../src/node/node-links/node-links.ts';
-import { lacksTbf } from '../../../src/node/pods/ceilings.ts';
+import { lacksTbf } from '../../../src/node/qos/ceilings.ts';
 import { sandboxKey } from '../../../src/node/pods/sandbox.ts';
 import { isMigrationTarget, mayBeKnownOtherwise } from '../../../src/node/pods/sandbox-ip.ts';
 import { addressCheckPorts } from '../../../src/node/uplinks/address-checks.ts';

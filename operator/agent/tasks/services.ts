@@ -5,9 +5,9 @@ import { servicesTable } from '../../../src/node/services/kernel.ts';
 import { nodeServices } from '../../../src/node/services/node-services.ts';
 import { udpEndpoints } from '../../../src/node/services/udp-endpoints.ts';
 import { flushConnections } from '../host/control-socket.ts';
-import { isEligible } from '../packet-filter/proxy-health.ts';
-import { RemovedEndpoints } from '../packet-filter/removed-endpoints.ts';
-import { ServiceProxy } from '../packet-filter/service-proxy.ts';
+import { isEligible } from '../services/proxy-health.ts';
+import { RemovedEndpoints } from '../services/removed-endpoints.ts';
+import { ServiceProxy } from '../services/service-proxy.ts';
 import type { Core, Task } from '../task.ts';
 
 /** The task. */

@@ -4,7 +4,7 @@ import { isIP } from 'node:net';
 import { parse } from 'yaml';
 import { kinds, type NetworkConfig } from '../../../src/api/index.ts';
 import type { KubeObject, ResourceType } from '../../../src/kube/index.ts';
-import { hasForeignLabels } from '../../../src/model/foreign-nodes.ts';
+import { hasForeignLabels } from '../../../src/model/hybrid/foreign-nodes.ts';
 import { hostPort } from '../../../src/net/text.ts';
 import { type Api, unlessMissing } from './api.ts';
 

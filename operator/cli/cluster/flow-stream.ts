@@ -7,8 +7,8 @@ import {
   type FlowFilter,
   readerLifetimeMs,
   renewalAnnotation,
-} from '../../../src/model/flow.ts';
-import { unpack } from '../../../src/model/sightings.ts';
+} from '../../../src/model/flows/flow.ts';
+import { unpack } from '../../../src/model/flows/sightings.ts';
 import { UsageError } from '../errors.ts';
 import type { Api } from './api.ts';
 import { noAnswer, patience, pose } from './inspection.ts';

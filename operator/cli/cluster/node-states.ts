@@ -1,6 +1,6 @@
 /** What the installer concludes from Nodes: which ones it waits for, and how many controllers they can run. Pure. */
 import { osLabel } from '../../../src/api/index.ts';
-import { hasForeignLabels } from '../../../src/model/foreign-nodes.ts';
+import { hasForeignLabels } from '../../../src/model/hybrid/foreign-nodes.ts';
 import { controllerSettings } from '../../install/programs.ts';
 import type { BundledOvnSettings, InstallSettings } from '../../install/settings.ts';
 import { matches } from '../../ovn/databases/selector.ts';

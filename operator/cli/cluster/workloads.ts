@@ -1,7 +1,7 @@
 /** Workloads, which stand for their pods on the command line, as they do for `kubectl exec`. */
 import type { LabelSelector } from '../../../src/api/index.ts';
 import type { ResourceType } from '../../../src/kube/index.ts';
-import { selects } from '../../../src/model/selector.ts';
+import { selects } from '../../../src/model/kubernetes/selector.ts';
 import { sources } from '../../../src/model/sources.ts';
 import { UsageError } from '../errors.ts';
 import type { Api } from './api.ts';

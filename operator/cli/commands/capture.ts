@@ -5,7 +5,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { anySignal } from '../../../src/any-signal.ts';
 import { type Condition, findCondition, kinds } from '../../../src/api/index.ts';
 import type { KubeObject } from '../../../src/kube/index.ts';
-import { hasForeignLabels } from '../../../src/model/foreign-nodes.ts';
+import { hasForeignLabels } from '../../../src/model/hybrid/foreign-nodes.ts';
 import { sources } from '../../../src/model/sources.ts';
 import { Api, unlessForbidden } from '../cluster/api.ts';
 import { type ClusterFlags, connectionOf, namespaceOf } from '../cluster/kubeconfig.ts';

@@ -16,8 +16,8 @@ import {
   withoutConditions,
 } from '../../../src/api/index.ts';
 import { type KubeList, type KubeObject, type Lease, leases, type ResourceType } from '../../../src/kube/index.ts';
-import { type ClusterEntry, clusterEntry } from '../../../src/preview/clusters.ts';
-import type { DatabaseLag } from '../../controller/database-lag.ts';
+import { type ClusterEntry, clusterEntry } from '../../../src/explain/clusters.ts';
+import type { DatabaseLag } from '../../controller/databases/database-lag.ts';
 import { removalName } from '../../install/removal.ts';
 import { type InstallSettings, isBundled } from '../../install/settings.ts';
 import { type Both, databases } from '../../ovn/databases/plan.ts';

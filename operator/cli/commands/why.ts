@@ -3,7 +3,7 @@
 import { hybridWays } from '../../../src/preview/hybrid.ts';
 import type { PodNetwork } from '../../../src/preview/pod-network.ts';
 import { observe } from '../../../src/preview/simulation.ts';
-import { type Explanation, why } from '../../../src/preview/why.ts';
+import { type Explanation, why } from '../../../src/explain/why.ts';
 import { Api } from '../cluster/api.ts';
 import { type ClusterFlags, connectionOf, namespaceOf } from '../cluster/kubeconfig.ts';
 import { readableObjects, tell } from '../cluster/readable-objects.ts';

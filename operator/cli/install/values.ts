@@ -11,7 +11,7 @@ import { apiVersion, defaultName, violations } from '../../../src/api/index.ts';
 import type { Shape } from '../../../src/generate/shape.ts';
 import { areLeaseTimes } from '../../../src/kube/election.ts';
 import { hostPort } from '../../../src/net/text.ts';
-import { fieldOf, misfits } from '../../../src/preview/server/shape.ts';
+import { fieldOf, misfits } from '../../../src/manifests/server/shape.ts';
 import { bundledDatabase } from '../../install/ovn.ts';
 import { programDefaults } from '../../install/programs.ts';
 import { type InstallSettings, isBundled, type LeaseSetting, leaseSettings } from '../../install/settings.ts';

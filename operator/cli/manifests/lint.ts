@@ -1,9 +1,9 @@
 /** `subnetes lint`: mistakes in manifests, without a cluster. Ends with 1 when there is an error. */
 import { writeFile } from 'node:fs/promises';
-import { nameOf } from '../../../src/preview/complete.ts';
-import { corrected, corrections } from '../../../src/preview/fix.ts';
-import { type LintFinding, lint } from '../../../src/preview/lint.ts';
-import { knownKind } from '../../../src/preview/server/kinds.ts';
+import { nameOf } from '../../../src/manifests/complete.ts';
+import { corrected, corrections } from '../../../src/manifests/fix.ts';
+import { type LintFinding, lint } from '../../../src/preview/lint/lint.ts';
+import { knownKind } from '../../../src/manifests/server/kinds.ts';
 import { doing, marked, progress, result } from '../report.ts';
 import { type NamedManifest, readManifests } from './manifest-files.ts';
 import { sarif } from './sarif.ts';

@@ -2,11 +2,11 @@
 import { createReadStream } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { ownKind } from '../../../src/preview/complete.ts';
-import { type ManifestFile, type ManifestObject, readManifest } from '../../../src/preview/documents.ts';
-import { fieldFindings, type LintFinding, textFindings } from '../../../src/preview/lint.ts';
-import { knownKind } from '../../../src/preview/server/kinds.ts';
-import { paced } from '../../../src/preview/tick.ts';
+import { ownKind } from '../../../src/manifests/complete.ts';
+import { type ManifestFile, type ManifestObject, readManifest } from '../../../src/manifests/documents.ts';
+import { fieldFindings, type LintFinding, textFindings } from '../../../src/preview/lint/lint.ts';
+import { knownKind } from '../../../src/manifests/server/kinds.ts';
+import { paced } from '../../../src/manifests/tick.ts';
 import { UsageError } from '../errors.ts';
 import { doing } from '../report.ts';
 

@@ -1,6 +1,6 @@
 /** `subnetes migrate`: objects of other network plugins as objects of Subnetes, and what is left over. */
-import type { Remainder } from '../../../src/preview/migration/field.ts';
-import { checkOutput, migrate as convert, manifestOf, type PluginName } from '../../../src/preview/migration/index.ts';
+import type { Remainder } from '../../../src/migrate/field.ts';
+import { checkOutput, migrate as convert, manifestOf, type PluginName } from '../../../src/migrate/index.ts';
 import { UsageError } from '../errors.ts';
 import { doing, type Format, print, progress, result } from '../report.ts';
 import { readObjects } from './manifest-files.ts';

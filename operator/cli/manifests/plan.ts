@@ -1,9 +1,9 @@
 /** `subnetes plan`: what `kubectl apply` of some manifests would do. Ends with 2 when it would change anything. */
 
-import type { FlowFilter } from '../../../src/model/flow.ts';
+import type { FlowFilter } from '../../../src/model/flows/flow.ts';
 import { prefixSentences } from '../../../src/preview/bgp.ts';
-import { placed } from '../../../src/preview/complete.ts';
-import type { ManifestFile, ManifestObject } from '../../../src/preview/documents.ts';
+import { placed } from '../../../src/manifests/complete.ts';
+import type { ManifestFile, ManifestObject } from '../../../src/manifests/documents.ts';
 import {
   compare,
   type ObjectChange,
@@ -11,9 +11,9 @@ import {
   type PodChange,
   planOf,
   type RowChange,
-} from '../../../src/preview/plan.ts';
-import { type FlowChanges, flowChanges, flowChangeText } from '../../../src/preview/traffic/flow-changes.ts';
-import { coverageText, gapsOf } from '../../../src/preview/traffic/observation.ts';
+} from '../../../src/preview/plan/plan.ts';
+import { type FlowChanges, flowChanges, flowChangeText } from '../../../src/flows/traffic/flow-changes.ts';
+import { coverageText, gapsOf } from '../../../src/flows/traffic/observation.ts';
 import { Api } from '../cluster/api.ts';
 import { type ClusterFlags, connectionOf, NoKubeconfig, namespaceOf } from '../cluster/kubeconfig.ts';
 import { readableObjects, tell } from '../cluster/readable-objects.ts';

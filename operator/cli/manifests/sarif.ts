@@ -1,7 +1,7 @@
 /** Findings in the Static Analysis Results Interchange Format 2.1.0, which code hosts show beside the changed lines. */
 import { isAbsolute, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { LintFinding } from '../../../src/preview/lint.ts';
+import type { LintFinding } from '../../../src/preview/lint/lint.ts';
 
 const uriOf = (file: string): string =>
   isAbsolute(file) ? pathToFileURL(file).href : file.split(sep).map(encodeURIComponent).join('/');

@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { buffer } from 'node:stream/consumers';
 import { anySignal } from '../../../src/any-signal.ts';
-import type { TraceAnswer } from '../../../src/preview/topology.ts';
+import type { TraceAnswer } from '../../../src/explain/page/topology.ts';
 import { Api } from '../cluster/api.ts';
 import { type ClusterFlags, connectionOf, NoKubeconfig, namespaceOf } from '../cluster/kubeconfig.ts';
 import { UsageError } from '../errors.ts';

@@ -7,7 +7,7 @@
  */
 import { type PodNeed, podNeed } from '../../../src/allocation/need.ts';
 import type { Inputs, IPFacts } from '../../../src/model/facts.ts';
-import { ipOfPod, mainInterface } from '../../../src/model/pod-ip.ts';
+import { ipOfPod, mainInterface } from '../../../src/model/addressing/pod-ip.ts';
 import type { StageContext } from '../stage.ts';
 import { UncachedRead } from './uncached-read.ts';
 

@@ -1,6 +1,6 @@
 /** Puts the counters of used and free addresses into the store, from which the statuses of Subnets are written. */
 import type { Pools } from '../../../src/allocation/pools.ts';
-import type { SubnetUsage } from '../../../src/model/usage.ts';
+import type { SubnetUsage } from '../../../src/model/addressing/usage.ts';
 import type { StageContext } from '../stage.ts';
 
 /** Milliseconds between two publications. */

@@ -1,5 +1,5 @@
 /** The flows of the last minutes, in the leader's memory. */
-import type { Flow } from '../../../src/model/flow.ts';
+import type { Flow } from '../../../src/model/flows/flow.ts';
 
 /** Flows at most. */
 export const mostInHistory = 20_000;

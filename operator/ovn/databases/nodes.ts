@@ -1,6 +1,6 @@
 /** What the keeper needs to know of Nodes. Pure. */
 import type { KubeObject } from '../../../src/kube/index.ts';
-import { hasForeignLabels } from '../../../src/model/foreign-nodes.ts';
+import { hasForeignLabels } from '../../../src/model/hybrid/foreign-nodes.ts';
 import { matches } from './selector.ts';
 
 /** A Node, as far as it is read. */

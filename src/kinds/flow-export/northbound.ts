@@ -3,7 +3,7 @@
  * (`src/northbound/samples.ts`). The other FlowExports have no rows here: each agent sets up its Open vSwitch.
  */
 import type { Inputs } from '../../model/facts.ts';
-import { collectorSetOf } from '../../model/policy-decisions.ts';
+import { collectorSetOf } from '../../model/policies/policy-decisions.ts';
 import { type Northbound, row } from '../../northbound/rows.ts';
 import { nothing, type Translation } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';

@@ -2,7 +2,7 @@
 
 import type { Verdict } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { mainInterface } from '../../model/pod-ip.ts';
+import { mainInterface } from '../../model/addressing/pod-ip.ts';
 import { verdict } from '../../model/verdict.ts';
 import type { World } from '../../store/store.ts';
 import { ipFinding, ipReferences, subnetRefusal } from '../../topology/addressing/ip-findings.ts';

@@ -5,7 +5,7 @@
 
 import type { SecurityGroupPeer, SecurityGroupRule } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { groupNamed, podSetKey } from '../../model/pod-sets.ts';
+import { groupNamed, podSetKey } from '../../model/policies/pod-sets.ts';
 import { parseCidr } from '../../net/cidr.ts';
 import { allowRows } from '../../northbound/allow-rows.ts';
 import { observed } from '../../northbound/observed.ts';

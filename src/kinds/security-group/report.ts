@@ -1,7 +1,7 @@
 /** What `kubectl get vsg` shows. */
 import type { SecurityGroupSpec, Verdict } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { groupNamed, podSetKey } from '../../model/pod-sets.ts';
+import { groupNamed, podSetKey } from '../../model/policies/pod-sets.ts';
 import { type Finding, verdict } from '../../model/verdict.ts';
 import type { World } from '../../store/store.ts';
 import { membersOfGroup } from '../../topology/policies/group-members.ts';

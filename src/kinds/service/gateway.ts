@@ -5,7 +5,7 @@
  */
 
 import type { Inputs } from '../../model/facts.ts';
-import type { ServiceFacts } from '../../model/kubernetes.ts';
+import type { ServiceFacts } from '../../model/kubernetes/kubernetes.ts';
 import { familyOf } from '../../net/address.ts';
 import { formatCidr, parseCidr } from '../../net/cidr.ts';
 import { hairpinAddresses } from '../../net/internal-ranges.ts';

@@ -1,7 +1,7 @@
 /** The rows of the Subnet that foreign nodes share. OVN hands packets for their ranges to the sender's own node, whose kernel does the VXLAN. */
 import type { Inputs } from '../../model/facts.ts';
-import { hybridSubnet, peerRanges } from '../../model/hybrid-overlay.ts';
-import { ownNodes } from '../../model/own-nodes.ts';
+import { hybridSubnet, peerRanges } from '../../model/hybrid/hybrid-overlay.ts';
+import { ownNodes } from '../../model/hybrid/own-nodes.ts';
 import { familyOf } from '../../net/address.ts';
 import { formatCidr } from '../../net/cidr.ts';
 import { peerRangesSetOf, toPeers } from '../../northbound/hybrid.ts';

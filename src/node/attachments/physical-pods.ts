@@ -4,7 +4,7 @@
  */
 import type { Inputs } from '../../model/facts.ts';
 import { claimedAddresses, ipsOfSubnet, subnetsOfVpc } from '../../model/indexes.ts';
-import { isPhysical } from '../../model/physical.ts';
+import { isPhysical } from '../../model/addressing/physical.ts';
 import { compare } from '../../model/precedence.ts';
 import { bitsOf, formatAddress, parseAddress } from '../../net/address.ts';
 import { contains, parseCidr } from '../../net/cidr.ts';

@@ -4,7 +4,7 @@
  */
 
 import type { KernelObject } from '../../kernel/objects.ts';
-import { mainInterface } from '../../model/pod-ip.ts';
+import { mainInterface } from '../../model/addressing/pod-ip.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { throughTunnels } from '../../topology/encryption/state.ts';
 import type { AgentInputs } from '../facts.ts';

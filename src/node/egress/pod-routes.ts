@@ -5,8 +5,8 @@
 
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { subnetsOfVpc } from '../../model/indexes.ts';
-import { isPhysical } from '../../model/physical.ts';
-import { ipOfPod, mainInterface } from '../../model/pod-ip.ts';
+import { isPhysical } from '../../model/addressing/physical.ts';
+import { ipOfPod, mainInterface } from '../../model/addressing/pod-ip.ts';
 import { compare } from '../../model/precedence.ts';
 import { familyOf, formatAddress, parseAddress } from '../../net/address.ts';
 import { contains, formatCidr, networkOfOne, outermost, overlaps, parseCidr } from '../../net/cidr.ts';

@@ -1,6 +1,6 @@
 /** Lowers the MTU of the routes into the tunnels. Links keep theirs: a link drops larger packets, which other senders may still have on the way. */
 import type { KernelObject, RouteMtu } from '../../kernel/objects.ts';
-import { isPhysical } from '../../model/physical.ts';
+import { isPhysical } from '../../model/addressing/physical.ts';
 import type { World } from '../../store/store.ts';
 import { encryptionState } from '../../topology/encryption/state.ts';
 import { nodeAttachments } from '../attachments/node-attachments.ts';

@@ -1,7 +1,7 @@
 /** What an agent reports of encryption. It follows from what the kernel has, never from what is wanted. */
 import type { NodeNetworkEncryption } from '../../api/index.ts';
 import type { EncryptionState } from '../../model/encryption.ts';
-import { ownNodes } from '../../model/own-nodes.ts';
+import { ownNodes } from '../../model/hybrid/own-nodes.ts';
 import type { Finding } from '../../model/verdict.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { cannotEncrypt } from '../../topology/encryption/phases.ts';

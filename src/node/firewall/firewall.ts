@@ -13,7 +13,7 @@ import { hostOfEndpoint } from '../../topology/addressing/host-networks.ts';
 import { configOf } from '../../topology/addressing/join-network.ts';
 import { encryptionState } from '../../topology/encryption/state.ts';
 import { nodeAttachments } from '../attachments/node-attachments.ts';
-import { encryptsLinks } from '../border/kernel.ts';
+import { encryptsLinks } from '../clusters/kernel.ts';
 import { type AgentInputs, local } from '../facts.ts';
 import { encapsulationOf, hasAddress, tunnelAddressOf } from '../host/chassis.ts';
 import { hybridEnd } from '../hybrid/device.ts';

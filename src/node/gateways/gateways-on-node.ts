@@ -2,7 +2,7 @@
 import type { Gateway } from '../../api/index.ts';
 import type { IPFacts } from '../../model/facts.ts';
 import { ipsByGateway, subnetsOfVpc } from '../../model/indexes.ts';
-import { isPhysical } from '../../model/physical.ts';
+import { isPhysical } from '../../model/addressing/physical.ts';
 import { familyOf, parseAddress } from '../../net/address.ts';
 import { macOf } from '../../net/mac.ts';
 import type { Derivation, World } from '../../store/store.ts';

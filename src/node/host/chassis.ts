@@ -5,14 +5,14 @@
 
 import { defaultName } from '../../api/index.ts';
 import { dpdkKeys } from '../../model/dpdk.ts';
-import { hybridHasVxlanPort } from '../../model/hybrid-overlay.ts';
+import { hybridHasVxlanPort } from '../../model/hybrid/hybrid-overlay.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { formatAddress, parseAddress } from '../../net/address.ts';
 import { evpnPort } from '../../net/evpn.ts';
 import { type Contribution, nothing, type Translation } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
 import { configOf } from '../../topology/addressing/join-network.ts';
-import { borderMappings } from '../border/bridges.ts';
+import { borderMappings } from '../clusters/bridges.ts';
 import { vtepAddress } from '../evpn/vteps.ts';
 import { type AgentInputs, local } from '../facts.ts';
 import {

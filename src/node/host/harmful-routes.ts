@@ -2,7 +2,7 @@
 import type { IpCommand } from '../../kernel/batch.ts';
 import type { SeenRoute } from '../../kernel/link-diff.ts';
 import { agentProtocol } from '../../kernel/marks.ts';
-import { parseHostNetworks } from '../../model/host-networks.ts';
+import { parseHostNetworks } from '../../model/addressing/host-networks.ts';
 import { parseCidr } from '../../net/cidr.ts';
 import { hostNetworkOf } from '../../topology/addressing/host-networks.ts';
 import type { HostFacts } from '../facts.ts';

@@ -3,7 +3,7 @@
  * agent reports them, and installs no route into a Vpc that overlaps one of them.
  */
 import type { NodeNetworkHostNetwork } from '../../api/index.ts';
-import { type HostNetwork, parseHostNetworks, wouldCut } from '../../model/host-networks.ts';
+import { type HostNetwork, parseHostNetworks, wouldCut } from '../../model/addressing/host-networks.ts';
 import { parseCidr } from '../../net/cidr.ts';
 import type { Derivation } from '../../store/store.ts';
 import { centralAddresses, hostNetworkOf, withoutServiceAddresses } from '../../topology/addressing/host-networks.ts';

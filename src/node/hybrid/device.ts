@@ -1,6 +1,6 @@
 /** A node's end of the hybrid overlay: what its VXLAN device is like, and whom it sends to. */
 import type { HybridOverlayPeer, NodeNetworkHybridOverlay } from '../../api/index.ts';
-import { hybridState, hybridVpc } from '../../model/hybrid-overlay.ts';
+import { hybridState, hybridVpc } from '../../model/hybrid/hybrid-overlay.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { familyOf, parseAddress } from '../../net/address.ts';
 import { formatCidr, overlaps, parseCidr } from '../../net/cidr.ts';

@@ -4,7 +4,7 @@
  */
 
 import type { FlowExportSpec, NodeNetworkFlowExport } from '../../api/index.ts';
-import { collectorSetOf } from '../../model/policy-decisions.ts';
+import { collectorSetOf } from '../../model/policies/policy-decisions.ts';
 import { hostPort } from '../../net/text.ts';
 import type { Uuid } from '../../ovsdb/index.ts';
 import { nothing, type Owner, type Row, type Translation } from '../../reconcile/output.ts';

@@ -10,8 +10,8 @@
 
 import { linkDevicePrefixes } from '../../kernel/marks.ts';
 import { subnetsOfVpc } from '../../model/indexes.ts';
-import type { Protocol } from '../../model/kubernetes.ts';
-import { ipOfPod } from '../../model/pod-ip.ts';
+import type { Protocol } from '../../model/kubernetes/kubernetes.ts';
+import { ipOfPod } from '../../model/addressing/pod-ip.ts';
 import { linkPortName, serviceLinkPortName } from '../../model/port-names.ts';
 import { compare } from '../../model/precedence.ts';
 import { formatAddress } from '../../net/address.ts';

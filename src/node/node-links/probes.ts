@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto';
 import type { Inputs } from '../../model/facts.ts';
 import { claimedAddresses } from '../../model/indexes.ts';
-import { ipOfPod } from '../../model/pod-ip.ts';
+import { ipOfPod } from '../../model/addressing/pod-ip.ts';
 import type { Derivation } from '../../store/store.ts';
 import { apiServerAddresses } from '../../topology/addressing/host-networks.ts';
 import { hasNodePorts } from '../../topology/addressing/join-network.ts';

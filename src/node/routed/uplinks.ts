@@ -7,7 +7,7 @@
 import { createHash } from 'node:crypto';
 import { cables, chain } from '../../kernel/nft.ts';
 import { forwarding, type KernelObject, link, sysctl, type Table, table } from '../../kernel/objects.ts';
-import { describeHostNetwork } from '../../model/host-networks.ts';
+import { describeHostNetwork } from '../../model/addressing/host-networks.ts';
 import { subnetsOfProviderNetwork } from '../../model/indexes.ts';
 import { isRoutedNetwork } from '../../model/routed.ts';
 import { parseAddress } from '../../net/address.ts';

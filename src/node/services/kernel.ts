@@ -5,7 +5,7 @@
  */
 import { cables, chain, ipOf, quoted, set } from '../../kernel/nft.ts';
 import { type KernelObject, sysctl, type Table, table } from '../../kernel/objects.ts';
-import type { Protocol } from '../../model/kubernetes.ts';
+import type { Protocol } from '../../model/kubernetes/kubernetes.ts';
 import { type Family, familyOf } from '../../net/address.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import type { World } from '../../store/store.ts';

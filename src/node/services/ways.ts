@@ -2,8 +2,8 @@
 
 import type { Inputs } from '../../model/facts.ts';
 import { balancedServices, ipsByAddress, subnetsOfVpc } from '../../model/indexes.ts';
-import type { Protocol } from '../../model/kubernetes.ts';
-import { isPhysical } from '../../model/physical.ts';
+import type { Protocol } from '../../model/kubernetes/kubernetes.ts';
+import { isPhysical } from '../../model/addressing/physical.ts';
 import { type Family, formatAddress, parseAddress } from '../../net/address.ts';
 import { contains, parseCidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';

@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto';
 import { inside, type KernelObject, link, sysctl } from '../../kernel/objects.ts';
-import { isPhysical } from '../../model/physical.ts';
+import { isPhysical } from '../../model/addressing/physical.ts';
 import { nothing, type Translation } from '../../reconcile/output.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { type AgentInputs, local } from '../facts.ts';

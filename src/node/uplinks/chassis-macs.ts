@@ -4,7 +4,7 @@
  * switches would see it move from port to port.
  */
 import { createHash } from 'node:crypto';
-import { isPhysical } from '../../model/physical.ts';
+import { isPhysical } from '../../model/addressing/physical.ts';
 import { compare } from '../../model/precedence.ts';
 import type { World } from '../../store/store.ts';
 import { configOf } from '../../topology/addressing/join-network.ts';

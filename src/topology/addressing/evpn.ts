@@ -1,6 +1,6 @@
 /** Which Subnets are stretched to the fabric by EVPN. One that can't be works on without. */
 import type { Inputs } from '../../model/facts.ts';
-import { hybridHasVxlanPort } from '../../model/hybrid-overlay.ts';
+import { hybridHasVxlanPort } from '../../model/hybrid/hybrid-overlay.ts';
 import { subnetsOfVni } from '../../model/indexes.ts';
 import { byAge } from '../../model/precedence.ts';
 import type { Finding } from '../../model/verdict.ts';

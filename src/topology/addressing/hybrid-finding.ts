@@ -1,7 +1,7 @@
 /** Whether an IP asks for an address that the hybrid overlay needs. */
 import type { Inputs, IPFacts } from '../../model/facts.ts';
-import { describePeer, hybridSubnet, peerAt } from '../../model/hybrid-overlay.ts';
-import { ownNodes } from '../../model/own-nodes.ts';
+import { describePeer, hybridSubnet, peerAt } from '../../model/hybrid/hybrid-overlay.ts';
+import { ownNodes } from '../../model/hybrid/own-nodes.ts';
 import type { Finding } from '../../model/verdict.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { isAllocated } from './ip.ts';

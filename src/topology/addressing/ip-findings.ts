@@ -10,10 +10,10 @@ import {
   ipsOfShare,
   targetOf,
 } from '../../model/indexes.ts';
-import { isPhysical, isRouterIP } from '../../model/physical.ts';
-import { mainInterface } from '../../model/pod-ip.ts';
+import { isPhysical, isRouterIP } from '../../model/addressing/physical.ts';
+import { mainInterface } from '../../model/addressing/pod-ip.ts';
 import { precedes } from '../../model/precedence.ts';
-import { selects } from '../../model/selector.ts';
+import { selects } from '../../model/kubernetes/selector.ts';
 import { type Finding, noNetworkConfig } from '../../model/verdict.ts';
 import { formatAddress, parseAddress } from '../../net/address.ts';
 import { contains } from '../../net/cidr.ts';

@@ -5,7 +5,7 @@
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { ipsByAddress } from '../../model/indexes.ts';
 import { keyOf } from '../../model/meta.ts';
-import type { Keeper } from '../../model/stateful-sets.ts';
+import type { Keeper } from '../../model/kubernetes/stateful-sets.ts';
 import { parseAddress } from '../../net/address.ts';
 import type { World } from '../../store/store.ts';
 import { familyFor, subnetNetwork } from './subnets.ts';

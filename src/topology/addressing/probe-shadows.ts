@@ -3,7 +3,7 @@
  * group to the same address and port, so the pod answers both.
  */
 import type { Inputs } from '../../model/facts.ts';
-import { parseHostNetworks } from '../../model/host-networks.ts';
+import { parseHostNetworks } from '../../model/addressing/host-networks.ts';
 import { parseAddress } from '../../net/address.ts';
 import { contains, parseCidr } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';

@@ -4,7 +4,7 @@
  */
 import type { SubnetPool } from '../../api/index.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
-import { selects } from '../../model/selector.ts';
+import { selects } from '../../model/kubernetes/selector.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { type Address, parseAddress } from '../../net/address.ts';
 import { contains } from '../../net/cidr.ts';

@@ -6,7 +6,7 @@
 
 import type { Inputs } from '../../model/facts.ts';
 import { byAge } from '../../model/precedence.ts';
-import { selects } from '../../model/selector.ts';
+import { selects } from '../../model/kubernetes/selector.ts';
 import type { Finding } from '../../model/verdict.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { partsFor } from './subnet-pools.ts';

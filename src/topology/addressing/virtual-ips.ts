@@ -2,7 +2,7 @@
 import type { IPHolder } from '../../api/index.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { ipsOfShare, virtualIPsOfShare } from '../../model/indexes.ts';
-import { selects } from '../../model/selector.ts';
+import { selects } from '../../model/kubernetes/selector.ts';
 import { formatAddress } from '../../net/address.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { addressesOf, ipPhase, portOf, presentPodKey } from './ip.ts';

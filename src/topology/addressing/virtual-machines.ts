@@ -1,8 +1,8 @@
 /** The addresses of virtual machines: which survive a restart, and which a stopped machine keeps (`Subnet.spec.retain`). */
 import type { Inputs } from '../../model/facts.ts';
 import { podsOfMachine } from '../../model/indexes.ts';
-import { mainInterface } from '../../model/pod-ip.ts';
-import type { Keeper } from '../../model/stateful-sets.ts';
+import { mainInterface } from '../../model/addressing/pod-ip.ts';
+import type { Keeper } from '../../model/kubernetes/stateful-sets.ts';
 import type { World } from '../../store/store.ts';
 
 /** For whom the IP of a pod that runs a virtual machine is retained: the VirtualMachine, or its instance if it has none. */

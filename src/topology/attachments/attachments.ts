@@ -11,9 +11,9 @@ import {
   podsOfNamespace,
   targetKey,
 } from '../../model/indexes.ts';
-import { ipOfPod, mainInterface } from '../../model/pod-ip.ts';
+import { ipOfPod, mainInterface } from '../../model/addressing/pod-ip.ts';
 import { precedes } from '../../model/precedence.ts';
-import { selects } from '../../model/selector.ts';
+import { selects } from '../../model/kubernetes/selector.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { podKeyOf, portOf } from '../addressing/ip.ts';
 import { ipFinding, ipReferences } from '../addressing/ip-findings.ts';

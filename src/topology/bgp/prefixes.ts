@@ -2,7 +2,7 @@
 
 import type { Inputs } from '../../model/facts.ts';
 import { gatewaysOfSubnet, ipsByGateway, ipsOfSubnet } from '../../model/indexes.ts';
-import { labelOf } from '../../model/selector.ts';
+import { labelOf } from '../../model/kubernetes/selector.ts';
 import { parseAddress } from '../../net/address.ts';
 import { type Cidr, formatCidr, networkOfOne, overlaps, parseCidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';

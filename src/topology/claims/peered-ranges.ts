@@ -4,7 +4,7 @@
  */
 import type { Inputs } from '../../model/facts.ts';
 import { subnetsOfVpc } from '../../model/indexes.ts';
-import { isPhysical } from '../../model/physical.ts';
+import { isPhysical } from '../../model/addressing/physical.ts';
 import { overlaps, parseCidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 

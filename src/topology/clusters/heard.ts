@@ -1,6 +1,6 @@
 /** Checks what another cluster offers. Its admin is a stranger, and its release may be newer. */
 import type { ClusterOffer, ClusterOfferNode, ClusterOfferPeering } from '../../api/index.ts';
-import type { HearingFacts } from '../../model/remote-clusters.ts';
+import type { HearingFacts } from '../../model/clusters/remote-clusters.ts';
 import { formatAddress, parseAddress } from '../../net/address.ts';
 import { isInRanges, parseCidr } from '../../net/cidr.ts';
 import { isPublicKey } from '../../net/wireguard.ts';

@@ -5,7 +5,7 @@
 import { apiVersion, defaultName, kinds, labels } from '../../api/index.ts';
 import { apiVersionOf } from '../../kube/resource.ts';
 import type { Inputs } from '../../model/facts.ts';
-import type { Endpoint, ServiceFacts } from '../../model/kubernetes.ts';
+import type { Endpoint, ServiceFacts } from '../../model/kubernetes/kubernetes.ts';
 import type { Meta } from '../../model/meta.ts';
 import { nameHash } from '../../model/name-hash.ts';
 import {
@@ -17,7 +17,7 @@ import {
   type StandardCondition,
   serviceImports,
   sourceClusterLabel,
-} from '../../model/service-exports.ts';
+} from '../../model/clusters/service-exports.ts';
 import { type Family, familyOf } from '../../net/address.ts';
 import { equal } from '../../store/equal.ts';
 import type { Derivation, World } from '../../store/store.ts';

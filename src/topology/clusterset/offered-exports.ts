@@ -2,7 +2,7 @@
 import type { ClusterOfferEndpoint, ClusterOfferService, ClusterOfferSlice } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { slicesOfService, unproxiedSlices } from '../../model/indexes.ts';
-import type { EndpointSliceFacts } from '../../model/kubernetes.ts';
+import type { EndpointSliceFacts } from '../../model/kubernetes/kubernetes.ts';
 import { compare } from '../../model/precedence.ts';
 import { isInRanges } from '../../net/cidr.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';

@@ -4,7 +4,7 @@
  */
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { floatingByTarget, targetOf } from '../../model/indexes.ts';
-import { isPhysical } from '../../model/physical.ts';
+import { isPhysical } from '../../model/addressing/physical.ts';
 import type { Family } from '../../net/address.ts';
 import { parseCidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';

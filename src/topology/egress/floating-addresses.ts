@@ -2,7 +2,7 @@
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { floatingByTarget, gatewaysOfSubnet, gatewaysOfVpc, ipsByTarget, targetOf } from '../../model/indexes.ts';
 import { nameHash } from '../../model/name-hash.ts';
-import { isPhysical } from '../../model/physical.ts';
+import { isPhysical } from '../../model/addressing/physical.ts';
 import { compare } from '../../model/precedence.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { type Family, formatAddress } from '../../net/address.ts';

@@ -4,7 +4,7 @@
 
 import type { Inputs } from '../../model/facts.ts';
 import { subnetsOfVpc } from '../../model/indexes.ts';
-import { isPhysical } from '../../model/physical.ts';
+import { isPhysical } from '../../model/addressing/physical.ts';
 import { parseAddress } from '../../net/address.ts';
 import { contains, formatCidr, networkOfOne, parseCidr } from '../../net/cidr.ts';
 import { internalRanges } from '../../net/internal-ranges.ts';

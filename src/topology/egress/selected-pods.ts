@@ -4,10 +4,10 @@
  */
 import type { Inputs } from '../../model/facts.ts';
 import { floatingByTarget, podsOfNamespace, targetOf } from '../../model/indexes.ts';
-import { isPhysical } from '../../model/physical.ts';
-import { ipOfPod } from '../../model/pod-ip.ts';
+import { isPhysical } from '../../model/addressing/physical.ts';
+import { ipOfPod } from '../../model/addressing/pod-ip.ts';
 import { byAge } from '../../model/precedence.ts';
-import { selects } from '../../model/selector.ts';
+import { selects } from '../../model/kubernetes/selector.ts';
 import { overlaps, parseCidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { ipPhase, presentPodKey } from '../addressing/ip.ts';

@@ -1,7 +1,7 @@
 /** What the controller knows of encryption on all nodes. */
 import type { EncryptionState } from '../../model/encryption.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { isForeign } from '../../model/own-nodes.ts';
+import { isForeign } from '../../model/hybrid/own-nodes.ts';
 import { familyOf } from '../../net/address.ts';
 import { tunnelOverhead } from '../../net/tunnel.ts';
 import { wireGuardRoom } from '../../net/wireguard.ts';

@@ -1,7 +1,7 @@
 /** What each agent of foreign nodes says in annotations, and what it needs to read there. */
 import type { NodeNetworkHybridOverlay } from '../../api/index.ts';
-import { type Annotations, type ForeignAgent, hybridAnnotations } from '../../model/hybrid-annotations.ts';
-import type { NodeFacts } from '../../model/kubernetes.ts';
+import { type Annotations, type ForeignAgent, hybridAnnotations } from '../../model/hybrid/hybrid-annotations.ts';
+import type { NodeFacts } from '../../model/kubernetes/kubernetes.ts';
 import { familyOf } from '../../net/address.ts';
 
 /** Where a node takes VXLAN, or what is wrong with its annotations, as the end of a sentence and the cure. */

@@ -1,9 +1,9 @@
 /** Which foreign nodes and endpoints are connected. A peer that is connected keeps its place, and so do our nodes and IPs. */
 import type { HybridOverlayOmission, HybridOverlayPeer } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { describePeer, endpointName, hybridState } from '../../model/hybrid-overlay.ts';
+import { describePeer, endpointName, hybridState } from '../../model/hybrid/hybrid-overlay.ts';
 import { claimedAddresses, ipsByAddress, ipsOfSubnet } from '../../model/indexes.ts';
-import { isForeign, ownNodes } from '../../model/own-nodes.ts';
+import { isForeign, ownNodes } from '../../model/hybrid/own-nodes.ts';
 import { compare } from '../../model/precedence.ts';
 import { formatAddress } from '../../net/address.ts';
 import { type Cidr, formatCidr, isInRanges, outermost, parseCidr } from '../../net/cidr.ts';

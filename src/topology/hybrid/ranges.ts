@@ -4,7 +4,7 @@
  */
 import type { HybridOverlay } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { isForeign, ownNodes } from '../../model/own-nodes.ts';
+import { isForeign, ownNodes } from '../../model/hybrid/own-nodes.ts';
 import { type Cidr, formatCidr, gaps, parseCidr, type Range } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { configOf } from '../addressing/join-network.ts';

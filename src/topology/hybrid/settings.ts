@@ -1,7 +1,7 @@
 /** Whether the hybrid overlay can be in effect, and with which VNI and port. */
 import { type ConditionType, defaultName } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { hybridState } from '../../model/hybrid-overlay.ts';
+import { hybridState } from '../../model/hybrid/hybrid-overlay.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { tunnelPorts } from '../../net/tunnel.ts';
 import type { Derivation, World } from '../../store/store.ts';

@@ -1,7 +1,7 @@
 /** The addresses for the domain names in policies: those that pods on any node received in DNS answers. */
 
-import { everyDomainName } from '../../model/cluster-network-policies.ts';
-import { mostAddressesOfName } from '../../model/domain-names.ts';
+import { everyDomainName } from '../../model/policies/cluster-network-policies.ts';
+import { mostAddressesOfName } from '../../model/policies/domain-names.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { compare } from '../../model/precedence.ts';
 import { parseAddress } from '../../net/address.ts';

@@ -1,6 +1,6 @@
 /** The pods on foreign nodes that policies select as peers. They have no ports, so OVN does not know their addresses. */
 import type { Inputs } from '../../model/facts.ts';
-import { hybridState, peerAt } from '../../model/hybrid-overlay.ts';
+import { hybridState, peerAt } from '../../model/hybrid/hybrid-overlay.ts';
 import { addressedPodsOfNode } from '../../model/indexes.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import type { Derivation } from '../../store/store.ts';

@@ -5,11 +5,11 @@
 import { balancedLabel } from '../../api/group.ts';
 import { defaultName } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { peerAt } from '../../model/hybrid-overlay.ts';
+import { peerAt } from '../../model/hybrid/hybrid-overlay.ts';
 import { slicesOfService } from '../../model/indexes.ts';
-import type { ServiceFacts } from '../../model/kubernetes.ts';
+import type { ServiceFacts } from '../../model/kubernetes/kubernetes.ts';
 import { keyOf } from '../../model/meta.ts';
-import { labelOf } from '../../model/selector.ts';
+import { labelOf } from '../../model/kubernetes/selector.ts';
 import { isInRanges, parseCidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { configOf } from '../addressing/join-network.ts';

@@ -3,7 +3,7 @@
  * ignored: a Service on one of them could cut all nodes off from the API server.
  */
 import type { Inputs } from '../../model/facts.ts';
-import type { ServiceFacts } from '../../model/kubernetes.ts';
+import type { ServiceFacts } from '../../model/kubernetes/kubernetes.ts';
 import { formatAddress, parseAddress } from '../../net/address.ts';
 import { contains } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';

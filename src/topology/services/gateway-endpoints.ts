@@ -5,7 +5,7 @@
  */
 import type { Inputs } from '../../model/facts.ts';
 import { gatewaysOfVpc } from '../../model/indexes.ts';
-import type { Protocol } from '../../model/kubernetes.ts';
+import type { Protocol } from '../../model/kubernetes/kubernetes.ts';
 import { byAge } from '../../model/precedence.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { floatingGateway } from '../egress/floating-addresses.ts';

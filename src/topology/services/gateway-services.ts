@@ -5,7 +5,7 @@
  */
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { balancedServices, ipsByAddress, ipsByTarget, targetKey } from '../../model/indexes.ts';
-import type { ServiceFacts } from '../../model/kubernetes.ts';
+import type { ServiceFacts } from '../../model/kubernetes/kubernetes.ts';
 import { byAge } from '../../model/precedence.ts';
 import { type Family, familyOf, formatAddress, parseAddress } from '../../net/address.ts';
 import { contains } from '../../net/cidr.ts';

@@ -4,7 +4,7 @@
  */
 import type { ClusterOfferPort, ClusterOfferService } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
-import type { ServiceFacts } from '../../model/kubernetes.ts';
+import type { ServiceFacts } from '../../model/kubernetes/kubernetes.ts';
 import { compare } from '../../model/precedence.ts';
 import type { Derivation } from '../../store/store.ts';
 import { clusterName } from '../peerings/remote.ts';

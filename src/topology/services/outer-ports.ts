@@ -4,7 +4,7 @@
  */
 import type { Inputs } from '../../model/facts.ts';
 import { servicesByOuterAddress } from '../../model/indexes.ts';
-import type { ExternalPorts, ServiceFacts, ServicePort } from '../../model/kubernetes.ts';
+import type { ExternalPorts, ServiceFacts, ServicePort } from '../../model/kubernetes/kubernetes.ts';
 import { keyOf } from '../../model/meta.ts';
 import { byAge } from '../../model/precedence.ts';
 import { familyOf } from '../../net/address.ts';

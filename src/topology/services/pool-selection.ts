@@ -1,7 +1,7 @@
 /** Which LoadBalancerIPPools serve a Service of type LoadBalancer, and which Services are ours. */
 import type { Inputs } from '../../model/facts.ts';
-import type { ServiceFacts } from '../../model/kubernetes.ts';
-import { selects } from '../../model/selector.ts';
+import type { ServiceFacts } from '../../model/kubernetes/kubernetes.ts';
+import { selects } from '../../model/kubernetes/selector.ts';
 import { type Family, familyOf } from '../../net/address.ts';
 import { isInRanges, parseRange, type Range } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';

@@ -4,8 +4,8 @@
  */
 import type { ClusterOfferEndpoint } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
-import type { ServiceFacts } from '../../model/kubernetes.ts';
-import { importOfService } from '../../model/service-exports.ts';
+import type { ServiceFacts } from '../../model/kubernetes/kubernetes.ts';
+import { importOfService } from '../../model/clusters/service-exports.ts';
 import { type Family, formatAddress, parseAddress } from '../../net/address.ts';
 import { contains } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';

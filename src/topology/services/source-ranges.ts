@@ -1,6 +1,6 @@
 /** Load balancers' addresses that only some sources may reach (`Service.spec.loadBalancerSourceRanges`). */
 import type { Inputs } from '../../model/facts.ts';
-import type { Protocol } from '../../model/kubernetes.ts';
+import type { Protocol } from '../../model/kubernetes/kubernetes.ts';
 import { compare } from '../../model/precedence.ts';
 import { type Family, familyOf } from '../../net/address.ts';
 import type { Derivation } from '../../store/store.ts';

@@ -1,7 +1,7 @@
 // The topology page in a real browser: clicks, keys, live data, and what people see with few and with many Subnets.
 import assert from 'node:assert/strict';
 import type { TopologySource } from '../../../operator/cli/topology/server.ts';
-import type { ManifestObject } from '../../../src/preview/documents.ts';
+import type { ManifestObject } from '../../../src/manifests/documents.ts';
 import { simulate } from '../../../src/preview/simulation.ts';
 import { east } from '../../support/topology/exporting.ts';
 import { campus, History } from '../../support/topology/history.ts';

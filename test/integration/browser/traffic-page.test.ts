@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Flow } from '../../../src/model/flow.ts';
+import type { Flow } from '../../../src/model/flows/flow.ts';
 import { asCluster } from '../../../src/preview/surroundings.ts';
 import * as samples from '../../support/flows/samples.ts';
 import type { Page } from '../../support/browser/browser.ts';

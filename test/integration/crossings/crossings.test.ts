@@ -3,14 +3,14 @@
 
 import assert from 'node:assert/strict';
 import { borderPortName, gatewayExternalPortName, nodePortName } from '../../../src/model/port-names.ts';
-import { derivedName, importLabel } from '../../../src/model/service-exports.ts';
+import { derivedName, importLabel } from '../../../src/model/clusters/service-exports.ts';
 import { parseAddress } from '../../../src/net/address.ts';
 import { contains, parseCidr } from '../../../src/net/cidr.ts';
 import { borderAddress } from '../../../src/net/cluster-link.ts';
 import { routesIntoVpc } from '../../../src/node/egress/pod-routes.ts';
 import { nodeServices } from '../../../src/node/services/node-services.ts';
 import { gatewayTransitPortName, physicalPortName, switchPortName } from '../../../src/northbound/names.ts';
-import { readOvnTrace } from '../../../src/preview/trace/ovn-trace.ts';
+import { readOvnTrace } from '../../../src/explain/trace/ovn-trace.ts';
 import { routedLinks } from '../../../src/topology/egress/provider-networks.ts';
 import { campus, History } from '../../support/topology/history.ts';
 import { foreignPod, ownNode, windowsNode } from '../../support/topology/hybrid-world.ts';

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
-import { readManifest } from '../../../src/preview/documents.ts';
+import { readManifest } from '../../../src/manifests/documents.ts';
 import { brokenText, settings } from '../../support/fuzz/broken.ts';
 import { kubectlOver } from '../../support/manifests/kubectl.ts';
 

@@ -1,6 +1,6 @@
 // Samples of what policies decide, on a real northbound server: they come and go with a FlowExport, and never stand in the way of a policy.
 import assert from 'node:assert/strict';
-import { decisionNumber } from '../../../src/model/policy-decisions.ts';
+import { decisionNumber } from '../../../src/model/policies/policy-decisions.ts';
 import { chosenOvnVersion } from '../../../tools/ovn-root.ts';
 import { ControllerLine } from '../../support/laws/controller-line.ts';
 import { config, madeIp, namespace, object, pod, subnet, vpc } from '../../support/laws/objects.ts';

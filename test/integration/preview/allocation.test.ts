@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { type Condition, findCondition } from '../../../src/api/index.ts';
 import { type SourceKind, sources } from '../../../src/model/sources.ts';
-import type { ManifestObject } from '../../../src/preview/documents.ts';
-import { plan } from '../../../src/preview/plan.ts';
+import type { ManifestObject } from '../../../src/manifests/documents.ts';
+import { plan } from '../../../src/preview/plan/plan.ts';
 import { simulate } from '../../../src/preview/simulation.ts';
 import { Cluster } from '../../support/simulation/cluster.ts';
 

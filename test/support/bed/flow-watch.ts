@@ -4,7 +4,7 @@ import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
-import type { Flow, FlowEvent } from '../../../src/model/flow.ts';
+import type { Flow, FlowEvent } from '../../../src/model/flows/flow.ts';
 import { eventually } from '../packets/traffic.ts';
 import { distribution } from './distribution.ts';
 

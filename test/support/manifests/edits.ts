@@ -1,6 +1,6 @@
 // Random edits of manifests, the same for the same seed: what people change, remove, leave empty and get wrong.
 import fc from 'fast-check';
-import type { ManifestObject } from '../../../src/preview/documents.ts';
+import type { ManifestObject } from '../../../src/manifests/documents.ts';
 import { settings } from '../fuzz/broken.ts';
 
 type Tree = Record<string, unknown>;

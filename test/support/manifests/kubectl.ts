@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { after } from 'mocha';
 import { customResourceDefinition } from '../../../src/generate/custom-resource-definition.ts';
 import { loadKindSchemas } from '../../../src/generate/json-schema.ts';
-import type { ManifestObject } from '../../../src/preview/documents.ts';
+import type { ManifestObject } from '../../../src/manifests/documents.ts';
 import { kubernetesBinary } from '../../../tools/kubernetes/build.ts';
 import { ApiServer } from '../bed/api-server.ts';
 import { clusterNetworkPolicyCrd } from '../bed/cluster-network-policy-crd.ts';

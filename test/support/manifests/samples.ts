@@ -1,5 +1,5 @@
 // Objects of every kind that lint and plan read, which the API server accepts. Random edits begin with them.
-import { type ManifestObject, readManifest } from '../../../src/preview/documents.ts';
+import { type ManifestObject, readManifest } from '../../../src/manifests/documents.ts';
 
 export const read = (yaml: string): readonly ManifestObject[] =>
   readManifest('samples.yaml', yaml).documents.map(({ written }) => written);

@@ -1,8 +1,8 @@
 // Reads the input of a migration, and asks about its outcome.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type ManifestObject, readManifest } from '../../../src/preview/documents.ts';
-import { checkOutput, type Migrated, manifestOf, type PluginName } from '../../../src/preview/migration/index.ts';
+import { type ManifestObject, readManifest } from '../../../src/manifests/documents.ts';
+import { checkOutput, type Migrated, manifestOf, type PluginName } from '../../../src/migrate/index.ts';
 
 export function read(yaml: string): readonly ManifestObject[] {
   const { documents, unreadable } = readManifest('old.yaml', yaml);

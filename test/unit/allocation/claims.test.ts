@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { Claims } from '../../../src/allocation/claims.ts';
 import { Pools } from '../../../src/allocation/pools.ts';
 import { ipFacts } from '../../../src/model/facts.ts';
-import { namespaceFacts } from '../../../src/model/kubernetes.ts';
+import { namespaceFacts } from '../../../src/model/kubernetes/kubernetes.ts';
 import { formatAddress } from '../../../src/net/address.ts';
 import { subnetNetwork } from '../../../src/topology/addressing/subnets.ts';
 import { storeOf } from '../../support/laws/controller-line.ts';

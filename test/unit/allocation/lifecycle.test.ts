@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { ipStep, subnetStep, vpcStep } from '../../../src/allocation/lifecycle.ts';
 import { chooseJoinAddresses, ipName, isLoser, needsAddress, nodeNeed, podNeed } from '../../../src/allocation/need.ts';
 import { inUseFinalizer, labels } from '../../../src/api/index.ts';
-import { trimmed } from '../../../src/model/trim.ts';
+import { trimmed } from '../../../src/model/kubernetes/trim.ts';
 import { ipFinding } from '../../../src/topology/addressing/ip-findings.ts';
 import { awaitsOwner, clockOf } from '../../../src/topology/addressing/ownerless-ips.ts';
 import { storeOf } from '../../support/laws/controller-line.ts';

@@ -6,7 +6,7 @@ import { newIP } from '../../../src/allocation/new-ip.ts';
 import { labels } from '../../../src/api/index.ts';
 import { report } from '../../../src/kinds/ip/report.ts';
 import type { Inputs } from '../../../src/model/facts.ts';
-import { trimmedMachine } from '../../../src/model/virtual-machines.ts';
+import { trimmedMachine } from '../../../src/model/kubernetes/virtual-machines.ts';
 import { parseAddress } from '../../../src/net/address.ts';
 import { machineOf } from '../../../src/topology/addressing/virtual-machines.ts';
 import { storeOf, translate } from '../../support/laws/controller-line.ts';

@@ -11,8 +11,8 @@ import { type Condition, type Reason, reasonEntries } from '../../../src/api/ind
 import { changeViolations, violations } from '../../../src/api/validate.ts';
 import { report } from '../../../src/kinds/subnet/report.ts';
 import type { Inputs } from '../../../src/model/facts.ts';
-import { ipOfPod } from '../../../src/model/pod-ip.ts';
-import { complete, idOf, ownKind } from '../../../src/preview/complete.ts';
+import { ipOfPod } from '../../../src/model/addressing/pod-ip.ts';
+import { complete, idOf, ownKind } from '../../../src/manifests/complete.ts';
 import type { World } from '../../../src/store/store.ts';
 import { notServed } from '../../../src/topology/addressing/subnet-selection.ts';
 import { subnetNetwork } from '../../../src/topology/addressing/subnets.ts';

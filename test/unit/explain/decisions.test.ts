@@ -1,7 +1,7 @@
 // The names behind the numbers of samples: those of the rows that the controller writes, and no others.
 import assert from 'node:assert/strict';
-import { namedDecisions } from '../../../src/preview/decisions.ts';
-import { readManifest } from '../../../src/preview/documents.ts';
+import { namedDecisions } from '../../../src/explain/decisions.ts';
+import { readManifest } from '../../../src/manifests/documents.ts';
 import { simulate } from '../../../src/preview/simulation.ts';
 
 const policies = `

@@ -2,12 +2,12 @@
 import assert from 'node:assert/strict';
 import { parseAddress } from '../../../src/net/address.ts';
 import { macOf } from '../../../src/net/mac.ts';
-import { readManifest } from '../../../src/preview/documents.ts';
+import { readManifest } from '../../../src/manifests/documents.ts';
 import { simulate } from '../../../src/preview/simulation.ts';
-import { answerOf } from '../../../src/preview/trace/answer.ts';
-import { readOvnTrace } from '../../../src/preview/trace/ovn-trace.ts';
-import { type Packet, packetOf } from '../../../src/preview/trace/packet.ts';
-import type { Rows } from '../../../src/preview/trace/rows.ts';
+import { answerOf } from '../../../src/explain/trace/answer.ts';
+import { readOvnTrace } from '../../../src/explain/trace/ovn-trace.ts';
+import { type Packet, packetOf } from '../../../src/explain/trace/packet.ts';
+import type { Rows } from '../../../src/explain/trace/rows.ts';
 
 const read = (yaml: string) => readManifest('test.yaml', yaml).documents.map(({ object }) => object);
 const pod = (namespace: string, name: string) => `

@@ -1,13 +1,13 @@
 // Policies from observed connections: they allow those and no others, select by labels that last, and pass lint.
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import type { Flow, FlowEnd } from '../../../src/model/flow.ts';
-import type { ManifestObject } from '../../../src/preview/documents.ts';
-import { checkOutput, manifestOf } from '../../../src/preview/migration/index.ts';
-import { compare } from '../../../src/preview/plan.ts';
+import type { Flow, FlowEnd } from '../../../src/model/flows/flow.ts';
+import type { ManifestObject } from '../../../src/manifests/documents.ts';
+import { checkOutput, manifestOf } from '../../../src/migrate/index.ts';
+import { compare } from '../../../src/preview/plan/plan.ts';
 import { observe } from '../../../src/preview/simulation.ts';
 import { asCluster } from '../../../src/preview/surroundings.ts';
-import { type SuggestOptions, suggest } from '../../../src/preview/traffic/suggest.ts';
+import { type SuggestOptions, suggest } from '../../../src/flows/traffic/suggest.ts';
 import { allows, type Spec } from '../../support/expect/policy-oracle.ts';
 import { tableConnections, tableObjects } from './random-table.ts';
 import * as samples from '../../support/flows/samples.ts';

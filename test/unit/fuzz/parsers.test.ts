@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { EventEmitter } from 'node:events';
 import fc from 'fast-check';
 import ipaddr from 'ipaddr.js';
-import { parseFlows } from '../../../operator/agent/packet-filter/stale-flows.ts';
+import { parseFlows } from '../../../operator/agent/services/stale-flows.ts';
 import { parseCniRequest } from '../../../operator/agent/pods/cni-request.ts';
 import { CniError } from '../../../operator/cni/spec.ts';
 import { batchText } from '../../../src/kernel/batch.ts';

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { Ajv } from 'ajv';
 import { allExamples } from '../../../examples/catalog.ts';
-import { readManifest } from '../../../src/preview/documents.ts';
+import { readManifest } from '../../../src/manifests/documents.ts';
 
 const file = new URL('../../../crds/editor/manifests.schema.json', import.meta.url);
 

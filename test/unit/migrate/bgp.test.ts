@@ -1,6 +1,6 @@
 // The BGP settings of MetalLB and Kube-OVN become BGPPeers.
 import assert from 'node:assert/strict';
-import { migrate } from '../../../src/preview/migration/index.ts';
+import { migrate } from '../../../src/migrate/index.ts';
 import { clusterOf, faults, left, read, spec } from '../../support/migrate/outcome.ts';
 
 describe('a migration of BGP', () => {

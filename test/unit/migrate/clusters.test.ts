@@ -1,6 +1,6 @@
 // What becomes of a whole cluster of each plugin (the files in clusters/), and of the cases in which a migration can go wrong in silence.
 import assert from 'node:assert/strict';
-import { type Migrated, migrate, type PluginName, plugins } from '../../../src/preview/migration/index.ts';
+import { type Migrated, migrate, type PluginName, plugins } from '../../../src/migrate/index.ts';
 import { clusterOf, faults, left, opening, read, spec } from '../../support/migrate/outcome.ts';
 
 const migrated = (plugin: PluginName): Migrated => migrate(plugin, clusterOf(plugin));

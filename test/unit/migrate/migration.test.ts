@@ -1,8 +1,8 @@
 // Objects of Kube-OVN and OVN-Kubernetes, as clusters have them, become objects that `lint` accepts; what has no counterpart is told.
 // It is long because the manifests to migrate and the expected objects are written out inline.
 import assert from 'node:assert/strict';
-import type { ManifestObject } from '../../../src/preview/documents.ts';
-import { migrate } from '../../../src/preview/migration/index.ts';
+import type { ManifestObject } from '../../../src/manifests/documents.ts';
+import { migrate } from '../../../src/migrate/index.ts';
 import { faults, left, read, spec } from '../../support/migrate/outcome.ts';
 
 const migrateKubeOvn = (objects: readonly ManifestObject[]) => migrate('kube-ovn', objects);

@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import ipaddr from 'ipaddr.js';
-import type { ManifestObject } from '../../../src/preview/documents.ts';
-import { type Migrated, migrate, type PluginName } from '../../../src/preview/migration/index.ts';
+import type { ManifestObject } from '../../../src/manifests/documents.ts';
+import { type Migrated, migrate, type PluginName } from '../../../src/migrate/index.ts';
 import {
   allows,
   type ClusterSpec,

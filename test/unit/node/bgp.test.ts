@@ -8,7 +8,7 @@ import { bgpdConfig } from '../../../src/node/bgp/frr-config.ts';
 import { bgpStatus, type Seen } from '../../../src/node/bgp/sessions.ts';
 import { nodePrefixes, nodeSpeaker } from '../../../src/node/bgp/speaker.ts';
 import { type AgentInputs, local } from '../../../src/node/facts.ts';
-import { complete } from '../../../src/preview/complete.ts';
+import { complete } from '../../../src/manifests/complete.ts';
 import { type Index, Store } from '../../../src/store/store.ts';
 import { sketch } from '../../support/topology/history.ts';
 

@@ -1,8 +1,8 @@
 /** What a link to another cluster becomes on a node, and what its agent reports of it. */
 import assert from 'node:assert/strict';
-import { borderLinks, borderMappings, translateBorder, tunnelName } from '../../../src/node/border/bridges.ts';
-import { borderKernel } from '../../../src/node/border/kernel.ts';
-import { borderReport } from '../../../src/node/border/report.ts';
+import { borderLinks, borderMappings, translateBorder, tunnelName } from '../../../src/node/clusters/bridges.ts';
+import { borderKernel } from '../../../src/node/clusters/kernel.ts';
+import { borderReport } from '../../../src/node/clusters/report.ts';
 import type { AgentInputs } from '../../../src/node/facts.ts';
 import type { Store } from '../../../src/store/store.ts';
 import { storeOf } from '../../support/laws/controller-line.ts';

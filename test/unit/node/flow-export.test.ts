@@ -1,6 +1,6 @@
 /** What a FlowExport becomes in a node's Open vSwitch. */
 import assert from 'node:assert/strict';
-import { collectorSetOf } from '../../../src/model/policy-decisions.ts';
+import { collectorSetOf } from '../../../src/model/policies/policy-decisions.ts';
 import type { AgentInputs } from '../../../src/node/facts.ts';
 import { flowDevices } from '../../../src/node/mirrors/flow-copies.ts';
 import { flowExportStates, translateFlowExport } from '../../../src/node/mirrors/flow-export.ts';

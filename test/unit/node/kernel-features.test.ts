@@ -1,7 +1,7 @@
 /** Which kernel objects pods and uplinks get, and what stays while something is not known. */
 import assert from 'node:assert/strict';
 import { type AgentInputs, local, type UplinkFacts, type UplinkMemory } from '../../../src/node/facts.ts';
-import { ceilingsKernel } from '../../../src/node/pods/ceilings.ts';
+import { ceilingsKernel } from '../../../src/node/qos/ceilings.ts';
 import { uplinkShieldKernel, uplinksKernel } from '../../../src/node/uplinks/kernel.ts';
 import type { Store } from '../../../src/store/store.ts';
 import { storeOf } from '../../support/laws/controller-line.ts';

@@ -9,7 +9,7 @@ import { type AgentInputs, local } from '../../../src/node/facts.ts';
 import { nodeServices } from '../../../src/node/services/node-services.ts';
 import { udpEndpoints } from '../../../src/node/services/udp-endpoints.ts';
 import { type WatchNeeds, watchNeeds } from '../../../src/node/watch-needs.ts';
-import { complete } from '../../../src/preview/complete.ts';
+import { complete } from '../../../src/manifests/complete.ts';
 import { type Index, Store, type World } from '../../../src/store/store.ts';
 import { narrowsWatches, needsLabel } from '../../../src/topology/services/balanced-by-ovn.ts';
 import { eventually } from '../../support/packets/traffic.ts';

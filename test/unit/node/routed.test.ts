@@ -9,7 +9,7 @@ import { type AgentInputs, type HostRoute, local } from '../../../src/node/facts
 import { routedPrefixes } from '../../../src/node/routed/routes.ts';
 import { routedState, silences } from '../../../src/node/routed/sessions.ts';
 import { routedUplinks } from '../../../src/node/routed/uplinks.ts';
-import { complete } from '../../../src/preview/complete.ts';
+import { complete } from '../../../src/manifests/complete.ts';
 import { type Index, Store } from '../../../src/store/store.ts';
 import { routedLinks } from '../../../src/topology/egress/provider-networks.ts';
 import { sketch } from '../../support/topology/history.ts';

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import type { ServerResponse } from 'node:http';
 import { setTimeout as delay } from 'node:timers/promises';
-import { AgentPresence } from '../../../operator/controller/agent-presence.ts';
+import { AgentPresence } from '../../../operator/controller/nodes/agent-presence.ts';
 import type { StageContext } from '../../../operator/controller/stage.ts';
 import { removeNodeConditions } from '../../../operator/uninstall/node-conditions.ts';
 import { KubeClient } from '../../../src/kube/index.ts';

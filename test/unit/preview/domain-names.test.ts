@@ -1,7 +1,7 @@
 // Domain names in policies that can't work are found before anything is applied.
 import assert from 'node:assert/strict';
-import { readManifest } from '../../../src/preview/documents.ts';
-import { lint } from '../../../src/preview/lint.ts';
+import { readManifest } from '../../../src/manifests/documents.ts';
+import { lint } from '../../../src/preview/lint/lint.ts';
 
 const policy = (name: string, more = '') => `apiVersion: policy.networking.k8s.io/v1alpha2
 kind: ClusterNetworkPolicy

@@ -3,9 +3,9 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { allExamples } from '../../../examples/catalog.ts';
 import { sarif } from '../../../operator/cli/manifests/sarif.ts';
-import { readManifest } from '../../../src/preview/documents.ts';
-import { corrected, corrections } from '../../../src/preview/fix.ts';
-import { lint } from '../../../src/preview/lint.ts';
+import { readManifest } from '../../../src/manifests/documents.ts';
+import { corrected, corrections } from '../../../src/manifests/fix.ts';
+import { lint } from '../../../src/preview/lint/lint.ts';
 
 const check = (yaml: string) => lint([readManifest('test.yaml', yaml)]);
 const found = (yaml: string) => check(yaml).map(({ code, place }) => `${place.line} ${code}`);

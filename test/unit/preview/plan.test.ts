@@ -1,7 +1,7 @@
 // What a plan says, from manifests alone.
 import assert from 'node:assert/strict';
-import { readManifest } from '../../../src/preview/documents.ts';
-import { plan } from '../../../src/preview/plan.ts';
+import { readManifest } from '../../../src/manifests/documents.ts';
+import { plan } from '../../../src/preview/plan/plan.ts';
 import { simulate } from '../../../src/preview/simulation.ts';
 
 const read = (yaml: string) => readManifest('test.yaml', yaml).documents.map(({ object }) => object);

@@ -1,6 +1,6 @@
 // What a plan says about pods that no changed policy selects, and about DNS under a ClusterNetworkPolicy.
 import assert from 'node:assert/strict';
-import { plan } from '../../../src/preview/plan.ts';
+import { plan } from '../../../src/preview/plan/plan.ts';
 import { asCluster } from '../../../src/preview/surroundings.ts';
 import { dbOnly, deployment, objects, policy } from '../../support/flows/samples.ts';
 

@@ -1,8 +1,8 @@
 // An egress rule with a ClusterIP matches nothing. Conditions and lint say so.
 import assert from 'node:assert/strict';
 import type { Condition } from '../../../src/api/index.ts';
-import { readManifest } from '../../../src/preview/documents.ts';
-import { lint } from '../../../src/preview/lint.ts';
+import { readManifest } from '../../../src/manifests/documents.ts';
+import { lint } from '../../../src/preview/lint/lint.ts';
 import { simulate } from '../../../src/preview/simulation.ts';
 import { surroundings } from '../../../src/preview/surroundings.ts';
 import { clusterPolicyVerdict } from '../../../src/topology/policies/cluster-policy-verdict.ts';

@@ -1,8 +1,8 @@
 // Whole topologies as people write them: some that are wrong, each in another way, and some that are right and look unusual.
 import assert from 'node:assert/strict';
-import { readManifest } from '../../../src/preview/documents.ts';
-import { lint } from '../../../src/preview/lint.ts';
-import { plan } from '../../../src/preview/plan.ts';
+import { readManifest } from '../../../src/manifests/documents.ts';
+import { lint } from '../../../src/preview/lint/lint.ts';
+import { plan } from '../../../src/preview/plan/plan.ts';
 
 const object = (kind: string, name: string, spec?: string, namespace?: string, api = 'subnetes.io/v1alpha1') =>
   `apiVersion: ${api}\nkind: ${kind}\nmetadata: {name: ${name}${namespace ? `, namespace: ${namespace}` : ''}}\n${spec ? `spec: {${spec}}\n` : ''}`;

@@ -1,7 +1,7 @@
 // ClusterNetworkPolicies: what their status says, and how those of one priority share its places.
 import assert from 'node:assert/strict';
-import { statusOf } from '../../../operator/controller/cluster-policy-status.ts';
-import { mostAddressesOfName } from '../../../src/model/domain-names.ts';
+import { statusOf } from '../../../operator/controller/policies/cluster-policy-status.ts';
+import { mostAddressesOfName } from '../../../src/model/policies/domain-names.ts';
 import { keyOf } from '../../../src/model/facts.ts';
 import { sources } from '../../../src/model/sources.ts';
 import { clusterPolicyPlace } from '../../../src/northbound/priorities.ts';

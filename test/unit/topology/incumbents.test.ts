@@ -8,7 +8,7 @@ import fc from 'fast-check';
 import { changeViolations } from '../../../src/api/validate.ts';
 import { serviceLinkName } from '../../../src/model/port-names.ts';
 import { nodeLinks } from '../../../src/node/node-links/node-links.ts';
-import { complete, idOf, ownKind } from '../../../src/preview/complete.ts';
+import { complete, idOf, ownKind } from '../../../src/manifests/complete.ts';
 import { nodeLinkNumber } from '../../../src/topology/claims/node-link-numbers.ts';
 import { type Claim, edge, floating, type Group, groups, pods } from './claim-groups.ts';
 import { campus, History, sketch } from '../../support/topology/history.ts';

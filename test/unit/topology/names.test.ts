@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { allKinds } from '../../../src/kinds/index.ts';
-import { labelOf, selects } from '../../../src/model/selector.ts';
+import { labelOf, selects } from '../../../src/model/kubernetes/selector.ts';
 import { equal } from '../../../src/store/equal.ts';
 import { poolDecisions } from '../../../src/topology/services/load-balancer-pools.ts';
 import { idOf, storeOf, translate } from '../../support/laws/controller-line.ts';

@@ -1,6 +1,6 @@
 /** What a node does for Services and for ports of containers, as plain values. */
 import assert from 'node:assert/strict';
-import { pooledCondition } from '../../../src/model/kubernetes.ts';
+import { pooledCondition } from '../../../src/model/kubernetes/kubernetes.ts';
 import type { Forward } from '../../../src/node/services/node-services.ts';
 import { nodeServices } from '../../../src/node/services/node-services.ts';
 import { storeOf } from '../../support/laws/controller-line.ts';

@@ -1,6 +1,6 @@
 /** Which policies govern a pod, and what a change of one pod costs the others (the table "who wins" of the API). */
 import assert from 'node:assert/strict';
-import { podFacts } from '../../../src/model/kubernetes.ts';
+import { podFacts } from '../../../src/model/kubernetes/kubernetes.ts';
 import { sources } from '../../../src/model/sources.ts';
 import { governingPolicies, policySelection, portLimits } from '../../../src/topology/qos/qos.ts';
 import { storeOf } from '../../support/laws/controller-line.ts';

@@ -1,6 +1,6 @@
 /** Services that nodes reach through a service link, and Services of additional interfaces. */
 import assert from 'node:assert/strict';
-import { nodeReachCondition } from '../../../src/model/kubernetes.ts';
+import { nodeReachCondition } from '../../../src/model/kubernetes/kubernetes.ts';
 import { serviceLinks } from '../../../src/node/node-links/node-links.ts';
 import { nodeServices } from '../../../src/node/services/node-services.ts';
 import { nodeNumbers } from '../../../src/topology/addressing/service-links.ts';

@@ -1,7 +1,7 @@
 /** A Subnet's ranges grow, or wait for what is in their way. test/e2e/subnet-growth.test.ts has the packets. */
 import assert from 'node:assert/strict';
 import { routesOfSandbox } from '../../../src/node/egress/pod-routes.ts';
-import { plan } from '../../../src/preview/plan.ts';
+import { plan } from '../../../src/preview/plan/plan.ts';
 import { campus, History, sketch } from '../../support/topology/history.ts';
 
 const selector = 'namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: t}}';

@@ -1,5 +1,5 @@
 /** Text and marks that every part of the page writes. Functions that return HTML escape what they are given. */
-import type { PlanChange, Problem } from '../../../../src/preview/topology-data.ts';
+import type { PlanChange, Problem } from '../../../../src/explain/page/topology-data.ts';
 
 export type Severity = Problem['severity'];
 

@@ -1,5 +1,5 @@
 /** Draws the top of the page: the filters, and the headline with the problems, the plan or the trace. */
-import type { PlanOverlay, TraceOverlay } from '../../../../src/preview/topology-data.ts';
+import type { PlanOverlay, TraceOverlay } from '../../../../src/explain/page/topology-data.ts';
 import {
   age,
   changeMark,

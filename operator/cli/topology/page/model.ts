@@ -14,7 +14,7 @@ import type {
   SubnetEntry,
   VpcEntry,
   WorkloadEntry,
-} from '../../../../src/preview/topology-data.ts';
+} from '../../../../src/explain/page/topology-data.ts';
 import type { EgressPath } from '../../../../src/topology/egress/egress-paths.ts';
 import { esc, type Severity, severities, sum } from './format.ts';
 

@@ -1,5 +1,5 @@
 /** Places talkers in columns, so that most connections run from left to right and few cross a box. */
-import type { Talk } from '../../../../src/preview/traffic/map-data.ts';
+import type { Talk } from '../../../../src/explain/page/map-data.ts';
 
 /** In pixels. */
 export const box = { width: 168, height: 44, column: 276, row: 68, margin: 24 } as const;

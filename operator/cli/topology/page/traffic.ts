@@ -1,5 +1,5 @@
 /** Draws the view Traffic: who talks to whom, the drops above it, and the details of a talk or a policy beside it. */
-import type { Talk, Talker, TalkPort, TrafficMap } from '../../../../src/preview/traffic/map-data.ts';
+import type { Talk, Talker, TalkPort, TrafficMap } from '../../../../src/explain/page/map-data.ts';
 import { count, element, esc, mark, plural, shortened, soft, sum } from './format.ts';
 import type { State } from './state.ts';
 import { box, layOut, type Point } from './traffic-layout.ts';

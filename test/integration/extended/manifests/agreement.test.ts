@@ -1,14 +1,14 @@
 // lint and plan beside kubectl and a real API server, on random edits of every kind that they read. SEED and FUZZ_RUNS choose others.
 import assert from 'node:assert/strict';
 import { isDeepStrictEqual } from 'node:util';
-import { applied, contentOf, created, type Manner } from '../../../../src/preview/apply.ts';
-import { anyNode, idOf, placed, type StoredObject } from '../../../../src/preview/complete.ts';
-import { type ManifestObject, readManifest } from '../../../../src/preview/documents.ts';
-import { fieldFindings, textFindings } from '../../../../src/preview/lint.ts';
-import { defaulted } from '../../../../src/preview/server/defaults.ts';
-import { knownKind, knownKinds } from '../../../../src/preview/server/kinds.ts';
-import { ServiceAddresses } from '../../../../src/preview/server/service-addresses.ts';
-import { except, type Fields, isFields } from '../../../../src/preview/server/shape.ts';
+import { applied, contentOf, created, type Manner } from '../../../../src/manifests/apply.ts';
+import { anyNode, idOf, placed, type StoredObject } from '../../../../src/manifests/complete.ts';
+import { type ManifestObject, readManifest } from '../../../../src/manifests/documents.ts';
+import { fieldFindings, textFindings } from '../../../../src/preview/lint/lint.ts';
+import { defaulted } from '../../../../src/manifests/server/defaults.ts';
+import { knownKind, knownKinds } from '../../../../src/manifests/server/kinds.ts';
+import { ServiceAddresses } from '../../../../src/manifests/server/service-addresses.ts';
+import { except, type Fields, isFields } from '../../../../src/manifests/server/shape.ts';
 import { type ApiServer, serviceCidrs } from '../../../support/bed/api-server.ts';
 import { settings } from '../../../support/fuzz/broken.ts';
 import { Editor } from '../../../support/manifests/edits.ts';

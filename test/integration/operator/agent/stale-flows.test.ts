@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { fileURLToPath } from 'node:url';
 import { makeNetns } from '../../../support/operator/agent/netns.ts';
 
-const module = fileURLToPath(new URL('../../../../operator/agent/packet-filter/stale-flows.ts', import.meta.url));
+const module = fileURLToPath(new URL('../../../../operator/agent/services/stale-flows.ts', import.meta.url));
 const log = fileURLToPath(new URL('../../../../src/log.ts', import.meta.url));
 
 describe('UDP flows to endpoints that are gone', function () {

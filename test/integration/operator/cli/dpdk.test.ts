@@ -4,9 +4,9 @@ import { fileURLToPath } from 'node:url';
 import { dpdkLines, dpdkOf } from '../../../../operator/cli/commands/dpdk-status.ts';
 import { bundledOvn } from '../../../../operator/install/ovn.ts';
 import type { InstallSettings } from '../../../../operator/install/settings.ts';
-import { readManifest } from '../../../../src/preview/documents.ts';
-import { lint } from '../../../../src/preview/lint.ts';
-import { plan } from '../../../../src/preview/plan.ts';
+import { readManifest } from '../../../../src/manifests/documents.ts';
+import { lint } from '../../../../src/preview/lint/lint.ts';
+import { plan } from '../../../../src/preview/plan/plan.ts';
 import { run } from '../../../../tools/command.ts';
 
 interface PodSpec {

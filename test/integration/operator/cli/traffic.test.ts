@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { readFlowLine } from '../../../../src/preview/traffic/flow-lines.ts';
-import { Observation } from '../../../../src/preview/traffic/observation.ts';
+import { readFlowLine } from '../../../../src/flows/traffic/flow-lines.ts';
+import { Observation } from '../../../../src/flows/traffic/observation.ts';
 import { runSubnetes } from '../../../support/bed/subnetes.ts';
 import { api, batch, db, dbOnly, flow, outside, shop, web } from '../../../support/flows/samples.ts';
 

@@ -1,6 +1,6 @@
 // Addresses of LoadBalancerIPPools in the statuses of Services, on a real API server: given, told, taken back, and never taken from others.
 import assert from 'node:assert/strict';
-import { pooledCondition } from '../../../../src/model/kubernetes.ts';
+import { pooledCondition } from '../../../../src/model/kubernetes/kubernetes.ts';
 import { service } from '../../../support/expect/objects.ts';
 import { eventually } from '../../../support/packets/traffic.ts';
 import { ControllerBed, object } from '../../../support/operator/controller/controller-bed.ts';

@@ -2,11 +2,11 @@
 import assert from 'node:assert/strict';
 import { EventEmitter, once } from 'node:events';
 import { readFile } from 'node:fs/promises';
-import { Listener, type Source } from '../../../../operator/controller/remote-clusters/listener.ts';
+import { Listener, type Source } from '../../../../operator/controller/clusters/listener.ts';
 import { apiVersion, systemNamespace } from '../../../../src/api/index.ts';
 import { KubeClient, loadConnection } from '../../../../src/kube/index.ts';
 import { silentLog } from '../../../../src/log.ts';
-import type { HearingFacts } from '../../../../src/model/remote-clusters.ts';
+import type { HearingFacts } from '../../../../src/model/clusters/remote-clusters.ts';
 import { patient } from '../../../../tools/patience.ts';
 import { ApiServer } from '../../../support/bed/api-server.ts';
 import { installedData } from '../../../support/bed/installed-data.ts';

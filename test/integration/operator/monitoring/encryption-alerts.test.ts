@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Registry } from 'prom-client';
 import { stringify } from 'yaml';
-import { encryptionMetrics } from '../../../../operator/controller/encryption-metrics.ts';
+import { encryptionMetrics } from '../../../../operator/controller/encryption/encryption-metrics.ts';
 import type { NetworkConfig } from '../../../../src/api/index.ts';
 import { run } from '../../../../tools/command.ts';
 import { prometheusPrograms } from '../../../../tools/prometheus.ts';

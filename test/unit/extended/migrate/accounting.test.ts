@@ -2,9 +2,9 @@
 // listed must change the outcome when it changes. `MIGRATION_SEED` and `MIGRATION_RUNS` try other inputs.
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { idOf } from '../../../../src/preview/complete.ts';
-import type { ManifestObject } from '../../../../src/preview/documents.ts';
-import type { Step } from '../../../../src/preview/migration/field.ts';
+import { idOf } from '../../../../src/manifests/complete.ts';
+import type { ManifestObject } from '../../../../src/manifests/documents.ts';
+import type { Step } from '../../../../src/migrate/field.ts';
 import {
   checkOutput,
   type Migrated,
@@ -12,7 +12,7 @@ import {
   migrate,
   type PluginName,
   plugins,
-} from '../../../../src/preview/migration/index.ts';
+} from '../../../../src/migrate/index.ts';
 import { clusterOf, runs } from '../../../support/migrate/outcome.ts';
 
 interface Place {

@@ -10,7 +10,7 @@ import { DnsForwarder } from '../../../../operator/agent/names/dns-forwarder.ts'
 import { expiredMs, NameBook } from '../../../../operator/agent/names/name-book.ts';
 import { framed, messagesOf } from '../../../../operator/agent/names/upstream.ts';
 import { silentLog } from '../../../../src/log.ts';
-import { mostAddressesOfName } from '../../../../src/model/domain-names.ts';
+import { mostAddressesOfName } from '../../../../src/model/policies/domain-names.ts';
 import { steeringRuleset } from '../../../../src/node/names/query-steering.ts';
 
 const record = (name: string, type: 'A' | 'AAAA' | 'CNAME', data: string, ttl = 30): Answer => ({

@@ -1,7 +1,7 @@
 /** Port 10256: what load balancers of clouds are told about a node. */
 import assert from 'node:assert/strict';
 import { createServer } from 'node:http';
-import { isEligible, ProxyHealth } from '../../../../operator/agent/packet-filter/proxy-health.ts';
+import { isEligible, ProxyHealth } from '../../../../operator/agent/services/proxy-health.ts';
 import { silentLog } from '../../../../src/log.ts';
 import { eventually } from '../../../support/packets/traffic.ts';
 

@@ -1,7 +1,7 @@
 // When the agent ends UDP flows to a removed endpoint. Only a flush after OVN has applied the change has a lasting effect.
 import assert from 'node:assert/strict';
 import { mock } from 'node:test';
-import { RemovedEndpoints } from '../../../../operator/agent/packet-filter/removed-endpoints.ts';
+import { RemovedEndpoints } from '../../../../operator/agent/services/removed-endpoints.ts';
 import { silentLog } from '../../../../src/log.ts';
 
 const servedBy = (address: string) =>

@@ -9,7 +9,7 @@ import { programs } from '../../../../operator/install/programs.ts';
 import { leaseSettings } from '../../../../operator/install/settings.ts';
 import { valuesShape } from '../../../../operator/install/values-schema.ts';
 import type { Shape } from '../../../../src/generate/shape.ts';
-import { fieldOf } from '../../../../src/preview/server/shape.ts';
+import { fieldOf } from '../../../../src/manifests/server/shape.ts';
 
 describe('the values of an installation', () => {
   it('take the address of the API server as people write it', () => {

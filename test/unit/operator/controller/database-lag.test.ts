@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { LagMeter } from '../../../../operator/controller/database-lag.ts';
+import { LagMeter } from '../../../../operator/controller/databases/database-lag.ts';
 
 describe('the lag of the databases', () => {
   it('is that of the last change, and grows while one is on its way', () => {

@@ -12,7 +12,7 @@ import type { Speaker } from '../../../../../src/node/bgp/speaker.ts';
 import { evpnObjects } from '../../../../../src/node/evpn/vteps.ts';
 import type { UplinkMemory } from '../../../../../src/node/facts.ts';
 import { hybridObjects } from '../../../../../src/node/hybrid/kernel.ts';
-import { ceilingObjects } from '../../../../../src/node/pods/ceilings.ts';
+import { ceilingObjects } from '../../../../../src/node/qos/ceilings.ts';
 import { addressCheckObjects } from '../../../../../src/node/uplinks/address-checks.ts';
 import { advertisementsTable } from '../../../../../src/node/uplinks/advertisements.ts';
 import { shieldTable, uplinkObjects } from '../../../../../src/node/uplinks/kernel.ts';

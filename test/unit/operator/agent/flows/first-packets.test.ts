@@ -5,7 +5,7 @@ import { Registry } from 'prom-client';
 import { FirstPackets } from '../../../../../operator/agent/flows/first-packets.ts';
 import { dropMetrics } from '../../../../../operator/agent/metrics.ts';
 import { type LoggedPacket, readHeaders, readLoggedPacket } from '../../../../../src/kernel/packet-ins.ts';
-import { digestOf, type Mark, markText, mostInBatch, pack, unpack } from '../../../../../src/model/sightings.ts';
+import { digestOf, type Mark, markText, mostInBatch, pack, unpack } from '../../../../../src/model/flows/sightings.ts';
 import '../../../../support/fuzz/seed.ts';
 
 /** As Open vSwitch 3.1 sent it: a SYN to 10.0.0.2:80 that conntrack translated, logged by an ACL named "ab". */

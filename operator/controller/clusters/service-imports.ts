@@ -1,0 +1,169 @@
+/** Writes the conditions of ServiceExports, and the objects of imports: ServiceImports, derived Services and their EndpointSlices. */
+import type { Condition } from '../../../src/api/index.ts';
+import { KubeError, type KubeObject } from '../../../src/kube/index.ts';
+import type { Inputs } from '../../../src/model/facts.ts';
+import { slicesOfImport } from '../../../src/model/indexes.ts';
+import { keyOf } from '../../../src/model/meta.ts';
+import type { ImportSpec, StandardCondition } from '../../../src/model/clusters/service-exports.ts';
+import { equal } from '../../../src/store/equal.ts';
+import type { World } from '../../../src/store/store.ts';
+import { isWritten, type OwnSlice } from '../../../src/topology/attachments/endpoint-slices.ts';
+import { exportConditions } from '../../../src/topology/clusterset/export-conditions.ts';
+import {
+  derivedKey,
+  derivedService,
+  importCondition,
+  importedSlices,
+  importSpec,
+  isHeadless,
+  missingImport,
+  serviceToWrite,
+  wantedImport,
+} from '../../../src/topology/clusterset/import-objects.ts';
+import { clusterName } from '../../../src/topology/peerings/remote.ts';
+import { heardServices } from '../../../src/topology/services/imports.ts';
+import { writeSlice } from '../services/endpoint-slices.ts';
+import { createIn, deleteAt, patchAt, Stage, type StageContext } from '../stage.ts';
+
+/** Milliseconds after which the controller tries again whether the cluster has the kind ServiceImport. */
+const UNKNOWN_KIND_MS = 30_000;
+
+/** The stage. */
+export function serviceImportsStage(context: StageContext): Stage {
+  const stage = new Stage('ServiceImports', context);
+  const create = async (kind: 'ServiceExport' | 'RemoteCluster', key: string, objects: readonly object[]) => {
+    // One that is refused holds up no other.
+    const errors: unknown[] = [];
+    for (const object of objects) {
+      try {
+        await createIn(context, 'ServiceImport', object);
+      } catch (error) {
+        if (error instanceof KubeError && error.notFound) return stage.again(kind, key, UNKNOWN_KIND_MS);
+        errors.push(error);
+      }
+    }
+    if (errors.length > 0) throw errors[0];
+  };
+  return stage
+    .add<ExportWork>({
+      kind: 'ServiceExport',
+      ask: exportWork,
+      calls: ({ conditions, missing }) => conditions !== undefined || missing !== undefined,
+      async act(key, { conditions, missing }) {
+        if (conditions)
+          await patchAt(
+            context,
+            'ServiceExport',
+            key,
+            (present) => ({ status: merged(present, conditions) }),
+            'status',
+          );
+        if (missing) await create('ServiceExport', key, [missing]);
+      },
+    })
+    .add<readonly object[]>({
+      kind: 'RemoteCluster',
+      ask: (world, cluster) =>
+        [...world.derive(heardServices, cluster).keys()].flatMap((key) => missingImport(world, key) ?? []),
+      calls: (missing) => missing.length > 0,
+      act: (cluster, missing) => create('RemoteCluster', cluster, missing),
+    })
+    .add<ImportStep | undefined>({
+      kind: 'ServiceImport',
+      ask: importStep,
+      calls: (step) => step !== undefined,
+      act: async (key, step) => step && take(context, key, step),
+    });
+}
+
+interface ExportWork {
+  readonly conditions: readonly StandardCondition[] | undefined;
+  readonly missing: object | undefined;
+}
+
+const hasAll = (present: readonly StandardCondition[], wanted: readonly StandardCondition[]): boolean =>
+  wanted.every((one) => present.some((each) => equal(each, one)));
+
+function exportWork(world: World<Inputs>, key: string): ExportWork {
+  const wanted = exportConditions(world, key);
+  const isWritten = !wanted || hasAll(world.get('ServiceExport', key)?.conditions ?? [], wanted);
+  return { conditions: isWritten ? undefined : wanted, missing: missingImport(world, key) };
+}
+
+/** The next thing to write for a ServiceImport. Each write changes the store, and so leads to the step after it. */
+type ImportStep =
+  | { readonly service: string; readonly content: object }
+  | { readonly slices: readonly OwnSlice[] }
+  | { readonly spec: ImportSpec }
+  | { readonly kind: 'EndpointSlice' | 'Service' | 'ServiceImport'; readonly unwanted: readonly string[] }
+  | { readonly clusters: readonly string[]; readonly ready: StandardCondition };
+
+/** What is new comes before what goes, so that an import is never without endpoints or a working address. */
+function importStep(world: World<Inputs>, key: string): ImportStep | undefined {
+  const present = world.get('ServiceImport', key);
+  // Without a name the offers of other clusters are unknown, not absent.
+  if (!present?.isOwn || present.meta.deleting || world.derive(clusterName, '') === undefined) return undefined;
+  const { meta } = present;
+  const imported = world.derive(wantedImport, key);
+  const needsService = imported !== undefined && !isHeadless(imported);
+  const content = needsService ? serviceToWrite(world, meta, imported) : undefined;
+  if (content) return { service: derivedKey(meta), content };
+  const wanted = world.derive(importedSlices, key);
+  const slices = wanted.filter((slice) => !isWritten(world, slice));
+  if (slices.length > 0) return { slices };
+  const service = derivedService(world, meta);
+  const spec = imported && importSpec(imported, service);
+  if (spec && !equal(spec, present.spec)) return { spec };
+  const kept = new Set(wanted.map(({ metadata }) => keyOf(metadata)));
+  const unwanted = world
+    .list(slicesOfImport, key)
+    .filter((each) => !kept.has(each) && !world.get('EndpointSlice', each)?.meta.deleting);
+  if (unwanted.length > 0) return { kind: 'EndpointSlice', unwanted };
+  if (service && !service.meta.deleting && !needsService) return { kind: 'Service', unwanted: [derivedKey(meta)] };
+  if (!imported) return { kind: 'ServiceImport', unwanted: [key] };
+  const clusters = imported.exports.map(({ cluster }) => cluster).sort();
+  const ready = importCondition(world, meta, imported);
+  return equal(clusters, present.clusters) && hasAll(present.conditions, [ready]) ? undefined : { clusters, ready };
+}
+
+async function take(context: StageContext, key: string, step: ImportStep): Promise<unknown> {
+  if ('service' in step) return writeService(context, key, step.service, step.content);
+  if ('slices' in step) return Promise.all(step.slices.map((slice) => writeSlice(context, slice)));
+  if ('spec' in step) return patchAt(context, 'ServiceImport', key, step);
+  if ('unwanted' in step) return Promise.all(step.unwanted.map((each) => deleteAt(context, step.kind, each)));
+  const clusters = step.clusters.map((cluster) => ({ cluster }));
+  const status = (present: KubeObject) => ({ status: { clusters, ...merged(present, [step.ready]) } });
+  return patchAt(context, 'ServiceImport', key, status, 'status');
+}
+
+/** A quota or an admission policy may refuse the Service. The ServiceImport then says so, and the stage tries again. */
+async function writeService(context: StageContext, key: string, service: string, content: object): Promise<void> {
+  const { world } = context.store;
+  try {
+    if (world.get('Service', service)) await patchAt(context, 'Service', service, content);
+    else await createIn(context, 'Service', content);
+  } catch (error) {
+    const present = world.get('ServiceImport', key);
+    if (present && error instanceof KubeError && (error.status === 403 || error.status === 422)) {
+      const message = `The API server refuses the Service for its address: ${error.message}`.slice(0, 1024);
+      const { generation: observedGeneration } = present.meta;
+      const refused = [{ type: 'Ready', status: 'False', reason: 'Refused', message, observedGeneration }];
+      if (!hasAll(present.conditions, refused))
+        await patchAt(context, 'ServiceImport', key, (now) => ({ status: merged(now, refused) }), 'status');
+    }
+    throw error;
+  }
+}
+
+/** The conditions of an object with ours in it. Those of other controllers stay. */
+function merged(present: KubeObject, wanted: readonly StandardCondition[]): { readonly conditions: readonly object[] } {
+  const { conditions = [] } = (present as { status?: { conditions?: readonly Condition[] } }).status ?? {};
+  const own = wanted.map((each) => {
+    const before = conditions.find(({ type, status }) => type === each.type && status === each.status);
+    return {
+      ...each,
+      lastTransitionTime: before?.lastTransitionTime ?? new Date().toISOString().replace(/\.\d+Z$/, 'Z'),
+    };
+  });
+  return { conditions: [...conditions.filter(({ type }) => !wanted.some((each) => each.type === type)), ...own] };
+}

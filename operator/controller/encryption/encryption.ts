@@ -1,0 +1,127 @@
+/** Leads the nodes through the phases of encryption, and passes their public keys on. `src/topology/encryption` decides both. */
+import type { Registry } from 'prom-client';
+import {
+  apiVersion,
+  defaultName,
+  kinds,
+  labels,
+  type NetworkConfig,
+  type NetworkConfigEncryption,
+} from '../../../src/api/index.ts';
+import { KubeError, type KubeObject } from '../../../src/kube/index.ts';
+import { equal } from '../../../src/store/equal.ts';
+import { encryptedPairs, type Pairs } from '../../../src/topology/encryption/pairs.ts';
+import { nextState, type Situation } from '../../../src/topology/encryption/phases.ts';
+import { type KeyWrite, keyWrites } from '../../../src/topology/encryption/published-keys.ts';
+import { earlierMtus, encryptionSituation, roomUnderEncryption } from '../../../src/topology/encryption/situation.ts';
+import { encryptionMetrics } from './encryption-metrics.ts';
+import { patchAt, Stage, type StageContext } from '../stage.ts';
+
+/** Least milliseconds between two writes of the status. Every agent receives each. */
+const INTERVAL_MS = 1_000;
+
+/** Milliseconds between two checks of the age of the keys. */
+const AGE_CHECK_MS = 600_000;
+
+/** NodeKeys that are written at once. */
+const BATCH = 16;
+
+interface Answer {
+  readonly situation: Situation;
+  readonly pairs: Pairs | undefined;
+  readonly mtu: number | undefined;
+}
+
+/** The stage. */
+export class Encryption {
+  readonly #context: StageContext;
+  readonly #phases: Stage;
+  readonly #keys: Stage;
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(context: StageContext, registry: Registry) {
+    this.#context = context;
+    this.#phases = new Stage('encryption', context, { intervalMs: INTERVAL_MS }).add<Answer | undefined>({
+      kind: 'NetworkConfig',
+      ask(world) {
+        const situation = world.derive(encryptionSituation, '');
+        return situation && { situation, pairs: world.derive(encryptedPairs, ''), mtu: roomUnderEncryption(world) };
+      },
+      calls: (answer) => answer !== undefined,
+      act: (_name, answer) => this.#writeStatus(answer!),
+    });
+    this.#keys = new Stage('keys of nodes', context).add<readonly KeyWrite[]>({
+      kind: 'NetworkConfig',
+      ask: keyWrites,
+      calls: (writes) => writes.length > 0,
+      act: (_name, writes) => this.#writeKeys(writes.slice(0, BATCH)),
+    });
+    encryptionMetrics(registry, () =>
+      this.#phases.active ? (context.store.raw('NetworkConfig', defaultName) as NetworkConfig | undefined) : undefined,
+    );
+  }
+
+  /** Begins to write: this process leads. */
+  activate(): void {
+    this.#phases.activate();
+    this.#keys.activate();
+    this.#timer = setInterval(() => this.#phases.again('NetworkConfig', defaultName), AGE_CHECK_MS).unref();
+  }
+
+  /** Writes nothing more. */
+  stop(): void {
+    clearInterval(this.#timer);
+    this.#phases.stop();
+    this.#keys.stop();
+  }
+
+  async #writeStatus({ situation, pairs, mtu }: Answer): Promise<boolean> {
+    const state = nextState(situation, Date.now());
+    const wanted = state && {
+      ...state,
+      mtu,
+      earlierMtus: earlierMtus(state, mtu),
+      pairs: pairs && `${pairs.encrypted}/${pairs.total}`,
+      failing: pairs?.failing.length ? pairs.failing : undefined,
+    };
+    const patch = (object: KubeObject) => {
+      const present = (object as unknown as NetworkConfig).status?.encryption;
+      // The step was decided for another state: the next question follows.
+      if (present?.revision !== situation.state?.revision) return undefined;
+      if (!wanted) return { status: { encryption: null } };
+      const changed = Object.entries(wanted).filter(
+        ([field, value]) => !equal(value, present?.[field as keyof NetworkConfigEncryption]),
+      );
+      const encryption = Object.fromEntries(changed.map(([field, value]) => [field, value ?? null]));
+      return changed.length === 0 ? undefined : { status: { encryption } };
+    };
+    const answer = await patchAt(this.#context, 'NetworkConfig', defaultName, patch, 'status');
+    if (answer && state?.revision !== situation.state?.revision)
+      this.#context.log.info('encryption took a step', {
+        phase: state?.phase ?? 'off',
+        generations: state?.generations,
+      });
+    return answer !== undefined;
+  }
+
+  async #writeKeys(writes: readonly KeyWrite[]): Promise<void> {
+    const results = await Promise.allSettled(writes.map((write) => this.#writeKey(write)));
+    for (const result of results) if (result.status === 'rejected') throw result.reason;
+  }
+
+  async #writeKey({ node: name, spec }: KeyWrite): Promise<void> {
+    const { client, feed, store } = this.#context;
+    const present = store.raw('NodeKey', name) as KubeObject | undefined;
+    if (spec && present) await patchAt(this.#context, 'NodeKey', name, { spec });
+    else if (spec) {
+      const metadata = { name, labels: { [labels.managedBy]: 'controller' } };
+      const object = { apiVersion, kind: 'NodeKey', metadata, spec };
+      feed.put('NodeKey', await client.create<KubeObject>(kinds.NodeKey, object));
+    } else if (present) {
+      await client.delete(kinds.NodeKey, { name }).catch((error: unknown) => {
+        if (!(error instanceof KubeError && error.notFound)) throw error;
+      });
+      feed.remove('NodeKey', present);
+    }
+  }
+}

@@ -1,0 +1,109 @@
+/**
+ * Tells agents when the addresses in their NodeNames are in OVN_Northbound, and in which revision. They hold DNS answers
+ * until then, so this does not wait for the reports on other objects.
+ */
+
+import type { NodeNames } from '../../../src/api/index.ts';
+import { KeyedQueue } from '../../../src/kube/index.ts';
+import { familyOf } from '../../../src/net/address.ts';
+import { domainNameSetOf } from '../../../src/northbound/domain-name-matches.ts';
+import type { Northbound } from '../../../src/northbound/rows.ts';
+import type { OvsdbClient } from '../../../src/ovsdb/index.ts';
+import { domainNames, learnedOnNode } from '../../../src/topology/names/learned-addresses.ts';
+import { dnsService } from '../../../src/topology/services/dns-service.ts';
+import { variablesOn } from '../inspections/rows.ts';
+import { patchAt, type StageContext } from '../stage.ts';
+
+/** How far the NodeNames are. */
+export class NamesProgress {
+  readonly #context: StageContext;
+  readonly #database: OvsdbClient;
+  readonly #northbound: Northbound;
+  /** Nodes whose last generation is not confirmed yet. */
+  readonly #waiting = new Set<string>();
+  /** Confirmations to write, by node. */
+  readonly #confirmed = new Map<string, { readonly observedGeneration: number; readonly revision: number }>();
+  readonly #queue: KeyedQueue;
+  #active = false;
+
+  constructor(context: StageContext, database: OvsdbClient, northbound: Northbound) {
+    this.#context = context;
+    this.#database = database;
+    this.#northbound = northbound;
+    this.#queue = new KeyedQueue({ name: 'names progress', work: (node) => this.#write(node), log: context.log });
+    context.feed.listen({
+      put: (kind, key) => kind === 'NodeNames' && this.#waiting.add(key),
+      remove: (kind, key) => kind === 'NodeNames' && this.#waiting.delete(key),
+    });
+    context.line.afterDrain(() => this.#look());
+    database.replica.on('changes', (changes) => {
+      if (changes.some(({ table }) => table === 'Address_Set')) this.#look();
+    });
+  }
+
+  /** Begins to write: this process leads. */
+  activate(): void {
+    this.#active = true;
+    this.#look();
+  }
+
+  /** Starts no more work. */
+  stop(): void {
+    this.#active = false;
+    this.#queue.stop();
+  }
+
+  #look(): void {
+    if (!this.#active || !this.#database.connected) return;
+    for (const node of this.#waiting) {
+      const { metadata, status } = (this.#context.store.raw('NodeNames', node) ?? {}) as Partial<NodeNames>;
+      const generation = metadata?.generation;
+      if (generation !== undefined && status?.observedGeneration !== generation) {
+        if (!this.#isInDatabase(node)) continue;
+        this.#confirmed.set(node, { observedGeneration: generation, revision: this.#revision() });
+        this.#queue.add(node);
+      }
+      this.#waiting.delete(node);
+    }
+  }
+
+  /** Whether the sets of all domain names in policies hold what a node learned, and the pods of a node that begins ask its agent. */
+  #isInDatabase(node: string): boolean {
+    const { world } = this.#context.store;
+    const sets = this.#database.replica.table('Address_Set');
+    const named = world.derive(domainNames, '');
+    const { names } = world.get('NodeNames', node)?.spec ?? {};
+    // With the sets come the load balancers that differ between nodes.
+    if (names && Object.keys(names).length === 0)
+      return (
+        named.every((name) => sets.get(domainNameSetOf(this.#northbound, name, 'ipv4'))) && !this.#balancesDns(node)
+      );
+    return Object.keys(names ?? {}).every(
+      (name) =>
+        !named.includes(name) ||
+        world.derive(learnedOnNode, node, name).every((address) => {
+          const family = familyOf(address)!;
+          const present = sets.get(domainNameSetOf(this.#northbound, name, family))?.addresses;
+          return present instanceof Set && present.has(address);
+        }),
+    );
+  }
+
+  /** Whether a node has a load balancer for the DNS server, so that its pods don't ask its agent. */
+  #balancesDns(node: string): boolean {
+    const { world } = this.#context.store;
+    const addresses = world.get('Service', dnsService(world))?.clusterIPs ?? [];
+    const variables = variablesOn(this.#database, this.#northbound.installation, node);
+    return [...variables.values()].some((value) => addresses.includes(value));
+  }
+
+  #revision(): number {
+    for (const row of this.#database.replica.table('NB_Global').rows()) return Number(row.nb_cfg ?? 0);
+    return 0;
+  }
+
+  async #write(node: string): Promise<unknown> {
+    const status = this.#confirmed.get(node);
+    return status && patchAt(this.#context, 'NodeNames', node, { status }, 'status');
+  }
+}

@@ -1,0 +1,40 @@
+/** Writes the EndpointSlices of Services that lead to additional interfaces, and deletes those that are no longer wanted. */
+import type { Inputs } from '../../../src/model/facts.ts';
+import type { World } from '../../../src/store/store.ts';
+import { isWritten, type OwnSlice, slicesToWrite } from '../../../src/topology/attachments/endpoint-slices.ts';
+import { createIn, deleteAt, patchAt, Stage, type StageContext } from '../stage.ts';
+
+/** The stage. */
+export const endpointSlicesStage = (context: StageContext): Stage =>
+  new Stage('EndpointSlices', context)
+    .add<readonly OwnSlice[]>({
+      kind: 'Service',
+      ask: (world, key) => world.derive(slicesToWrite, key).filter((slice) => !isWritten(world, slice)),
+      calls: (slices) => slices.length > 0,
+      act: (_key, slices) => Promise.all(slices.map((slice) => writeSlice(context, slice))),
+    })
+    .add<boolean>({
+      kind: 'EndpointSlice',
+      ask: isUnwanted,
+      calls: (unwanted) => unwanted,
+      act: (key) => deleteAt(context, 'EndpointSlice', key),
+    });
+
+const keyOf = ({ metadata }: OwnSlice): string => `${metadata.namespace}/${metadata.name}`;
+
+/** A slice stays until its successors are written, so that a Service whose ports change is never without endpoints. */
+function isUnwanted(world: World<Inputs>, key: string): boolean {
+  const slice = world.get('EndpointSlice', key);
+  if (!slice?.isOwn || slice.meta.deleting) return false;
+  return world.derive(slicesToWrite, slice.service).every((each) => keyOf(each) !== key && isWritten(world, each));
+}
+
+/** Creates or changes a slice. */
+export async function writeSlice(context: StageContext, slice: OwnSlice): Promise<void> {
+  const { metadata, ports, endpoints } = slice;
+  if (context.store.world.get('EndpointSlice', keyOf(slice))) {
+    await patchAt(context, 'EndpointSlice', keyOf(slice), { metadata: { labels: metadata.labels }, ports, endpoints });
+    return;
+  }
+  await createIn(context, 'EndpointSlice', slice);
+}

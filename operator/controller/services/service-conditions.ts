@@ -1,0 +1,58 @@
+/** Writes the conditions of Services that are not about load balancers: whether nodes reach a Service, and which of its `externalIPs` are served. */
+import type { Condition } from '../../../src/api/index.ts';
+import type { KubeObject } from '../../../src/kube/index.ts';
+import type { Inputs } from '../../../src/model/facts.ts';
+import {
+  externalPortsCondition,
+  externalPortsMessage,
+  nodeReachCondition,
+  type ServiceFacts,
+} from '../../../src/model/kubernetes/kubernetes.ts';
+import { keyOf } from '../../../src/model/meta.ts';
+import { equal } from '../../../src/store/equal.ts';
+import type { World } from '../../../src/store/store.ts';
+import { nodeReachOf } from '../../../src/topology/services/offered-services.ts';
+import { externalPortsOf } from '../../../src/topology/services/outer-ports.ts';
+import { patchAt, Stage, type StageContext } from '../stage.ts';
+
+type Wanted = Pick<Condition, 'type' | 'status' | 'reason' | 'message'>;
+
+/** The stage. */
+export const serviceConditionsStage = (context: StageContext): Stage =>
+  new Stage('conditions of Services', context).add<readonly Wanted[] | undefined>({
+    kind: 'Service',
+    ask(world, key) {
+      const service = world.get('Service', key);
+      return service && changedConditions(world, service);
+    },
+    calls: (wanted) => wanted !== undefined,
+    act: (key, wanted = []) => patchAt(context, 'Service', key, (present) => statusOf(present, wanted), 'status'),
+  });
+
+/** Both conditions, as far as the Service has them; `undefined` if its status has them already. */
+function changedConditions(world: World<Inputs>, service: ServiceFacts): readonly Wanted[] | undefined {
+  const reach = nodeReachOf(world, keyOf(service.meta));
+  const ports = externalPortsOf(world, service);
+  if (equal([reach, ports], [service.nodeReach, service.externalPorts])) return undefined;
+  const wanted: Wanted[] = [];
+  if (reach) wanted.push({ type: nodeReachCondition, status: reach.reason === 'Offered' ? 'True' : 'False', ...reach });
+  if (ports)
+    wanted.push({
+      type: externalPortsCondition,
+      status: ports.refusal ? 'False' : 'True',
+      reason: ports.refusal?.reason ?? 'Served',
+      message: externalPortsMessage(ports),
+    });
+  return wanted;
+}
+
+/** The change of a Service's status. Other conditions in the same list stay. */
+function statusOf(present: KubeObject, wanted: readonly Wanted[]): object {
+  const { conditions = [] } = (present as { status?: { conditions?: readonly Condition[] } }).status ?? {};
+  const others = conditions.filter(({ type }) => type !== nodeReachCondition && type !== externalPortsCondition);
+  const own = wanted.map((each) => {
+    const before = conditions.find(({ type, status }) => type === each.type && status === each.status);
+    return { ...each, lastTransitionTime: before?.lastTransitionTime ?? new Date().toISOString() };
+  });
+  return { status: { conditions: [...others, ...own] } };
+}

@@ -1,0 +1,217 @@
+/** What the topology page reads, and what `subnetes topology -o json` prints. */
+
+import type { Gateway, Subnet } from '../../api/index.ts';
+import type { HybridState } from '../../model/hybrid/hybrid-facts.ts';
+import type { EgressPath } from '../../topology/egress/egress-paths.ts';
+import type { PeerEntry } from '../../preview/bgp.ts';
+import type { ClusterEntry } from '../clusters.ts';
+import type { TrafficMap } from './map-data.ts';
+
+/** The first condition of an object that is not as it should be. */
+export interface Problem {
+  /** In this order: a user must act; it ends by itself; no program reports a status; it works, but not for long. */
+  readonly severity: 'broken' | 'settling' | 'unknown' | 'risk';
+  readonly type: string;
+  readonly reason: string;
+  readonly message: string;
+  /** What helps with this reason in general. The message says what helps with this object. */
+  readonly cure: string;
+  /** Empty for objects of manifests. */
+  readonly since: string;
+}
+
+/** What every object of the picture has. */
+export interface Entry {
+  readonly name: string;
+  readonly problem?: Problem;
+}
+
+export interface NodeEntry extends Entry {
+  readonly addresses: readonly string[];
+  readonly ready: boolean;
+  /** Present if Subnetes does not run there. */
+  readonly foreign?: true;
+}
+
+export interface ProviderNetworkEntry extends Entry {
+  readonly nodes: readonly { readonly name: string; readonly state: string }[];
+}
+
+export interface VpcEntry extends Entry {
+  readonly attachedNodes: number;
+  readonly peers: readonly string[];
+}
+
+export interface GatewayEntry extends Entry {
+  readonly vpc: string;
+  /** Its External Subnet. */
+  readonly subnet: string;
+  readonly priority: number | undefined;
+  readonly replicas: number;
+  readonly addresses: readonly string[];
+  readonly nodes: NonNullable<NonNullable<Gateway['status']>['nodes']>;
+}
+
+/** Decimal numbers as text, because an IPv6 range has too many addresses for a JSON number. */
+export interface Use {
+  readonly used: string;
+  readonly total: string;
+}
+
+export interface SubnetEntry extends Entry {
+  readonly type: Subnet['spec']['type'];
+  readonly vpc?: string;
+  readonly providerNetwork?: string;
+  readonly vlan?: number | undefined;
+  readonly cidrs: readonly string[];
+  /** The addresses of its router. */
+  readonly gateways: readonly string[];
+  readonly egress: {
+    readonly mode: string;
+    readonly gateways: readonly string[];
+    readonly snatAddresses: readonly string[];
+    /** How its pods leave, unless their workload says otherwise. */
+    readonly path: EgressPath;
+  };
+  readonly isolation: { readonly mode: string | undefined; readonly allowFrom: readonly string[] };
+  readonly ipv4?: Use;
+  readonly ipv6?: Use;
+}
+
+/** A pod: name, node, IPv4 address, IPv6 address, and why it does not run. */
+export type PodEntry = readonly [name: string, node: string, ipv4: string, ipv6: string, reason?: string];
+
+/** The pods of one owner in one Subnet. */
+export interface WorkloadEntry {
+  readonly subnet: string;
+  readonly namespace: string;
+  readonly kind: string;
+  readonly name: string;
+  readonly pods: readonly PodEntry[];
+  /** The paths of the pods that have a floating address or an Egress, by their names. */
+  readonly egress?: Readonly<Record<string, readonly EgressPath[]>>;
+}
+
+export interface PeeringEntry extends Entry {
+  readonly vpc: string;
+  readonly peer: string;
+  /** The cluster that has `peer`; absent: this one. */
+  readonly cluster?: string;
+  /** The state of that cluster, if it has a RemoteCluster. */
+  readonly remote?: ClusterEntry;
+  /** What the peer reaches in `vpc` now. */
+  readonly cidrs: readonly string[];
+  /** What `vpc` reaches in the peer now. */
+  readonly peerCidrs: readonly string[];
+}
+
+export interface EgressEntry extends Entry {
+  /** Absent while its Gateways are unknown. */
+  readonly vpc?: string | undefined;
+  readonly gateways: readonly string[];
+  /** Absent: everything outside the Vpc. */
+  readonly destinations?: readonly string[] | undefined;
+}
+
+/** An IP with `floating: true`. */
+export interface FloatingEntry extends Entry {
+  readonly namespace: string;
+  /** Its External Subnet. */
+  readonly subnet: string;
+  readonly addresses: readonly string[];
+  readonly target?: { readonly kind: string; readonly name: string } | undefined;
+  /** Absent while it leads nowhere. */
+  readonly gateway?: string | undefined;
+}
+
+/** A BGPPeer, with the Subnets that it announces. */
+export interface BGPPeerEntry extends PeerEntry {
+  readonly subnets: readonly string[];
+}
+
+/** An object with a problem whose kind has no column in the picture. */
+export interface OtherEntry extends Entry {
+  readonly kind: string;
+  /** Empty for an object of the cluster. */
+  readonly namespace: string;
+}
+
+/** The objects of a cluster or of manifests. */
+export interface Topology {
+  readonly schema: 1;
+  readonly cluster: string;
+  readonly at: string;
+  readonly nodes: readonly NodeEntry[];
+  readonly providerNetworks: readonly ProviderNetworkEntry[];
+  readonly vpcs: readonly VpcEntry[];
+  readonly gateways: readonly GatewayEntry[];
+  readonly subnets: readonly SubnetEntry[];
+  readonly workloads: readonly WorkloadEntry[];
+  readonly peerings: readonly PeeringEntry[];
+  readonly egresses: readonly EgressEntry[];
+  readonly floatingAddresses: readonly FloatingEntry[];
+  readonly others: readonly OtherEntry[];
+  /** Absent without a BGPPeer. */
+  readonly bgpPeers?: readonly BGPPeerEntry[];
+  /** Absent without one. */
+  readonly hybridOverlay?: HybridState;
+}
+
+/** An object that a plan creates, changes or deletes. */
+export interface PlanChange {
+  readonly op: 'add' | 'change' | 'remove';
+  readonly kind: string;
+  /** Absent for an object of the cluster. */
+  readonly namespace?: string;
+  readonly name: string;
+  readonly effect: string;
+  readonly warn: boolean;
+  /** The Subnet or Gateway that is added. */
+  readonly object?: SubnetEntry | GatewayEntry | undefined;
+  /** The Subnet or Gateway after its change. */
+  readonly set?: SubnetEntry | GatewayEntry | undefined;
+}
+
+/** What a plan does to the picture. */
+export interface PlanOverlay {
+  readonly title: string;
+  /** What pods lose, if it belongs to no single change. */
+  readonly notes: readonly string[];
+  /** The other effects on pods. */
+  readonly gains: readonly string[];
+  readonly changes: readonly PlanChange[];
+  /** The pods whose network changes, as `namespace/name`. */
+  readonly pods: readonly string[];
+  /** The entries of the other kinds after the change. */
+  readonly after: Pick<
+    Topology,
+    'providerNetworks' | 'vpcs' | 'peerings' | 'egresses' | 'floatingAddresses' | 'workloads'
+  >;
+}
+
+/** A trace in terms of the picture. */
+export interface TraceOverlay {
+  readonly from: string;
+  readonly to: string;
+  readonly arrives: boolean;
+  readonly leaves: boolean;
+  readonly answer: string;
+  /** The key of the pod that sends, if a pod does. */
+  readonly sender: readonly string[];
+  /** The destination. */
+  readonly address: string;
+  readonly hops: readonly {
+    readonly at: string;
+    readonly text: string;
+    /** The object of the picture where it happens, such as `subnet/web`. */
+    readonly key?: string;
+    readonly drop: boolean;
+  }[];
+}
+
+/** Everything that the page shows. */
+export interface Picture extends Topology {
+  readonly plan?: PlanOverlay;
+  readonly traces?: readonly TraceOverlay[];
+  readonly traffic?: TrafficMap;
+}

@@ -1,0 +1,243 @@
+/** What a trace means: what becomes of the packet, who decided that, and the way there. */
+import type { InspectionHop, InspectionStatus } from '../../api/index.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { describePeer, hybridVpc, peerAt } from '../../model/hybrid/hybrid-overlay.ts';
+import { familyOf } from '../../net/address.ts';
+import { isWithin } from '../../net/cidr.ts';
+import type { World } from '../../store/store.ts';
+import { portOf } from '../../topology/addressing/ip.ts';
+import { remoteEndpoints } from '../../topology/services/remote-endpoints.ts';
+import { type AgreedPeering, agreedPeering, isLinkUp } from '../../topology/services/remote-peerings.ts';
+import { attachedVpcOf } from '../../topology/services/services.ts';
+import { disconnection, isKnownToPeers } from '../../preview/hybrid.ts';
+import { dropReason } from './drops.ts';
+import { Names } from './names.ts';
+import type { OvnTrace, Step } from './ovn-trace.ts';
+import type { Packet } from './packet.ts';
+import { aclsBehind, type Rows } from './rows.ts';
+import { type Decider, type Ending, onPort, podOfPort, type Story, trafficOf } from './story.ts';
+
+/** The answer to a question about a packet. */
+export type PacketAnswer = Required<Pick<InspectionStatus, 'answer' | 'verdict' | 'decidedBy' | 'hops'>>;
+
+/** The last step of the way. */
+const outcomes = { Delivered: 'delivered', Left: 'leaves here', Dropped: 'dropped', Rejected: 'refused' } as const;
+
+/** The answer for a namespace. */
+export function answerOf(
+  world: World<Inputs>,
+  namespace: string,
+  packet: Packet,
+  trace: OvnTrace,
+  rows: Rows,
+): PacketAnswer {
+  const story = { world, packet, trace, rows, names: new Names(world, namespace) };
+  const { verdict, text, by } = endingOf(story);
+  return {
+    verdict,
+    answer: text,
+    decidedBy: by.slice(0, 16).map(([kind, key]) => story.names.decider(kind, key)),
+    hops: [...hopsOf(story), { ...placeOf(story, trace.steps.at(-1)), does: outcomes[verdict] }].slice(-64),
+  };
+}
+
+function endingOf(story: Story): Ending {
+  const { world, packet, trace, names } = story;
+  const unplugged = [
+    packet.from,
+    podOfPort(world, trace.ending.kind === 'output' ? trace.ending.port : undefined),
+  ].find((end) => end?.ip !== undefined && world.get('Port', portOf(world.get('IP', end.ip)!))?.up !== true);
+  if (unplugged)
+    return {
+      verdict: 'Dropped',
+      text: `Dropped: the port of ${names.end(unplugged)} is down in Open vSwitch of its node.`,
+      by: [],
+    };
+  const across = peeringAtEnd(story);
+  if (across) return leftCluster(story, across);
+  const beforeOverlay = hybridDrop(story);
+  if (beforeOverlay) return beforeOverlay;
+  if (trace.ending.kind !== 'output')
+    return asksOutside(story) ? left(story, wayOutside(story, 'localnet')) : dropReason(story);
+  const { port, type } = trace.ending;
+  const sender = names.end(packet.from);
+  const traffic = onPort(packet);
+  const allowed = deciding(story, 'allow');
+  const thanks = thanksTo(allowed, names);
+  const receiver = podOfPort(world, port);
+  if (receiver) {
+    const through =
+      packet.to.kind === 'Service' ? `${names.end(packet.to)}, here pod ${names.end(receiver)},` : names.end(packet.to);
+    return {
+      verdict: 'Delivered',
+      text: `${sender} reaches ${through} ${traffic}${thanks}.${untraced(story)}`,
+      by: allowed,
+    };
+  }
+  const [, node] = /^join\/[^/]+\/node\/(.+)$/.exec(port) ?? [];
+  if (packet.to.kind === 'Node')
+    return {
+      verdict: 'Delivered',
+      text: `${sender} reaches ${names.end(packet.to)} ${traffic}${thanks}.`,
+      by: allowed,
+    };
+  const other = attachedVpcOf(world, packet.to.address);
+  if (node !== undefined && other !== undefined && other !== packet.vpc) {
+    const text = `Dropped by node ${node}: ${packet.to.address} is in another Vpc, and nodes forward nothing between Vpcs. Create a VpcPeering to connect them.`;
+    return { verdict: 'Dropped', text, by: [['Vpc', other]] };
+  }
+  const peer = node !== undefined && other === packet.vpc ? peerAt(world, packet.to.address) : undefined;
+  if (peer) return left(story, `node ${node} and the hybrid overlay (${describePeer(peer.name)})`);
+  return left(story, node === undefined ? wayOutside(story, type) : `node ${node}`);
+}
+
+/** What is lost between the two sides of the hybrid overlay, whatever OVN would do with it. */
+function hybridDrop({ world, packet: { vpc, from, to }, names }: Story): Ending | undefined {
+  if (world.derive(hybridVpc, '') !== vpc) return undefined;
+  const by: readonly Decider[] = [['NetworkConfig', 'default']];
+  if (peerAt(world, from.address) && !isKnownToPeers(world, to.address)) {
+    const text = `Dropped: the other side of the hybrid overlay has routes only to the podCIDRs of nodes, and ${names.end(to)} is in none. Give it an address of the shared Subnet from its node's podCIDR.`;
+    return { verdict: 'Dropped', text, by };
+  }
+  const isHolder = (node: string) => isWithin(`${to.address}/32`, world.get('Node', node)?.podCidr ?? '');
+  const holder = to.kind === 'Outside' ? world.all('Node').find(isHolder) : undefined;
+  const apart = holder === undefined ? undefined : disconnection({ world }, holder);
+  return apart && { verdict: 'Dropped', text: `Dropped: ${apart.message}`, by };
+}
+
+/** A trace follows one endpoint. Those of an import in another cluster take another way, and no selector of a policy means them. */
+function untraced({ world, packet: { to, vpc }, names }: Story): string {
+  const service = to.kind === 'Service' && names.knows('Service', to.key ?? '') && world.get('Service', to.key ?? '');
+  const { endpoint } =
+    (service ? remoteEndpoints(world, service) : []).find(
+      ({ place, endpoint }) => place === vpc && endpoint.ready && endpoint.family === familyOf(to.address),
+    ) ?? {};
+  return endpoint
+    ? ` Other connections go to pods of another cluster, which policies allow only by range: trace to ${endpoint.address} too.`
+    : '';
+}
+
+function left(story: Story, way: string): Ending {
+  const { packet, names } = story;
+  const by = deciding(story, 'allow');
+  const text = `${names.end(packet.from)} leaves through ${way} to ${names.end(packet.to)} ${onPort(packet)}${thanksTo(by, names)}.`;
+  return { verdict: 'Left', text, by };
+}
+
+/** The peering with another cluster on whose link the packet ends: in its tunnels, or while OVN asks there for the other router. */
+function peeringAtEnd({ world, trace, rows }: Story): AgreedPeering | undefined {
+  const datapaths = trace.steps.map(({ pipeline }) => rows.datapath(pipeline.datapath) ?? '');
+  const [, name] = /^peering\/([^/]+)\/link$/.exec(datapaths.at(-1) ?? '') ?? [];
+  // A packet from the other cluster begins there.
+  const hasCrossed = datapaths.some((each) => each.startsWith('vpc/'));
+  return name !== undefined && hasCrossed ? world.derive(agreedPeering, name) : undefined;
+}
+
+function leftCluster(story: Story, { name, cluster }: AgreedPeering): Ending {
+  const { world, packet, names } = story;
+  const peering = names.of('VpcPeering', name);
+  const where = names.knows('RemoteCluster', cluster) ? `cluster ${cluster}` : 'another cluster';
+  if (!world.derive(isLinkUp, name))
+    return {
+      verdict: 'Dropped',
+      text: `Dropped by ${peering}: its link to ${where} is down.`,
+      by: [['VpcPeering', name]],
+    };
+  const by = deciding(story, 'allow');
+  const text = `${names.end(packet.from)} leaves for ${where} through ${peering}, to ${names.end(packet.to)} ${onPort(packet)}${thanksTo(by, names)}. The policies over there decide the rest.`;
+  return { verdict: 'Left', text, by };
+}
+
+/** The sentence's end that names the policies that allow the packet. */
+const thanksTo = (by: readonly Decider[], names: Names): string =>
+  by.length === 0
+    ? ''
+    : `: ${by.map(([kind, key]) => names.of(kind, key)).join(' and ')} ${by.length === 1 ? 'allows' : 'allow'} it`;
+
+/**
+ * Whether the packet ends in a physical network only because OVN has not asked there for the next hop's MAC address yet. A router of OVN asks
+ * when the first packet comes, and sends it on.
+ */
+function asksOutside({ world, trace, rows }: Story): boolean {
+  const last = trace.steps.at(-1);
+  const [kind, name = ''] = (rows.datapath(last?.pipeline.datapath ?? '') ?? '').split('/');
+  const asked = trace.steps.some(
+    ({ stage, actions }) => stage === 'lr_in_arp_request' && actions.some((action) => /^(arp|nd_ns) {/.test(action)),
+  );
+  return asked && kind === 'subnet' && world.get('Subnet', name)?.spec.type === 'External';
+}
+
+/** The Gateway whose router the packet passed last, or what else is at the end of its way. */
+function wayOutside({ packet, trace, rows, names }: Story, type: string): string {
+  const passed = trace.steps.flatMap(
+    ({ pipeline }) => /^gateway\/(.+)$/.exec(rows.datapath(pipeline.datapath) ?? '')?.[1] ?? [],
+  );
+  const gateway = passed.at(-1);
+  if (gateway !== undefined) return names.of('Gateway', gateway);
+  // A Vpc's own way to the node.
+  if (type === 'localport') return packet.node === undefined ? 'its node' : `node ${packet.node}`;
+  const [, subnet] = /^subnet\/([^/]+)/.exec(rows.datapath(trace.steps.at(-1)?.pipeline.datapath ?? '') ?? '') ?? [];
+  return subnet === undefined ? `a port of type ${type}` : `the physical network of ${names.of('Subnet', subnet)}`;
+}
+
+/** Who owns the ACLs with an action that the packet met; only those of people, not our own. */
+function deciding({ trace, rows }: Story, action: 'allow'): readonly Decider[] {
+  const owners = trace.steps
+    .flatMap((step) => (/_acl/.test(step.stage) ? aclsBehind(rows, step) : []))
+    .filter((acl) => acl.action.startsWith(action))
+    .map(({ owner }) => owner)
+    .filter((owner) => /^((Cluster)?NetworkPolicy|SecurityGroup)\//.test(owner));
+  return [...new Set(owners)].map((owner) => [owner.slice(0, owner.indexOf('/')), owner.slice(owner.indexOf('/') + 1)]);
+}
+
+/** Where a step takes place: for people, and as an object if the asking namespace may know it. */
+function placeOf({ rows, names }: Story, step: Step | undefined): Omit<InspectionHop, 'does'> {
+  const [type = '', ...rest] = (rows.datapath(step?.pipeline.datapath ?? '') ?? '').split('/');
+  const key = rest.join('/');
+  const place = (kind: string, name: string, text = (object: string) => object) => ({
+    at: text(names.of(kind, name)),
+    ...(names.knows(kind, name) ? { kind, name } : {}),
+  });
+  // That of pods on a physical network is beside the Subnet's own.
+  if (type === 'subnet') return place('Subnet', rest[0] ?? '');
+  if (type === 'link') return place('Vpc', key, (vpc) => `link of ${vpc} to its nodes`);
+  if (type === 'services') return place('Vpc', key, (vpc) => `link of the nodes into ${vpc}`);
+  if (type === 'vpc') return place('Vpc', key, (vpc) => `router of ${vpc}`);
+  if (type === 'join') return place('Vpc', key, (vpc) => `nodes' network of ${vpc}`);
+  if (type === 'peering')
+    return place('VpcPeering', rest[0] ?? '', (name) => `${rest.length > 1 ? 'link' : 'router'} of ${name}`);
+  return type === 'gateway' ? place('Gateway', key) : { at: 'OVN' };
+}
+
+/** One line for each switch and router that the packet passed, and for each policy and Service that had a say. */
+function hopsOf(story: Story): PacketAnswer['hops'] {
+  const { packet, trace, rows, names } = story;
+  const hops: InspectionHop[] = [
+    {
+      ...placeOf(story, trace.steps[0]),
+      does: `${names.end(packet.from)} sends ${trafficOf(packet)} to ${packet.to.address}`,
+    },
+  ];
+  for (const step of trace.steps) {
+    const place = placeOf(story, step);
+    const backends = step.actions.flatMap((action) => /^ct_lb(?:_mark)?\(backends=([^;)]*)/.exec(action)?.[1] ?? []);
+    if (backends[0])
+      hops.push({
+        ...place,
+        does: `${names.end(packet.to)} sends it to one of ${backends[0].replaceAll(',', ', ')}`.slice(0, 1024),
+      });
+    for (const { owner, action } of /_acl/.test(step.stage) ? aclsBehind(rows, step) : []) {
+      const [kind = '', ...key] = owner.split('/');
+      if (/^((Cluster)?NetworkPolicy|SecurityGroup)$/.test(kind))
+        hops.push({ ...place, does: `${names.of(kind, key.join('/'))}: ${action.split('-')[0]}` });
+    }
+    const routed = step.stage === 'lr_in_ip_routing' || step.stage === 'lr_in_policy';
+    const hop = routed
+      ? step.actions.flatMap((action) => /^(?:xx)?reg0 = ([0-9a-f.:]+);$/.exec(action)?.[1] ?? [])[0]
+      : undefined;
+    // A policy of the router overrides its route.
+    if (hop && hops.at(-1)?.at === place.at && hops.at(-1)?.does.startsWith('next hop')) hops.pop();
+    if (hop) hops.push({ ...place, does: `next hop ${hop}` });
+  }
+  return hops;
+}

@@ -1,0 +1,98 @@
+/** Who has an address, as seen from a Vpc: the two ends of a traced packet. */
+
+import type { Inputs } from '../../model/facts.ts';
+import { ipsByAddress, subnetsOfVpc } from '../../model/indexes.ts';
+import { familyOf } from '../../net/address.ts';
+import type { World } from '../../store/store.ts';
+import { holderOf } from '../../topology/addressing/virtual-ips.ts';
+import { peersOf, reachesPeer } from '../../topology/peerings/peerings.ts';
+import { clusterServices } from '../../topology/services/cluster-services.ts';
+import { serviceInVpcs } from '../../topology/services/service-vpcs.ts';
+import { addressesOfService } from '../../topology/services/services.ts';
+import { foreignPodAt } from '../../preview/hybrid.ts';
+
+/** Something that sends or receives: an object of the cluster, or only an address. */
+export interface End {
+  readonly address: string;
+  readonly kind: 'Pod' | 'Service' | 'Node' | 'Gateway' | 'Outside';
+  /** `namespace/name` or `name`; absent for what is outside. */
+  readonly key?: string;
+  /** The IP of a pod; one on a foreign node has none. */
+  readonly ip?: string;
+}
+
+/** The pod that has an address in a Vpc. */
+export function podAt(world: World<Inputs>, vpc: string, address: string): End | undefined {
+  for (const subnet of world.list(subnetsOfVpc, vpc))
+    for (const claim of world.list(ipsByAddress, subnet, address)) {
+      const ip = world.get('IP', claim)?.spec.virtual ? (holderOf(world, claim, address) ?? claim) : claim;
+      const { meta, spec, bound } = world.get('IP', ip) ?? {};
+      if (bound && spec?.target?.kind !== 'Gateway')
+        return { address, kind: 'Pod', key: `${meta?.namespace}/${spec?.target?.name ?? meta?.name}`, ip };
+    }
+  return undefined;
+}
+
+function foreignAt(world: World<Inputs>, vpc: string, address: string): End | undefined {
+  const key = foreignPodAt(world, vpc, address);
+  return key === undefined ? undefined : { address, kind: 'Pod', key };
+}
+
+/** Who has an address, for a packet that is in a Vpc. */
+export function endAt(world: World<Inputs>, vpc: string, address: string): End {
+  return (
+    podAt(world, vpc, address) ??
+    foreignAt(world, vpc, address) ??
+    podAcross(world, vpc, address) ??
+    serviceAt(world, vpc, address) ??
+    nodeAt(world, vpc, address) ?? { address, kind: 'Outside' }
+  );
+}
+
+/** The pod that has an address in a Vpc that a VpcPeering connects with this one. */
+export function podAcross(world: World<Inputs>, vpc: string, address: string): End | undefined {
+  const side = world.derive(peersOf, vpc).find((each) => reachesPeer(world, vpc, each.vpc, address));
+  return side && podAt(world, side.vpc, address);
+}
+
+/** The Service that has an address for the pods of a Vpc. */
+export function serviceAt(
+  world: World<Inputs>,
+  vpc: string,
+  address: string,
+  among: readonly string[] = world.all('Service'),
+): End | undefined {
+  for (const key of among) {
+    const service = world.get('Service', key);
+    if (!service) continue;
+    const { clusterIPs, externalIPs } = addressesOfService(world, service);
+    if (![...clusterIPs, ...externalIPs].includes(address)) continue;
+    // Vpcs without node attachment may use the Services' range for pods.
+    const isUsed =
+      world.derive(serviceInVpcs, key).some((each) => each.vpc === vpc) ||
+      world.derive(clusterServices, vpc).some((each) => each.key === key);
+    if (isUsed) return { address, kind: 'Service', key };
+  }
+  return undefined;
+}
+
+/** A node, by an address of its own or by its address in the Vpc's join network. */
+export function nodeAt(world: World<Inputs>, vpc: string, address: string): End | undefined {
+  const key = world
+    .all('Node')
+    .find(
+      (name) =>
+        world.get('Node', name)?.addresses.includes(address) || joinAddresses(world, vpc, name).includes(address),
+    );
+  return key === undefined ? undefined : { address, kind: 'Node', key };
+}
+
+/** The addresses of a node in a Vpc's join network. */
+export const joinAddresses = (world: World<Inputs>, vpc: string, node: string): readonly string[] =>
+  (world.get('NodeNetwork', node)?.attachments.find((each) => each.vpc === vpc)?.addresses ?? []).map(
+    (text) => text.split('/')[0]!,
+  );
+
+/** The address of a list that is of the same family as another one. */
+export const sameFamily = (addresses: readonly string[], other: string): string | undefined =>
+  addresses.find((address) => familyOf(address) === familyOf(other));

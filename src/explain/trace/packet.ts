@@ -1,0 +1,300 @@
+/**
+ * The packet of an Inspection as ovn-trace(8) takes it. The flow expression is made of names that the controller gave to ports, and of parsed
+ * addresses and numbers: no text of a user reaches it.
+ */
+
+import { type InspectionPacket, systemNamespace } from '../../api/index.ts';
+import type { Inputs, IPFacts } from '../../model/facts.ts';
+import { hybridVpc } from '../../model/hybrid/hybrid-overlay.ts';
+import { ipsByTarget, targetKey } from '../../model/indexes.ts';
+import { isForeign } from '../../model/hybrid/own-nodes.ts';
+import { isPhysical } from '../../model/addressing/physical.ts';
+import { borderName, nodePortName, physicalPodsPortName, serviceLinkPortName } from '../../model/port-names.ts';
+import type { Finding } from '../../model/verdict.ts';
+import { formatAddress, parseAddress } from '../../net/address.ts';
+import { contains, parseCidr } from '../../net/cidr.ts';
+import { borderAddress } from '../../net/cluster-link.ts';
+import { macOf } from '../../net/mac.ts';
+import { isIPv6Text } from '../../net/text.ts';
+import type { World } from '../../store/store.ts';
+import { addressesOf, macOfIp, portOf } from '../../topology/addressing/ip.ts';
+import { joinNetworkOf } from '../../topology/addressing/join-network.ts';
+import { physicalRouterPort } from '../../topology/addressing/physical-subnets.ts';
+import { serviceLinkPorts, serviceLinkRouter } from '../../topology/addressing/service-links.ts';
+import { type SubnetNetwork, subnetNetwork } from '../../topology/addressing/subnets.ts';
+import { nodesThroughVpc, rangesIntoVpc } from '../../topology/egress/ranges-into-vpc.ts';
+import { clusterName } from '../../topology/peerings/remote.ts';
+import { offeredServices } from '../../topology/services/offered-services.ts';
+import { type AgreedPeering, peeringTowards } from '../../topology/services/remote-peerings.ts';
+import { disconnection } from '../../preview/hybrid.ts';
+import { type End, endAt, joinAddresses, nodeAt, podAt, sameFamily } from './ends.ts';
+import { floatingEntry } from './floating.ts';
+
+/** A packet that can be traced. */
+export interface Packet {
+  readonly vpc: string;
+  readonly from: End;
+  readonly to: End;
+  readonly protocol: InspectionPacket['protocol'];
+  readonly port: number | undefined;
+  /** Where rules for single nodes are asked: the node of the pod that sends, else that of the pod that receives. */
+  readonly node: string | undefined;
+  /** The expression for ovn-trace. */
+  readonly flow: string;
+}
+
+/** Where a packet enters OVN, and with which addresses. */
+interface Entry {
+  readonly inport: string;
+  readonly sourceMac: string;
+  readonly destinationMac: string;
+  readonly source: string;
+}
+
+const isFinding = (value: object): value is Finding => 'reason' in value;
+const notFound = (message: string): Finding => ({ reason: 'RefNotFound', message });
+
+/** The packet that a question of a namespace is about, or why there is none. */
+export function packetOf(
+  world: World<Inputs>,
+  namespace: string,
+  { pod, namespace: other = namespace, from, to: destination, protocol, port }: InspectionPacket,
+): Packet | Finding {
+  const anywhere = namespace === systemNamespace;
+  if (!anywhere && other !== namespace)
+    return { reason: 'RefNotPermitted', message: `Ask about pods of ${other} in namespace ${other}.` };
+  const parsed = parseAddress(destination);
+  if (!parsed) return notFound(`${destination} is not an address.`);
+  const address = formatAddress(parsed);
+  const source = parseAddress(from ?? '');
+  const floating = source && floatingEntry(world, address, (each) => anywhere || each === namespace);
+  if (floating) {
+    const { vpc, receiver: to, inport, destinationMac } = floating;
+    const end = { address: formatAddress(source), kind: 'Outside' } as const;
+    const entry = { inport, destinationMac, source: end.address, sourceMac: macOf(source) };
+    const node = world.get('IP', to.ip!)?.bound?.node;
+    return { vpc, from: end, to, protocol, port, node, flow: flowOf(entry, address, protocol, port) };
+  }
+  const start =
+    pod === undefined
+      ? senderAt(world, namespace, from ?? '', address, anywhere)
+      : podNamed(world, other, pod, address);
+  if (isFinding(start)) return start;
+  const { vpc, end } = start;
+  const to = endAt(world, vpc, address);
+  if (end.ip !== undefined && end.ip === to.ip)
+    return { reason: 'Unsupported', message: 'A pod reaches its own address without sending a packet.' };
+  const entry = end.ip === undefined ? throughNode(world, vpc, end, to) : fromPod(world, end.ip, to);
+  if (isFinding(entry)) return entry;
+  return {
+    vpc,
+    from: { ...end, address: entry.source },
+    to,
+    protocol,
+    port,
+    node: world.get('IP', end.ip ?? to.ip ?? '')?.bound?.node,
+    flow: flowOf(entry, address, protocol, port),
+  };
+}
+
+interface Sender {
+  readonly vpc: string;
+  readonly end: End;
+}
+
+/** A pod of the namespace; one in the node's own network is the node. */
+function podNamed(world: World<Inputs>, namespace: string, name: string, to: string): Sender | Finding {
+  const key = `${namespace}/${name}`;
+  const pod = world.get('Pod', key);
+  if (!pod) return notFound(`There is no pod ${key}.`);
+  if (pod.hostNetwork) {
+    const vpc = offeringAt(world, to)?.vpc ?? vpcOfAddress(world, to);
+    const own = sameFamily(world.get('Node', pod.node)?.addresses ?? [], to) ?? '';
+    return vpc === undefined
+      ? notFound(`Pod ${key} is in the network of node ${pod.node}, which reaches ${to} without Subnetes.`)
+      : { vpc, end: { address: own, kind: 'Node', key: pod.node } };
+  }
+  if (world.derive(isForeign, pod.node)) return foreignSender(world, key, pod, to);
+  const ip = world
+    .list(ipsByTarget, targetKey('Pod', namespace, name))
+    .find((each) => world.get('IP', each)?.bound?.uid === pod.meta.uid);
+  const vpc = ip === undefined ? undefined : world.get('Subnet', world.get('IP', ip)?.spec.subnet ?? '')?.spec.vpc;
+  if (ip === undefined || vpc === undefined)
+    return notFound(`Pod ${key} has no network yet: subnetes why pod ${name} -n ${namespace}`);
+  return { vpc, end: { address: '', kind: 'Pod', key, ip } };
+}
+
+/** A pod on a foreign node. Only what it sends to our pods' own addresses enters OVN. */
+function foreignSender(world: World<Inputs>, key: string, { node, ipv4 }: Inputs['Pod'], to: string): Sender | Finding {
+  const vpc = world.derive(hybridVpc, '') ?? '';
+  const apart = disconnection({ world }, node);
+  if (apart) return notFound(apart.message);
+  if (ipv4 === undefined) return notFound(`Pod ${key} on foreign node ${node} has no IPv4 address yet.`);
+  if (podAt(world, vpc, to)) return { vpc, end: { address: ipv4, kind: 'Pod', key } };
+  const message = `Pod ${key} runs on foreign node ${node}, which decides where ${to} leads. Trace to a pod of Vpc ${vpc}.`;
+  return { reason: 'Unsupported', message };
+}
+
+/** A sender by its address. The receiver must be a pod of the namespace, and says in which Vpc the address counts. */
+function senderAt(
+  world: World<Inputs>,
+  namespace: string,
+  from: string,
+  to: string,
+  anywhere: boolean,
+): Sender | Finding {
+  const source = parseAddress(from);
+  if (!source) return notFound(`${from} is not an address.`);
+  const address = formatAddress(source);
+  const offer = offeringAt(world, to);
+  const node = offer && nodeAt(world, offer.vpc, address);
+  if (offer && node && (anywhere || offer.service.startsWith(`${namespace}/`))) return { vpc: offer.vpc, end: node };
+  for (const vpc of world.all('Vpc')) {
+    const receiver = podAt(world, vpc, to);
+    if (receiver && (anywhere || receiver.key?.startsWith(`${namespace}/`)))
+      return { vpc, end: podAt(world, vpc, address) ?? endAt(world, vpc, address) };
+  }
+  return notFound(
+    `No pod of namespace ${namespace} has the address ${to}. Ask in the namespace of the pod that sends or receives.`,
+  );
+}
+
+/** The Service with this ClusterIP, and the Vpc that offers it to the nodes. */
+const offeringAt = (
+  world: World<Inputs>,
+  address: string,
+): { readonly vpc: string; readonly service: string } | undefined =>
+  world
+    .all('Vpc')
+    .flatMap((vpc) => world.derive(offeredServices, vpc).map((service) => ({ vpc, service })))
+    .find(({ service }) => world.get('Service', service)?.clusterIPs.includes(address));
+
+/** The Vpc in which a pod has an address. */
+const vpcOfAddress = (world: World<Inputs>, address: string): string | undefined =>
+  world.all('Vpc').find((vpc) => podAt(world, vpc, address));
+
+/** Out of a pod's port. What is in its own Subnet it reaches directly, all else through the router. */
+function fromPod(world: World<Inputs>, key: string, to: End): Entry | Finding {
+  const ip = world.get('IP', key)!;
+  const network = world.derive(subnetNetwork, ip.spec.subnet);
+  const addresses = network ? addressesOf(ip, network) : [];
+  const source = sameFamily(addresses.map(formatAddress), to.address);
+  if (!network || source === undefined)
+    return notFound(
+      `Its Subnet ${ip.spec.subnet} has no ${isIPv6Text(to.address) ? 'IPv6' : 'IPv4'} addresses, so it can't send to ${to.address}.`,
+    );
+  const destination = parseAddress(to.address)!;
+  const near = network.families.some(({ cidr }) => cidr.family === destination.family && contains(cidr, destination));
+  const neighbour = to.ip === undefined ? undefined : world.get('IP', to.ip);
+  return {
+    inport: portOf(ip),
+    source,
+    sourceMac: macOfIp(ip, addresses),
+    destinationMac: near && neighbour ? macIn(world, neighbour) : routerMacTo(world, network, to),
+  };
+}
+
+/**
+ * The router to which a pod sends what is not in its Subnet. On a physical network only what is in the Vpc goes to the Vpc's own router; OVN does
+ * not know the MAC addresses of the others there.
+ */
+function routerMacTo(world: World<Inputs>, { name, vpc, routerMac }: SubnetNetwork, { kind, address }: End): string {
+  const own = world.derive(physicalRouterPort, name);
+  if (!own || vpc === undefined) return routerMac;
+  const destination = parseAddress(address)!;
+  const inside = [...rangesIntoVpc(world, vpc, name), ...nodesThroughVpc(world, vpc, name)].flatMap(
+    (text) => parseCidr(text) ?? [],
+  );
+  return kind === 'Service' || inside.some((range) => contains(range, destination)) ? own.mac : routerMac;
+}
+
+function macIn(world: World<Inputs>, ip: IPFacts): string {
+  const network = world.derive(subnetNetwork, ip.spec.subnet);
+  return macOfIp(ip, network ? addressesOf(ip, network) : []);
+}
+
+/** From a host on the physical network of the pod that receives. */
+function fromWire(world: World<Inputs>, { address }: End, receiver: IPFacts): Entry {
+  const source = parseAddress(address)!;
+  return {
+    inport: physicalPodsPortName(receiver.spec.subnet),
+    source: address,
+    sourceMac: macOf(source),
+    destinationMac: macIn(world, receiver),
+  };
+}
+
+/** From a pod of another cluster, out of the tunnels of a peering. */
+function fromCluster(world: World<Inputs>, { name, cluster }: AgreedPeering, { address }: End): Entry {
+  const own = world.derive(clusterName, '') ?? '';
+  const macAt = (one: string, other: string): string => macOf(parseAddress(borderAddress(one, other, 'ipv4'))!);
+  return {
+    inport: `${borderName(name)}/link/tunnels`,
+    source: address,
+    sourceMac: macAt(cluster, own),
+    destinationMac: macAt(own, cluster),
+  };
+}
+
+/** From a node, or from outside through the node of the pod that receives. */
+function throughNode(world: World<Inputs>, vpc: string, from: End, to: End): Entry | Finding {
+  const receiver = world.get('IP', to.ip ?? '');
+  const across = from.kind === 'Outside' ? peeringTowards(world, vpc, from.address) : undefined;
+  if (across && sameFamily([from.address], to.address)) return fromCluster(world, across, from);
+  if (from.kind === 'Outside' && receiver && isPhysical(world.get('Subnet', receiver.spec.subnet)))
+    return fromWire(world, from, receiver);
+  const node = from.kind === 'Node' ? from.key : world.get('IP', to.ip ?? '')?.bound?.node;
+  const end =
+    from.kind === 'Node' && offeringAt(world, to.address)?.vpc === vpc
+      ? world.derive(serviceLinkPorts, vpc).get(node ?? '')
+      : undefined;
+  if (end && node !== undefined) {
+    const source = to.address.includes(':') ? end.ipv6 : end.ipv4;
+    return {
+      inport: serviceLinkPortName(vpc, node),
+      source,
+      sourceMac: end.mac,
+      destinationMac: serviceLinkRouter.mac,
+    };
+  }
+  const attachment = world.get('NodeNetwork', node ?? '')?.attachments.find((each) => each.vpc === vpc);
+  const facts = world.get('Vpc', vpc);
+  const [gateway] = (facts && joinNetworkOf(world, facts)?.gateways) ?? [];
+  if (node === undefined || !attachment?.mac || !gateway)
+    return notFound(`Vpc ${vpc} has no ports on the nodes, so nothing enters it from ${from.address}.`);
+  const own = from.kind === 'Node' ? sameFamily(joinAddresses(world, vpc, node), to.address) : from.address;
+  if (own === undefined || !sameFamily([own], to.address))
+    return notFound(`${from.address} and ${to.address} are of different families.`);
+  return { inport: nodePortName(vpc, node), source: own, sourceMac: attachment.mac, destinationMac: macOf(gateway) };
+}
+
+/** Any port of a client: rules for source ports do not exist. */
+const clientPort = 40_000;
+
+function flowOf(
+  { inport, source, sourceMac, destinationMac }: Entry,
+  destination: string,
+  protocol: Packet['protocol'],
+  port: number | undefined,
+): string {
+  const ip = isIPv6Text(destination) ? 'ip6' : 'ip4';
+  // Kubernetes allows neither quotes nor backslashes in names, and macs are ours or checked by the schema.
+  for (const part of [inport, sourceMac, destinationMac])
+    if (!/^[a-z0-9][a-z0-9./:-]*$/.test(part))
+      throw new Error(`${JSON.stringify(part)} is no name or address of a port`);
+  const transport =
+    protocol !== 'ICMP'
+      ? `${protocol.toLowerCase()}.src == ${clientPort} && ${protocol.toLowerCase()}.dst == ${Number(port)}`
+      : ip === 'ip6'
+        ? 'icmp6.type == 128 && icmp6.code == 0'
+        : 'icmp4.type == 8 && icmp4.code == 0';
+  return [
+    `inport == "${inport}"`,
+    `eth.src == ${sourceMac}`,
+    `eth.dst == ${destinationMac}`,
+    `${ip}.src == ${source}`,
+    `${ip}.dst == ${destination}`,
+    'ip.ttl == 64',
+    transport,
+  ].join(' && ');
+}

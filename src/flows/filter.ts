@@ -1,0 +1,80 @@
+/** What one reader gets of a flow: nothing, or the flow with the names that the reader may know. */
+import { type LabelSelector, systemNamespace } from '../api/index.ts';
+import type { Inputs } from '../model/facts.ts';
+import type { Flow, FlowEnd, FlowFilter } from '../model/flows/flow.ts';
+import { selects } from '../model/kubernetes/selector.ts';
+import type { World } from '../store/store.ts';
+import { Names } from '../explain/trace/names.ts';
+
+/** How to write a selector. */
+export const selectorAdvice = 'write it as for kubectl -l: app=web,tier!=db or "app in (web,db)"';
+
+const label = '[A-Za-z0-9][\\w./-]*';
+const terms = {
+  exists: new RegExp(`^(!?) *(${label})$`),
+  equals: new RegExp(`^(${label}) *(!=|==?) *([\\w.-]*)$`),
+  among: new RegExp(`^(${label}) +(in|notin) *\\(([\\w., -]+)\\)$`),
+};
+
+/** Reads a selector as `kubectl -l` takes it; `undefined` if it is none. */
+export function readSelector(text: string): LabelSelector | undefined {
+  const expressions = text.split(/,(?![^(]*\))/).map((each) => expressionOf(each.trim()));
+  return expressions.every((each) => each !== undefined) ? { matchExpressions: expressions } : undefined;
+}
+
+function expressionOf(term: string): NonNullable<LabelSelector['matchExpressions']>[number] | undefined {
+  const [, not, name] = terms.exists.exec(term) ?? [];
+  if (name !== undefined) return { key: name, operator: not ? 'DoesNotExist' : 'Exists' };
+  const [, key, operator, values = ''] = terms.equals.exec(term) ?? terms.among.exec(term) ?? [];
+  if (key === undefined) return undefined;
+  const isNegated = operator === '!=' || operator === 'notin';
+  return { key, operator: isNegated ? 'NotIn' : 'In', values: values.split(',').map((each) => each.trim()) };
+}
+
+/**
+ * The view of a reader who asks in a namespace. Outside of the system's namespace it has only flows of that namespace's pods. The filter
+ * sees masked flows, so that nobody learns hidden labels by trying selectors.
+ */
+export function viewOf(world: World<Inputs>, asking: string, filter: FlowFilter): (flow: Flow) => Flow | undefined {
+  const names = new Names(world, asking);
+  const isAdmin = asking === systemNamespace;
+  const namespace = isAdmin ? filter.namespace : asking;
+  const { pod, vpc, port, verdict } = filter;
+  const selector = filter.selector === undefined ? undefined : readSelector(filter.selector);
+  const isWanted = (end: FlowEnd): boolean =>
+    end.kind === 'Pod' &&
+    (namespace === undefined || end.namespace === namespace) &&
+    (pod === undefined || end.name === pod) &&
+    (vpc === undefined || end.vpc === vpc) &&
+    (filter.selector === undefined || selects(selector, end.labels ?? {}));
+  return (flow) => {
+    if (verdict !== undefined && flow.verdict !== verdict) return undefined;
+    if (port !== undefined && flow.port !== port && flow.service?.port !== port) return undefined;
+    if (!isWanted(flow.from) && !isWanted(flow.to)) return undefined;
+    if (isAdmin) return flow;
+    const shown = masked(flow, names);
+    return isWanted(shown.from) || isWanted(shown.to) ? shown : undefined;
+  };
+}
+
+function masked(flow: Flow, names: Names): Flow {
+  const knows = (kind: string, { namespace, name }: { readonly namespace?: string; readonly name?: string }) =>
+    names.knows(kind, namespace === undefined ? `${name}` : `${namespace}/${name}`);
+  const end = ({ vpc, ...rest }: FlowEnd): FlowEnd => {
+    if (rest.namespace !== undefined && !knows(rest.kind, rest))
+      return { kind: 'Address', address: rest.address, hidden: true };
+    return vpc !== undefined && names.knows('Vpc', vpc) ? { ...rest, vpc } : rest;
+  };
+  const { service } = flow;
+  const decidedBy = flow.decidedBy.map((each) =>
+    knows(each.kind, each) ? each : { kind: each.kind, direction: each.direction },
+  );
+  return {
+    ...flow,
+    from: end(flow.from),
+    to: end(flow.to),
+    ...(service && !knows('Service', service) ? { service: { address: service.address, port: service.port! } } : {}),
+    // Nor how many policies another namespace has.
+    decidedBy: [...new Map(decidedBy.map((each) => [JSON.stringify(each), each])).values()],
+  };
+}

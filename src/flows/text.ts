@@ -1,0 +1,39 @@
+/** Flows in words. */
+import type { Flow, FlowDecider, FlowEnd } from '../model/flows/flow.ts';
+import { hostPort } from '../net/text.ts';
+import { unnamed } from '../explain/trace/names.ts';
+
+/** `shop/db-0`, `Service shop/db`, `node n1`, a domain name or an address. */
+export function endName({ kind, namespace, name, address, domainName }: FlowEnd): string {
+  if (kind === 'Address') return domainName ?? address;
+  return { Pod: `${namespace}/${name}`, Service: `Service ${namespace}/${name}`, Node: `node ${name}` }[kind];
+}
+
+/** `Deployment shop/web` for a pod that has a workload, else the name of the end. */
+export const workloadName = (end: FlowEnd): string =>
+  end.workload ? `${end.workload.kind} ${end.namespace}/${end.workload.name}` : endName(end);
+
+function deciderName({ kind, namespace, name }: FlowDecider): string {
+  if (name === undefined) return unnamed(kind, kind !== 'ClusterNetworkPolicy' && kind !== 'Subnet');
+  return `${kind} ${namespace === undefined ? name : `${namespace}/${name}`}`;
+}
+
+/** `dropped by NetworkPolicy shop/db-only`, or `allowed`. */
+export function verdictText({ verdict, decidedBy, cause, unconfirmed }: Flow): string {
+  const names = [...new Set(decidedBy.map(deciderName))].join(' and ');
+  const by = names === '' ? '' : ` by ${names}`;
+  if (verdict === 'Allowed') return `allowed${by}${unconfirmed ? ', not seen at the receiver' : ''}`;
+  if (cause === 'NoService') return by === '' ? 'dropped: no Service has this address' : `dropped${by}: no such port`;
+  if (cause === 'SourceRanges') return `dropped${by}: loadBalancerSourceRanges`;
+  if (cause === 'PrivateSubnet') return `dropped${by}: it is Private`;
+  return `dropped${by}${decidedBy[0]?.direction === 'egress' ? ' (egress)' : ''}`;
+}
+
+/** `shop/batch-0 → shop/db-0:5432 TCP dropped by NetworkPolicy shop/db-only`. */
+export function flowLine(flow: Flow): string {
+  const { from, to, port, protocol, service } = flow;
+  const receiver = port === undefined ? endName(to) : hostPort(endName(to), port);
+  const called = service?.name === undefined ? service?.address : `${service.namespace}/${service.name}`;
+  const through = called === undefined ? '' : ` through Service ${called}`;
+  return `${endName(from)} → ${receiver} ${protocol}${through} ${verdictText(flow)}`;
+}

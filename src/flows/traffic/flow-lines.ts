@@ -1,0 +1,90 @@
+/** Reads a line of a flows file, as `subnetes flows -o json` writes it. Unknown fields and unknown types of lines are left to later releases. */
+import type { Flow } from '../../model/flows/flow.ts';
+import { parseAddress } from '../../net/address.ts';
+import type { Observed } from './observation.ts';
+
+type Fields = Readonly<Record<string, unknown>>;
+type Check = (value: unknown) => boolean;
+
+const isObject = (value: unknown): value is Fields =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+const text: Check = (value) => typeof value === 'string';
+const time: Check = (value) => typeof value === 'string' && !Number.isNaN(Date.parse(value));
+const address: Check = (value) => typeof value === 'string' && parseAddress(value) !== undefined;
+const upTo =
+  (most: number): Check =>
+  (value) =>
+    Number.isInteger(value) && Number(value) >= 0 && Number(value) <= most;
+const oneOf =
+  (...values: readonly unknown[]): Check =>
+  (value) =>
+    values.includes(value);
+const optional =
+  (check: Check): Check =>
+  (value) =>
+    value === undefined || check(value);
+const listOf =
+  (check: Check): Check =>
+  (value) =>
+    Array.isArray(value) && value.every(check);
+
+/** The checks of an object's fields. */
+type Shape = Readonly<Record<string, Check>>;
+
+const wrongField = (shape: Shape, value: Fields): string | undefined =>
+  Object.keys(shape).find((field) => !shape[field]!(value[field]));
+const shaped =
+  (shape: Shape): Check =>
+  (value) =>
+    isObject(value) && wrongField(shape, value) === undefined;
+
+const names = { namespace: optional(text), name: optional(text) };
+const port = optional(upTo(65_535));
+const anyEnd = shaped({
+  ...names,
+  kind: oneOf('Pod', 'Service', 'Node', 'Address'),
+  address,
+  workload: optional(shaped({ kind: text, name: text })),
+  labels: optional((value) => isObject(value) && Object.values(value).every(text)),
+  node: optional(text),
+  vpc: optional(text),
+  domainName: optional(text),
+});
+const end: Check = (value) =>
+  anyEnd(value) && ((value as Fields).kind !== 'Pod' || shaped({ namespace: text, name: text })(value));
+
+const flow: Shape = {
+  time,
+  from: end,
+  to: end,
+  protocol: oneOf('TCP', 'UDP', 'SCTP', 'ICMP', 'Other'),
+  port,
+  service: optional(shaped({ ...names, address, port })),
+  verdict: oneOf('Allowed', 'Dropped'),
+  decidedBy: listOf(shaped({ ...names, kind: text, direction: oneOf('ingress', 'egress') })),
+  cause: optional(text),
+};
+
+const otherLines: ReadonlyMap<unknown, Shape> = new Map<unknown, Shape>([
+  ['watching', { since: time, silent: listOf(text) }],
+  ['watched', { until: time }],
+  ['interrupted', {}],
+  ['leftOut', { count: upTo(Number.MAX_SAFE_INTEGER) }],
+]);
+
+/** What a line says; nothing for one to skip. `mistake` continues the sentence "The line …". */
+export function readFlowLine(line: string): { readonly event?: Observed; readonly mistake?: string } {
+  if (line.trim() === '') return {};
+  let value: unknown;
+  try {
+    value = JSON.parse(line);
+  } catch {
+    return { mistake: 'is not JSON' };
+  }
+  if (!isObject(value)) return { mistake: 'is no JSON object' };
+  const shape = value.type === undefined ? flow : otherLines.get(value.type);
+  if (!shape) return {};
+  const field = wrongField(shape, value);
+  if (field !== undefined) return { mistake: `has no valid field ${field}` };
+  return { event: shape === flow ? { type: 'flow', flow: value as unknown as Flow } : (value as unknown as Observed) };
+}

@@ -1,0 +1,128 @@
+/** Observed flows, each distinct connection once with its count, and what the watch may have missed. */
+import type { Flow, FlowEnd, FlowEvent } from '../../model/flows/flow.ts';
+import { hairpinAddresses, linkEnds } from '../../net/internal-ranges.ts';
+
+/** Flows that differ only in time and source port. `flow` is the latest. */
+export interface Connection {
+  readonly flow: Flow;
+  readonly count: number;
+}
+
+/** How far a watch went. */
+export interface Coverage {
+  /** Absent: nothing was seen, and the time is not known. */
+  readonly since?: string;
+  readonly until?: string;
+  /** Flows that were seen, and those that limits left out. */
+  readonly flows: number;
+  readonly leftOut: number;
+  /** Nodes that reported nothing. */
+  readonly silent: readonly string[];
+  /** A restart interrupted the watch. */
+  readonly interrupted?: true;
+}
+
+/** What a stream delivers, and the end of a watch. */
+export type Observed = FlowEvent | { readonly type: 'watched'; readonly until: string };
+
+/** Distinct connections that are kept. Those with a bare address have their own limit, so that a scan does not displace the others. */
+const mostConnections = 50_000;
+
+/** A growing observation. */
+export class Observation {
+  readonly #named = new Map<string, Connection>();
+  readonly #unnamed = new Map<string, Connection>();
+  readonly #silent = new Set<string>();
+  #since = Number.POSITIVE_INFINITY;
+  #until = Number.NEGATIVE_INFINITY;
+  #flows = 0;
+  #leftOut = 0;
+  #wasInterrupted = false;
+
+  add(event: Observed): void {
+    if (event.type === 'leftOut') this.#leftOut += event.count;
+    else if (event.type === 'interrupted') this.#wasInterrupted = true;
+    else if (event.type === 'watched') this.#include(event.until);
+    else if (event.type === 'watching') {
+      this.#include(event.since);
+      for (const node of event.silent) this.#silent.add(node);
+    } else if (event.type === 'flow') this.#addFlow(withService(event.flow));
+  }
+
+  get connections(): readonly Connection[] {
+    return [...this.#named.values(), ...this.#unnamed.values()];
+  }
+
+  get coverage(): Coverage {
+    const [since, until] = [this.#since, this.#until];
+    const times = since <= until ? { since: new Date(since).toISOString(), until: new Date(until).toISOString() } : {};
+    const restarts = this.#wasInterrupted ? ({ interrupted: true } as const) : {};
+    return { ...times, ...restarts, flows: this.#flows, leftOut: this.#leftOut, silent: [...this.#silent].sort() };
+  }
+
+  #addFlow(flow: Flow): void {
+    const { time, from, to, protocol, port, service, verdict, decidedBy } = flow;
+    this.#include(time);
+    const kept = from.kind === 'Address' || to.kind === 'Address' ? this.#unnamed : this.#named;
+    const ends = [from, to].map(({ namespace, name, address, vpc }) => [namespace, name, address, vpc]);
+    const key = JSON.stringify([ends, protocol, port, service, verdict, decidedBy]);
+    const count = kept.get(key)?.count ?? 0;
+    if (count === 0 && kept.size >= mostConnections) this.#leftOut++;
+    else {
+      this.#flows++;
+      kept.set(key, { flow, count: count + 1 });
+    }
+  }
+
+  #include(time: string): void {
+    this.#since = Math.min(this.#since, Date.parse(time));
+    this.#until = Math.max(this.#until, Date.parse(time));
+  }
+}
+
+/** A flow that ends at a Service has called it, too. */
+function withService(flow: Flow): Flow {
+  const { to, port, service } = flow;
+  return to.kind !== 'Service' || service || port === undefined ? flow : { ...flow, service: { ...to, port } };
+}
+
+/** `1 connection`, `2 connections`. */
+export const counted = (count: number, one: string, many = `${one}s`): string =>
+  `${count.toLocaleString('en')} ${count === 1 ? one : many}`;
+
+/** `12 connections in 5 min`. */
+export function coverageText({ since = '', until = '', flows }: Coverage): string {
+  const seconds = Math.round((Date.parse(until) - Date.parse(since)) / 1000);
+  const connections = counted(flows, 'connection');
+  if (Number.isNaN(seconds)) return connections;
+  const [minutes, hours] = [Math.floor(seconds / 60), Math.floor(seconds / 3600)];
+  return `${connections} in ${seconds < 120 ? `${seconds} s` : minutes < 120 ? `${minutes} min` : `${hours} h`}`;
+}
+
+/** What a watch may have missed, as sentences. */
+export const gapsOf = ({ leftOut, silent, interrupted }: Coverage): readonly string[] => [
+  'Only connections that began during the watch were seen: not those of a pool that was open already, nor those of a nightly job.',
+  ...(leftOut > 0 ? [`Limits left out up to ${counted(leftOut, 'more connection')}.`] : []),
+  ...(interrupted ? ['A restart interrupted the watch, so connections of that time may be missing. Watch again.'] : []),
+  ...(silent.length > 0 ? [`No flows came from ${silent.length === 1 ? 'node' : 'nodes'} ${some(silent)}.`] : []),
+];
+
+/** The first few of some names. */
+export const some = (names: readonly string[], most = 3): string =>
+  `${names.slice(0, most).join(', ')}${names.length > most ? ` and ${names.length - most} more` : ''}`;
+
+/** `TCP 5432`, `ICMP`. */
+export const portText = ({ protocol, port }: Pick<Flow, 'protocol' | 'port'>): string =>
+  port === undefined ? protocol : `${protocol} ${port}`;
+
+const nodeLinks: readonly string[] = [linkEnds.ipv4.node, linkEnds.ipv6.node];
+const hairpins: readonly string[] = Object.values(hairpinAddresses);
+
+/** Whether a sender is the node of a pod, which no policy keeps from it. */
+export const isOwnNode = (from: FlowEnd, node: string | undefined): boolean =>
+  nodeLinks.includes(from.address) || (from.kind === 'Node' && from.name !== undefined && from.name === node);
+
+/** Whether a pod has reached itself through its own Service. */
+export const isItself = ({ from, to }: Flow): boolean =>
+  hairpins.includes(from.address) ||
+  (from.kind === 'Pod' && to.kind === 'Pod' && from.namespace === to.namespace && from.name === to.name);

@@ -1,0 +1,103 @@
+/** The fewest rules of a NetworkPolicy for some pairs of a peer and a port: peers with the same ports share a rule. */
+import type { PolicyPeer, PolicyPort, Protocol } from '../../model/kubernetes/kubernetes.ts';
+import { compare } from '../../model/precedence.ts';
+import { parseAddress } from '../../net/address.ts';
+import { cidrsOf, contains, formatCidr, parseCidr, type Range } from '../../net/cidr.ts';
+import { getOrCreate } from '../../store/get-or-create.ts';
+
+/** Public addresses on one port from which a rule names the internet instead. */
+export const mostPublicAddresses = 20;
+
+/** Unicast addresses of the internet, without the private, shared and link-local ranges. */
+const internet = [
+  {
+    cidr: '0.0.0.0/0',
+    except: ['10.0.0.0/8', '100.64.0.0/10', '169.254.0.0/16', '172.16.0.0/12', '192.168.0.0/16'],
+  },
+  { cidr: '2000::/3' },
+] as const satisfies readonly NonNullable<PolicyPeer['ipBlock']>[];
+
+function publicBlockOf(text: string): PolicyPeer['ipBlock'] {
+  const isIn = (cidr: string): boolean => contains(parseCidr(cidr)!, parseAddress(text)!);
+  return internet.find((block) => isIn(block.cidr) && !('except' in block && block.except.some(isIn)));
+}
+
+/** Runs of numbers without a gap, as first and last. */
+function runsOf(numbers: Iterable<bigint>): readonly (readonly [bigint, bigint])[] {
+  const runs: [bigint, bigint][] = [];
+  for (const number of [...new Set(numbers)].sort((a, b) => (a < b ? -1 : 1))) {
+    const last = runs.at(-1);
+    if (last?.[1] === number - 1n) last[1] = number;
+    else runs.push([number, number]);
+  }
+  return runs;
+}
+
+/** The fewest blocks that have exactly these addresses. */
+const blocksOf = (texts: readonly string[]): readonly PolicyPeer[] =>
+  (['ipv4', 'ipv6'] as const).flatMap((family) => {
+    const values = texts
+      .map((text) => parseAddress(text)!)
+      .flatMap((each) => (each.family === family ? each.value : []));
+    const ranges = runsOf(values).map(([first, last]): Range => ({ family, first, last }));
+    return ranges.flatMap(cidrsOf).map((cidr) => ({ ipBlock: { cidr: formatCidr(cidr) } }));
+  });
+
+const portsOf = (all: readonly Place[]): readonly PolicyPort[] =>
+  (['TCP', 'UDP', 'SCTP'] as const).flatMap((protocol) =>
+    runsOf(all.flatMap((each) => (each.protocol === protocol ? BigInt(each.port) : []))).map(([first, last]) => ({
+      protocol,
+      port: Number(first),
+      ...(last > first ? { endPort: Number(last) } : {}),
+    })),
+  );
+
+interface Place {
+  readonly protocol: Protocol;
+  readonly port: number;
+  /** As JSON. */
+  readonly pods: Set<string>;
+  readonly addresses: Set<string>;
+}
+
+/** The rules of one direction of one policy. */
+export class Rules {
+  readonly #places = new Map<string, Place>();
+
+  /** @param peer pods, or one address */
+  allow(peer: PolicyPeer | string, protocol: Protocol, port: number): void {
+    const empty = (): Place => ({ protocol, port, pods: new Set(), addresses: new Set() });
+    const { pods, addresses } = getOrCreate(this.#places, `${protocol} ${port}`, empty);
+    if (typeof peer === 'string') addresses.add(peer);
+    else pods.add(JSON.stringify(peer));
+  }
+
+  /** The rules, and the ports on which they allow the whole internet. */
+  result(): {
+    rules: readonly { peers: readonly PolicyPeer[]; ports: readonly PolicyPort[] }[];
+    wide: readonly string[];
+  } {
+    const placesOfPeer = new Map<string, Place[]>();
+    const wide: string[] = [];
+    for (const [name, place] of this.#places) {
+      const addresses = [...place.addresses];
+      const blocks = addresses.flatMap((each) => publicBlockOf(each) ?? []);
+      const isWide = blocks.length > mostPublicAddresses;
+      if (isWide) wide.push(name);
+      const outside = [
+        ...blocksOf(isWide ? addresses.filter((each) => !publicBlockOf(each)) : addresses),
+        ...(isWide ? [...new Set(blocks)].map((ipBlock) => ({ ipBlock })) : []),
+      ];
+      for (const peer of [...place.pods, ...outside.map((each) => JSON.stringify(each))])
+        getOrCreate(placesOfPeer, peer, () => []).push(place);
+    }
+    const rules = new Map<string, { peers: PolicyPeer[]; ports: readonly PolicyPort[] }>();
+    for (const [peer, places] of [...placesOfPeer].sort(([a], [b]) => compare(b, a))) {
+      const ports = portsOf(places);
+      getOrCreate(rules, JSON.stringify(ports), () => ({ peers: [], ports })).peers.push(
+        JSON.parse(peer) as PolicyPeer,
+      );
+    }
+    return { rules: [...rules.values()], wide };
+  }
+}

@@ -1,0 +1,19 @@
+/** What the conversions of BGP settings share. */
+import { systemNamespace } from '../api/index.ts';
+
+/** `holdSeconds` for a duration of Go, such as `1m30s`; `undefined` if a BGPPeer can't have it. */
+export function holdSecondsOf(text: string): number | undefined {
+  const [whole, hours = 0, minutes = 0, seconds = 0] = /^(?:(\d+)h)?(?:(\d+)m)?(?:(\d+)s)?$/.exec(text) ?? [];
+  const sum = Number(hours) * 3600 + Number(minutes) * 60 + Number(seconds);
+  return whole && sum >= 3 && sum <= 3600 ? sum : undefined;
+}
+
+export const holdAdvice = 'The hold time is 3 to 3600 whole seconds. The BGPPeer has the default, 30.';
+
+/** The output never has a password. */
+export const storePassword = (key: string): string =>
+  `Store the password first: kubectl -n ${systemNamespace} create secret generic bgp-passwords --from-file=${key}=FILE`;
+
+/** A router takes one session from each address. */
+export const oneSession = (other: string): string =>
+  `A node has one session with a router. Delete ${other} when you apply the new BGPPeer.`;

@@ -1,0 +1,169 @@
+/** Calico's pools, policies and annotations as objects of Subnetes. */
+import { parseCidr } from '../../net/cidr.ts';
+import { canonicalAddress } from '../../net/loose.ts';
+import { isIPv6Text } from '../../net/text.ts';
+import { migrateCalicoPolicies } from './policies.ts';
+import { podsInNamespaces } from './selectors.ts';
+import type { Field, Source } from '../field.ts';
+import type { Migration, Plugin } from '../migration.ts';
+import {
+  askForAddress,
+  listClasses,
+  type PodPool,
+  type PodSubnet,
+  poolLabel,
+  writePodPools,
+  writeServicePool,
+} from '../pools.ts';
+import { anyOverlap, isIn, networkOf, noBgp, rangesOf, selectorFrom } from '../values.ts';
+import { migrateLimits, needsName, targetsOf, Workloads } from '../workloads.ts';
+
+const settings = 'Write the settings that you need into the NetworkConfig, for example the MTU and spec.encryption.';
+const staged = 'Calico does not enforce it. subnetes plan shows what a policy would change.';
+const unused = 'No rule that was converted selects it. Write its networks into the policies that need them.';
+const choosePool = `No Subnet selects these pods. Add the IPPool to these files, or write the selectors. For a Service, give the pool a serviceSelector such as ${poolLabel}.`;
+
+export const calico: Plugin = {
+  groups: /^((crd\.)?projectcalico\.org|operator\.tigera\.io)$/,
+  keys: /^([\w.-]+\.)?projectcalico\.org\//,
+  configMaps: { 'calico-config': settings },
+  kinds: {
+    BGPConfiguration: noBgp,
+    BGPFilter: noBgp,
+    BGPPeer: noBgp,
+    FelixConfiguration: settings,
+    GlobalNetworkSet: unused,
+    HostEndpoint: 'Subnetes has policies for pods only. Use a firewall on the node.',
+    Installation: `Its pools are read from the IPPools: add those to these files. ${settings}`,
+    IPReservation: 'No pool of these files has its addresses.',
+    NetworkSet: unused,
+    Profile: 'Pods that no policy selects are open. Write a ClusterNetworkPolicy of tier Baseline for its rules.',
+    StagedGlobalNetworkPolicy: staged,
+    StagedKubernetesNetworkPolicy: staged,
+    StagedNetworkPolicy: staged,
+    Tier: 'ClusterNetworkPolicies have the tiers Admin and Baseline.',
+  },
+  records: /^(BlockAffinity|CalicoNodeStatus|ClusterInformation|IPAMBlock|IPAMHandle|TigeraStatus|WorkloadEndpoint)$/,
+  isWritten: (key) =>
+    /\/(podIPs?|containerID|metadata|tier|kind|name|IPv[46](Address|\w+Addr\w*)|Interfaces|\w*WireguardPublicKey\w*|VXLANTunnelMAC\w*)$/.test(
+      key,
+    ),
+  advice: {
+    ipv4pools: choosePool,
+    ipv6pools: choosePool,
+    hwAddr: 'Create an IP with this mac and the pod as its target.',
+    floatingIPs: 'Create an IP with spec.virtual, or with floating: true.',
+    allowedSourcePrefixes: 'A pod sends from its own addresses only.',
+    loadBalancerIPs: askForAddress,
+  },
+  convert(migration) {
+    const workloads = new Workloads(migration);
+    const pools = withDefaultPair(migration.of('IPPool').flatMap((source) => poolOf(migration, source)));
+    const cidrs = pools.flatMap((pool) => pool.cidrs);
+    const reserved = migration
+      .of('IPReservation')
+      .flatMap(({ spec }) => spec.at('reservedCIDRs').items())
+      .filter(({ peek }) => anyOverlap([networkOf(peek)], cidrs))
+      .map((field) => networkOf(field.text()));
+    const subnets = writePodPools(migration, workloads, pools, asking, rangesOf(reserved));
+    migrateAddresses(migration, workloads, subnets);
+    migrateCalicoPolicies(migration);
+    migrateLimits(migration, workloads);
+    listClasses(migration, /^calico$/);
+  },
+};
+
+/** An annotation lists pools by their names or ranges. */
+const asking = (annotations: Field, { sources, cidrs }: PodPool): readonly Field[] =>
+  ['ipv4pools', 'ipv6pools']
+    .flatMap((key) => annotations.at(`cni.projectcalico.org/${key}`).json().items())
+    .filter(({ peek }) => cidrs.includes(networkOf(peek)) || sources.some(({ name }) => name === peek));
+
+function poolOf(migration: Migration, source: Source): readonly PodPool[] {
+  const { spec } = source;
+  const cidr = networkOf(spec.at('cidr').text());
+  const uses = spec.at('allowedUses').texts();
+  const isForServices = uses.includes('LoadBalancer');
+  const range = parseCidr(cidr);
+  if (!range || spec.at('disabled').flag() === true) {
+    source.leave(range ? 'It is disabled, so no new pod gets an address of it.' : 'Its cidr is no network.');
+    return [];
+  }
+  spec.without(
+    'Subnetes gives each pod an address of the whole range, and has its own tunnels.',
+    'blockSize',
+    'ipipMode',
+    'vxlanMode',
+    'ipip',
+  );
+  spec.without('A BGPPeer announces only what it lists.', 'disableBGPExport');
+  const nodes = spec.at('nodeSelector').text().replaceAll(' ', '');
+  if (!['', 'all()', '!all()'].includes(nodes)) spec.at('nodeSelector').leave('A Subnet is on all nodes.');
+  const isAutomatic = spec.at('assignmentMode').oneOf('Automatic', 'Manual') !== 'Manual' && nodes !== '!all()';
+  if (isForServices) {
+    spec.without('It concerns pods.', 'natOutgoing');
+    writeServicePool(migration, { from: source, ranges: [range], isAutomatic });
+    return [];
+  }
+  if (uses.length > 0 && !uses.includes('Workload')) {
+    source.unneeded('Nodes get their addresses from the join network.');
+    return [];
+  }
+  const text = spec.at('namespaceSelector').text();
+  const [namespaces, ...others] = podsInNamespaces(text) ?? [];
+  const isPlain = namespaces !== undefined && others.length === 0;
+  if (!isPlain) spec.at('namespaceSelector').leave('No single label selector of Kubernetes says the same.');
+  const hides = spec.at('natOutgoing').flag() === true;
+  if (!hides) spec.at('natOutgoing').note(`Its pods leave with their own addresses. ${noBgp}`);
+  return [
+    {
+      sources: [source],
+      name: source.name,
+      cidrs: [cidr],
+      isAutomatic: isAutomatic && isPlain,
+      namespaceSelector: isPlain && namespaces.namespaces.length > 0 ? selectorFrom(namespaces.namespaces) : undefined,
+      egress: hides ? undefined : { mode: 'Distributed', snat: 'Disabled' },
+    },
+  ];
+}
+
+/** A pool has one family, and a pod one Subnet. So the first pools of both families that serve all pods become one, which comes first. */
+function withDefaultPair(pools: readonly PodPool[]): readonly PodPool[] {
+  const general = pools
+    .filter(({ isAutomatic, namespaceSelector }) => isAutomatic && !namespaceSelector)
+    .sort((a, b) => Number(b.name.startsWith('default-')) - Number(a.name.startsWith('default-')));
+  const [first, second] = [false, true].flatMap(
+    (isIPv6) => general.find(({ cidrs }) => isIPv6Text(cidrs[0]!) === isIPv6) ?? [],
+  );
+  const others = pools.filter((pool) => pool !== first && pool !== second);
+  if (!first || !second) return [...(first ? [first] : []), ...others];
+  if (Boolean(first.egress) !== Boolean(second.egress))
+    second.sources[0]!.spec.at('natOutgoing').leave(
+      `A Subnet has one setting for both families: that of IPPool ${first.name}.`,
+    );
+  for (const { sources } of others)
+    sources[0]!.note('Its Subnet has one family, so its pods get no address of the other. Add a range to cidrs.');
+  return [
+    { ...first, sources: [...first.sources, ...second.sources], cidrs: [...first.cidrs, ...second.cidrs] },
+    ...others,
+  ];
+}
+
+function migrateAddresses(migration: Migration, workloads: Workloads, subnets: readonly PodSubnet[]): void {
+  const done = new Set<string>();
+  for (const workload of workloads.all) {
+    const field = workload.annotations.at('cni.projectcalico.org/ipAddrs');
+    const items = field.json().items();
+    if (items.length === 0) continue;
+    const addresses = items.map((item) => canonicalAddress(item.text()));
+    const subnet = subnets.find(({ cidrs }) => addresses.every((address) => isIn(address, cidrs)));
+    const [target] = targetsOf(workload);
+    const { namespace } = workload;
+    if (!target) field.leave(needsName);
+    else if (!subnet) field.leave(`These files make no Subnet with ${addresses.join(' and ')}.`);
+    else if (!done.has(`${namespace}/${target.name}`)) {
+      done.add(`${namespace}/${target.name}`);
+      migration.add('IP', target.name, { subnet: subnet.name, addresses, target }, { namespace });
+    }
+  }
+}

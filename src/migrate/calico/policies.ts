@@ -1,0 +1,303 @@
+/** Calico's NetworkPolicies and GlobalNetworkPolicies of the tier `default`. */
+import { selects } from '../../model/kubernetes/selector.ts';
+import { parseCidr } from '../../net/cidr.ts';
+import { isIPv6Text } from '../../net/text.ts';
+import { parseSelector, podsInNamespaces, podsSelected } from './selectors.ts';
+import { type Direction, directions, isPortName, leaveRule, type Port } from '../cluster-policies.ts';
+import type { Field, Source } from '../field.ts';
+import type { Migration } from '../migration.ts';
+import {
+  allPods,
+  inBoth,
+  inNamespace,
+  mayMeet,
+  networkPeers,
+  type Peer,
+  type PodSet,
+  type Policy,
+  type Rule,
+  writePolicies,
+} from '../policies.ts';
+import { everywhere, nameLabel, networkOf, selectorFrom } from '../values.ts';
+
+/** Where Calico puts the NetworkPolicies of Kubernetes among its own. */
+const orderOfKubernetes = 1000;
+
+interface Ordered {
+  readonly policy: Policy;
+  readonly order: number;
+  readonly rules: readonly Rule[];
+}
+
+export function migrateCalicoPolicies(migration: Migration): void {
+  const all = [...migration.of('GlobalNetworkPolicy'), ...migration.of('NetworkPolicy')]
+    .flatMap((source) => policyOf(migration, source))
+    .sort((a, b) => (a.order === b.order ? (a.policy.name < b.policy.name ? -1 : 1) : a.order - b.order));
+  const rules = all.flatMap(({ order, rules }) => rules.map((rule) => ({ order, rule })));
+  const needed = rules.filter(({ order, rule }, at) => {
+    if (rule.allows) return true;
+    const others = rules.flatMap((each, index) =>
+      each.rule.allows && mayMeet(rule, each.rule) ? [{ ...each, index }] : [],
+    );
+    const tie = others.find((each) => each.order === order && each.rule.policy.namespace !== rule.policy.namespace);
+    if (tie)
+      rule.field.note(
+        `Policy ${tie.rule.policy.name} has the same order, so their names decide which comes first.`,
+        true,
+      );
+    if (order <= orderOfKubernetes) return true;
+    if (others.some(({ index }) => index > at)) {
+      rule.field.note('It now also denies what a NetworkPolicy of Kubernetes allows: those came first in Calico.');
+      return true;
+    }
+    rule.field.unneeded('No later rule allows anything, and what no rule allows is dropped.');
+    return false;
+  });
+  writePolicies(
+    migration,
+    all.map(({ policy }) => policy),
+    needed.map(({ rule }) => rule),
+  );
+}
+
+function policyOf(migration: Migration, source: Source): readonly Ordered[] {
+  const { spec } = source;
+  const namespace = source.kind === 'NetworkPolicy' ? source.namespace : undefined;
+  const subjects = subjectsOf(spec, namespace);
+  const problem = problemOf(source, subjects);
+  if (problem !== undefined || !subjects) {
+    source.leave(`${problem} The policy is left out.`, true);
+    return [];
+  }
+  spec.at('tier').take();
+  spec.without('It is switched off.', 'preDNAT', 'doNotTrack');
+  spec.without('It tunes Calico.', 'performanceHints');
+  spec.explain({ applyOnForward: 'Policies apply to pods, not to what nodes forward.' }, true);
+  if (subjects.some(({ namespaces }) => namespaces.length === 0) && spec.at('namespaceSelector').peek === '')
+    spec.at('selector').note('It now selects pods only. HostEndpoints that it selects lose their protection.');
+  const has = (direction: Direction): boolean => spec.at(direction).items().length > 0;
+  const types = spec
+    .at('types')
+    .items()
+    .map((each) => each.oneOf('Ingress', 'Egress')?.toLowerCase());
+  const isolates = directions.filter((direction) =>
+    types.length > 0 ? types.includes(direction) : has(direction) || (direction === 'ingress' && !has('egress')),
+  );
+  // Its own API shows the tier in front of the name.
+  const policy = { from: source, name: source.name.replace(/^default\./, ''), namespace, subjects, isolates };
+  const rules = directions.flatMap((direction) => {
+    if (!isolates.includes(direction))
+      spec.at(direction).unneeded('Calico ignores it, because spec.types lacks this direction.');
+    return isolates.includes(direction)
+      ? spec
+          .at(direction)
+          .items()
+          .flatMap((field) => ruleOf(migration, policy, field, direction))
+      : [];
+  });
+  return [{ policy, order: spec.at('order').number() ?? Number.POSITIVE_INFINITY, rules }];
+}
+
+function problemOf({ kind, name, spec }: Source, subjects: readonly PodSet[] | undefined): string | undefined {
+  const tier = spec.at('tier').value || 'default';
+  if (tier !== 'default')
+    return `Subnetes has no tier ${String(tier)}: write ClusterNetworkPolicies of tier Admin or Baseline.`;
+  if (/^(knp|kanp|kbanp|kcnp)\./.test(name))
+    return "It is Calico's view of a policy of Kubernetes: keep or add that one.";
+  if (spec.at('preDNAT').isSet || spec.at('doNotTrack').isSet)
+    return 'It protects nodes, and Subnetes has policies for pods only.';
+  if (spec.at('serviceAccountSelector').isSet)
+    return 'Policies select by labels, not by service accounts: give the pods a label.';
+  if (!subjects) return 'No label selector of Kubernetes says what its selector says.';
+  if (subjects.length === 0) return 'Its selector selects no pods.';
+  const isByLabel = subjects.some(({ namespaces }) => namespaces.some(({ key }) => key !== nameLabel));
+  return kind === 'NetworkPolicy' && isByLabel
+    ? "A NetworkPolicy can't depend on the labels of its own namespace."
+    : undefined;
+}
+
+/** The text of a selector; `undefined` if it has another type. */
+const textOf = (field: Field): string | undefined =>
+  typeof (field.value ?? '') === 'string' ? field.text() : undefined;
+
+/** The pods of `selector` and `namespaceSelector`. Without the second, a policy of a namespace means its own. */
+function selected(field: Field, namespace: string | undefined): readonly PodSet[] | undefined {
+  const [selector, notSelector, namespaceSelector] = ['selector', 'notSelector', 'namespaceSelector'].map((key) =>
+    textOf(field.at(key)),
+  );
+  if (selector === undefined || notSelector === undefined || namespaceSelector === undefined) return undefined;
+  const parts = [
+    namespaceSelector === ''
+      ? [namespace === undefined ? allPods : inNamespace(namespace)]
+      : podsInNamespaces(namespaceSelector),
+    podsSelected(selector),
+    notSelector === '' ? [allPods] : podsSelected(`!(${notSelector})`),
+  ];
+  return parts.every((each) => each !== undefined) ? parts.reduce(inBoth) : undefined;
+}
+
+function subjectsOf(spec: Field, namespace: string | undefined): readonly PodSet[] | undefined {
+  const isForeign = spec.at('notSelector').exists || (namespace !== undefined && spec.at('namespaceSelector').isSet);
+  return isForeign || (spec.exists && spec.entries().length === 0 && spec.isSet)
+    ? undefined
+    : selected(spec, namespace);
+}
+
+const hasSelector = (end: Field): boolean =>
+  ['selector', 'notSelector', 'namespaceSelector'].some((key) => end.at(key).isSet);
+
+function ruleOf(migration: Migration, policy: Policy, field: Field, direction: Direction): readonly Rule[] {
+  const action = field.at('action').oneOf('Allow', 'Deny', 'Log', 'Pass');
+  if (action === 'Log' || action === 'Pass') {
+    if (action === 'Log') field.leave('Create a FlowExport with content: PolicyDecisions.');
+    else
+      field.leave(
+        'Pass skips the later rules, for the next tier. It is left out, so they decide. Write Allow or Deny.',
+        true,
+      );
+    return [];
+  }
+  const allows = action === 'Allow';
+  field.without('It describes the rule.', 'metadata');
+  const [far, near] = (direction === 'ingress' ? ['source', 'destination'] : ['destination', 'source']).map((key) =>
+    field.at(key),
+  );
+  const own = hasSelector(near!) ? selected(near!, policy.namespace) : [allPods];
+  const isKnown =
+    policy.namespace === undefined || own?.every(({ namespaces }) => namespaces.every(({ key }) => key === nameLabel));
+  const peers = peersOf(migration, field, far!, policy.namespace, allows);
+  const ports = portsOf(field);
+  if (
+    action === undefined ||
+    !own ||
+    !isKnown ||
+    typeof peers === 'string' ||
+    typeof ports === 'string' ||
+    field.rest.length > 0
+  ) {
+    const reason = [peers, ports].find((each) => typeof each === 'string');
+    if (reason === undefined) leaveRule(field, !allows, action ? noSelector : 'It has no action.');
+    else field.leave(`${reason} The rule is left out${allows ? ', so it allows nothing' : ''}.`, !allows);
+    return [];
+  }
+  const subjects = inBoth(policy.subjects, own);
+  if (peers.length > 0 && subjects.length > 0) return [{ policy, field, direction, allows, subjects, peers, ports }];
+  field.unneeded('It matches nothing.');
+  return [];
+}
+
+const noSelector = 'No label selector of Kubernetes says what its selector says.';
+
+/** The peers of a rule, or why there are none. */
+function peersOf(
+  migration: Migration,
+  rule: Field,
+  end: Field,
+  namespace: string | undefined,
+  allows: boolean,
+): readonly Peer[] | string {
+  const [nets, notNets] = ['nets', 'notNets'].map((key) => end.at(key).texts().map(networkOf));
+  const wrong = [...nets!, ...notNets!].find((cidr) => !parseCidr(cidr));
+  if (wrong !== undefined) return `${wrong} is no network.`;
+  const version = rule.at('ipVersion');
+  const isMeant = (cidr: string): boolean => !version.exists || isIPv6Text(cidr) === (version.value === 6);
+  if (end.at('services').exists) return "Policies name pods, not Services: select the Service's pods.";
+  if (end.at('serviceAccounts').exists)
+    return 'Policies select by labels, not by service accounts: give the pods a label.';
+  if (!hasSelector(end)) {
+    if (nets!.length + notNets!.length === 0 && !version.exists) return [{ type: 'anybody' }];
+    version.oneOf(4, 6);
+    // A rule with notNets is about their family only.
+    const all = everywhere.filter(
+      (cidr) => notNets!.length === 0 || notNets!.some((each) => isIPv6Text(each) === isIPv6Text(cidr)),
+    );
+    return (nets!.length > 0 ? nets! : all).filter(isMeant).flatMap((cidr) => networkPeers(cidr, notNets!));
+  }
+  if (nets!.length + notNets!.length > 0) return 'A peer is a selector or a network, not both at once.';
+  if (version.oneOf(4, 6)) version.note('A rule about pods applies to both families.', allows);
+  const isGlobal = end.at('namespaceSelector').peek.trim() === 'global()';
+  const sets = isGlobal ? [] : selected(end, namespace);
+  if (!sets) return noSelector;
+  // Without a selector beside it, a policy of the cluster means everybody else, pod or not.
+  if (namespace === undefined && !end.at('selector').isSet && !end.at('namespaceSelector').isSet)
+    return 'notSelector alone also means all addresses outside: add a selector.';
+  const networks = networkSets(migration, end, namespace, isGlobal).flatMap((set) => networksOf(set, isMeant));
+  if (isGlobal && networks.length === 0)
+    return 'It selects HostEndpoints, or GlobalNetworkSets that these files do not have.';
+  if (isGlobal) for (const key of ['selector', 'notSelector', 'namespaceSelector']) end.at(key).text();
+  if (!allows && networks.length === 0 && end.at('selector').isSet)
+    end.at('selector').note('It now denies pods only. If it also selects NetworkSets, add them to these files.');
+  return [...sets.map((set): Peer => ({ type: 'pods', set })), ...networks];
+}
+
+/** The sets of networks that a selector selects as if they were endpoints. */
+function networkSets(
+  migration: Migration,
+  end: Field,
+  namespace: string | undefined,
+  isGlobal: boolean,
+): readonly Source[] {
+  const matches = (text: string, labels: Readonly<Record<string, string>>): boolean =>
+    (parseSelector(text) ?? []).some((all) => selects(selectorFrom(all), labels));
+  const [selector, notSelector, namespaceSelector] = ['selector', 'notSelector', 'namespaceSelector'].map(
+    (key) => end.at(key).peek,
+  );
+  const isInScope = (set: Source): boolean => {
+    if (set.kind === 'GlobalNetworkSet') return isGlobal || (namespace === undefined && namespaceSelector === '');
+    if (namespaceSelector === '') return (namespace ?? set.namespace) === set.namespace;
+    return matches(namespaceSelector!, {
+      ...migration.labelsOfNamespace(set.namespace),
+      'projectcalico.org/name': set.namespace,
+    });
+  };
+  return [...migration.of('GlobalNetworkSet'), ...migration.of('NetworkSet')].filter((set) => {
+    const labels =
+      set.kind === 'NetworkSet' ? { ...set.labels, 'projectcalico.org/namespace': set.namespace } : set.labels;
+    return isInScope(set) && matches(selector!, labels) && (notSelector === '' || !matches(notSelector!, labels));
+  });
+}
+
+function networksOf(set: Source, isMeant: (cidr: string) => boolean): readonly Peer[] {
+  set.at('metadata', 'labels').unneeded('The policies that select it now have its networks.');
+  return set.spec
+    .at('nets')
+    .items()
+    .filter(({ peek }) => parseCidr(networkOf(peek)) && isMeant(networkOf(peek)))
+    .flatMap((net) => networkPeers(networkOf(net.text()), []));
+}
+
+const protocols: Readonly<Record<string, string>> = {
+  TCP: 'TCP',
+  UDP: 'UDP',
+  SCTP: 'SCTP',
+  6: 'TCP',
+  17: 'UDP',
+  132: 'SCTP',
+};
+
+/** The destination ports of a rule, or why there are none. */
+function portsOf(rule: Field): readonly Port[] | string {
+  const ports = rule.at('destination', 'ports').items();
+  if (!rule.at('protocol').exists) return ports.length === 0 ? [] : 'Its ports have no protocol.';
+  const name = String(rule.at('protocol').take()).toUpperCase();
+  if (!Object.hasOwn(protocols, name))
+    return `Policies know TCP, UDP and SCTP, not ${name}. A SecurityGroup can allow ICMP.`;
+  const protocol = protocols[name]!;
+  if (ports.some(({ value }) => (value ?? '') === '')) return 'One of its ports is empty.';
+  if (ports.length === 0) return [{ protocol }];
+  return ports.flatMap((field): readonly Port[] => {
+    const text = ['object', 'boolean'].includes(typeof field.value) ? '' : String(field.value);
+    const [, first, last] = /^(\d+)(?::(\d+))?$/.exec(text) ?? [];
+    if (first === undefined && !isPortName(text)) return [];
+    field.take();
+    if (first === undefined) return [{ protocol, port: text }];
+    // No packet has port 0, and Kubernetes refuses it.
+    return [
+      {
+        protocol,
+        port: last === undefined ? Number(first) : Math.max(Number(first), 1),
+        endPort: last === undefined ? undefined : Number(last),
+      },
+    ];
+  });
+}

@@ -1,0 +1,176 @@
+/** Cilium's pools, policies and annotations as objects of Subnetes. */
+import type { LabelSelector } from '../../api/index.ts';
+import { parseCidr, parseRange, type Range } from '../../net/cidr.ts';
+import { canonicalAddress } from '../../net/loose.ts';
+import { migrateCiliumPolicies } from './policies.ts';
+import type { Field, Source } from '../field.ts';
+import { coreGroup, type Migration, type Plugin } from '../migration.ts';
+import {
+  announce,
+  askForAddress,
+  listClasses,
+  type PodPool,
+  shareAddress,
+  writePodPools,
+  writeServicePool,
+} from '../pools.ts';
+import { nameLabel, networkOf, noBgp, type Requirement, requirementsOf, selectorFrom } from '../values.ts';
+import { migrateLimits, Workloads } from '../workloads.ts';
+
+const choosePool = 'No Subnet selects these pods. Add the CiliumPodIPPool to these files, or write the selectors.';
+const noSpec = 'It has neither spec nor specs.';
+const noProxy = 'Subnetes has no proxy for HTTP. Use an ingress controller or a service mesh.';
+
+export const cilium: Plugin = {
+  groups: /^cilium\.io$/,
+  keys: /^([\w.-]+\.)?cilium\.io\/|^io\.cilium[./]|^io\.kubernetes\.pod\.namespace$/,
+  configMaps: {
+    'cilium-config':
+      'Only the ranges of pods are read. Write other settings into the NetworkConfig, for example spec.encryption.',
+  },
+  kinds: {
+    CiliumBGPAdvertisement: noBgp,
+    CiliumBGPClusterConfig: noBgp,
+    CiliumBGPPeerConfig: noBgp,
+    CiliumBGPPeeringPolicy: noBgp,
+    CiliumCIDRGroup: 'No rule that was converted names it. Write its networks into the policies that need them.',
+    CiliumClusterwideEnvoyConfig: noProxy,
+    CiliumEgressGatewayPolicy:
+      'Create a Gateway with this address on an External Subnet, and an Egress that selects the pods.',
+    CiliumEnvoyConfig: noProxy,
+    CiliumNetworkPolicy: noSpec,
+    CiliumClusterwideNetworkPolicy: noSpec,
+    CiliumL2AnnouncementPolicy: `The nodes answer no ARP for the addresses of a pool. ${announce}`,
+    CiliumLocalRedirectPolicy: 'Use a Service with internalTrafficPolicy: Local.',
+  },
+  records: /^Cilium(Endpoint|EndpointSlice|Identity|Node|BGPNodeConfig)$/,
+  isWritten: (key, { kind }) => kind === 'Node' && /^(network\.cilium\.io\/|io\.cilium\.network\.)/.test(key),
+  advice: {
+    'ip-pool': choosePool,
+    'ipv4-pool': choosePool,
+    'ipv6-pool': choosePool,
+    ips: askForAddress,
+    'lb-ipam-ips': askForAddress,
+    'sharing-key': shareAddress,
+    'lb-ipam-sharing-key': shareAddress,
+  },
+  convert(migration) {
+    const workloads = new Workloads(migration);
+    const own = migration.of('CiliumPodIPPool').flatMap(podPoolOf);
+    const pools = [...clusterPool(migration, own), ...own];
+    writePodPools(migration, workloads, pools, asking);
+    for (const pool of migration.of('CiliumLoadBalancerIPPool')) migrateServicePool(migration, pool);
+    migrateCiliumPolicies(
+      migration,
+      pools.flatMap(({ cidrs }) => cidrs),
+    );
+    migrateLimits(migration, workloads);
+    listClasses(migration, /^io\.cilium\//);
+  },
+};
+
+const asking = (annotations: Field, { name }: PodPool): readonly Field[] =>
+  ['ip-pool', 'ipv4-pool', 'ipv6-pool']
+    .map((key) => annotations.at(`ipam.cilium.io/${key}`))
+    .filter(({ peek }) => peek === name);
+
+/** The ranges of the mode `cluster-pool`, which is the usual one. */
+function clusterPool(migration: Migration, others: readonly PodPool[]): readonly PodPool[] {
+  const source = migration.named('ConfigMap', 'cilium-config', coreGroup);
+  if (!source) return [];
+  const data = source.at('data');
+  if (data.at('enable-policy').peek === 'always')
+    data
+      .at('enable-policy')
+      .leave('Pods that no policy selects are open. Write a NetworkPolicy that denies all into each namespace.', true);
+  if (!['', 'cluster-pool'].includes(data.at('ipam').peek) || others.some(({ name }) => name === 'default')) return [];
+  const cidrs = ['ipv4', 'ipv6']
+    .filter((family) => data.at(`enable-${family}`).peek !== 'false')
+    .flatMap((family) => data.at(`cluster-pool-${family}-cidr`).peek.split(/[\s,]+/))
+    .map(networkOf)
+    .filter((cidr) => parseCidr(cidr));
+  const egress =
+    data.at('enable-ipv4-masquerade').peek === 'false' ? { mode: 'Distributed', snat: 'Disabled' } : undefined;
+  return cidrs.length === 0 ? [] : [{ sources: [source], name: 'default', cidrs, isAutomatic: true, egress }];
+}
+
+function podPoolOf(source: Source): readonly PodPool[] {
+  const { spec, name } = source;
+  const cidrs = ['ipv4', 'ipv6'].flatMap((family) => {
+    spec.at(family).without('Subnetes gives each pod an address of the whole range.', 'maskSize');
+    const items = spec.at(family, 'cidrs').items();
+    return items.filter(({ peek }) => parseCidr(networkOf(peek))).map((item) => networkOf(item.text()));
+  });
+  const pods = split(spec.at('podSelector'), 'io.kubernetes.pod');
+  const namespaces = split(spec.at('namespaceSelector'), 'io.kubernetes.pod');
+  if (cidrs.length === 0 || !pods || !namespaces) {
+    source.leave(cidrs.length === 0 ? 'It has no networks.' : noSelector);
+    return [];
+  }
+  const ofNamespaces = [...pods.namespaces, ...namespaces.own];
+  const selects = spec.at('podSelector').exists || spec.at('namespaceSelector').exists;
+  return [
+    {
+      sources: [source],
+      name,
+      cidrs,
+      isAutomatic: name === 'default',
+      namespaceSelector: selects ? selectorFrom(ofNamespaces) : undefined,
+      podSelector: selectorOf(pods.own),
+    },
+  ];
+}
+
+const noSelector = 'No label selector of Kubernetes says what its selector says: select by labels, not by the name.';
+
+const selectorOf = (all: readonly Requirement[]): LabelSelector | undefined =>
+  all.length > 0 ? selectorFrom(all) : undefined;
+
+/** The selectors of pools see the namespace and the name of an object as labels. */
+function split(
+  field: Field,
+  prefix: string,
+): { readonly own: readonly Requirement[]; readonly namespaces: readonly Requirement[] } | undefined {
+  const selector = field.exists ? field.selector() : {};
+  const all = requirementsOf(selector ?? {});
+  if (!selector || all.some(({ key }) => key === `${prefix}.name`)) return undefined;
+  const isNamespace = ({ key }: Requirement): boolean => key === `${prefix}.namespace`;
+  return {
+    own: all.filter((each) => !isNamespace(each)),
+    namespaces: all.filter(isNamespace).map((each) => ({ ...each, key: nameLabel })),
+  };
+}
+
+function migrateServicePool(migration: Migration, from: Source): void {
+  const { spec } = from;
+  const selector = split(spec.at('serviceSelector'), 'io.kubernetes.service');
+  if (!selector || spec.at('disabled').flag() === true) {
+    from.leave(selector ? 'It is disabled, so no new Service gets an address of it.' : noSelector);
+    return;
+  }
+  // Without quotes, YAML reads these words as true and false.
+  const ends = spec.at('allowFirstLastIPs').oneOf<unknown>('Yes', 'No', true, false);
+  const ranges = ['blocks', 'cidrs']
+    .flatMap((key) => spec.at(key).items())
+    .flatMap((block): Range | readonly Range[] => {
+      const network = parseCidr(networkOf(block.at('cidr').text()));
+      const isTrimmed = network && (ends === 'No' || ends === false) && network.last - network.first > 1n;
+      if (network)
+        return isTrimmed ? { family: network.family, first: network.first + 1n, last: network.last - 1n } : network;
+      const range = parseRange(
+        ['start', 'stop']
+          .map((key) => canonicalAddress(block.at(key).text()))
+          .filter(Boolean)
+          .join('-'),
+      );
+      if (!range) block.leave('It is neither a network nor a range.');
+      return range ?? [];
+    });
+  writeServicePool(migration, {
+    from,
+    ranges,
+    isAutomatic: true,
+    serviceSelector: selectorOf(selector.own),
+    namespaceSelector: selectorOf(selector.namespaces),
+  });
+}

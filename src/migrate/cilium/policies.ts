@@ -1,0 +1,320 @@
+/** CiliumNetworkPolicies and CiliumClusterwideNetworkPolicies, as far as they are about addresses and ports. A rule that denies always wins. */
+import { canonicalName } from '../../model/policies/domain-names.ts';
+import { formatCidr, parseCidr, without } from '../../net/cidr.ts';
+import { type Direction, directions, isPortName, leaveRule, type Port, peersField } from '../cluster-policies.ts';
+import type { Field, Source } from '../field.ts';
+import type { Migration } from '../migration.ts';
+import {
+  allPods,
+  inBoth,
+  inNamespace,
+  networkPeers,
+  type Peer,
+  type PodSet,
+  type Policy,
+  type Rule,
+  writePolicies,
+} from '../policies.ts';
+import {
+  anyOverlap,
+  everywhere,
+  nameLabel,
+  networkOf,
+  numbered,
+  peekCidrs,
+  type Requirement,
+  rangesOf,
+  requirementsOf,
+} from '../values.ts';
+
+/** A rule that is being read. */
+interface Reading {
+  readonly migration: Migration;
+  /** The ranges of pods, as far as the files have them. */
+  readonly podCidrs: readonly string[];
+  readonly policy: Policy;
+  readonly direction: Direction;
+  readonly allows: boolean;
+}
+
+export function migrateCiliumPolicies(migration: Migration, podCidrs: readonly string[]): void {
+  const all = [...migration.of('CiliumClusterwideNetworkPolicy'), ...migration.of('CiliumNetworkPolicy')].flatMap(
+    (source) => {
+      source.without('It describes the policy.', 'description');
+      const specs = [source.spec, ...source.at('specs').items()].filter(({ exists }) => exists);
+      return specs.flatMap((spec, index) => policyOf(source, spec, index).map((policy) => ({ policy, spec })));
+    },
+  );
+  const rules = [false, true].flatMap((allows) =>
+    all.flatMap(({ policy, spec }) =>
+      directions.flatMap((direction) =>
+        spec
+          .at(allows ? direction : `${direction}Deny`)
+          .items()
+          .flatMap((field) => rulesOf({ migration, podCidrs, policy, direction, allows }, field)),
+      ),
+    ),
+  );
+  for (const { spec } of migration.of('NetworkPolicy', /^networking\.k8s\.io$/)) listBlocks(spec);
+  writePolicies(
+    migration,
+    all.map(({ policy }) => policy),
+    rules,
+  );
+}
+
+function policyOf(from: Source, spec: Field, index: number): readonly Policy[] {
+  const namespace = from.kind === 'CiliumNetworkPolicy' ? from.namespace : undefined;
+  const set = podSetOf(spec.at('endpointSelector'));
+  const isByLabel = namespace !== undefined && set?.namespaces.some(({ key }) => key !== nameLabel);
+  if (!set || isByLabel) {
+    const reason = spec.at('nodeSelector').exists
+      ? 'It protects nodes, and Subnetes has policies for pods only.'
+      : noSelector;
+    spec.leave(`${reason} The policy is left out.`, true);
+    return [];
+  }
+  spec.without('It describes the policy.', 'description', 'labels');
+  spec.explain({ log: 'Create a FlowExport with content: PolicyDecisions.' });
+  const has = (direction: Direction): boolean =>
+    [direction, `${direction}Deny`].some((key) => spec.at(key).items().length > 0);
+  const isolates = directions.filter((direction) => spec.at('enableDefaultDeny', direction).flag() ?? has(direction));
+  if (isolates.length === 0 && !directions.some(has))
+    spec.note('It has no rules, so Cilium does not restrict its pods. No object is written.');
+  // Cilium replaces another namespace in the selector by the policy's own.
+  const subject = namespace === undefined ? set : { ...inNamespace(namespace), pods: set.pods };
+  if (namespace !== undefined && set.namespaces.length > 0)
+    spec.at('endpointSelector').note(`It selects pods of namespace ${namespace}, whichever namespace it names.`);
+  return [{ from, name: numbered(from.name, index), namespace, subjects: [subject], isolates }];
+}
+
+const noSelector =
+  "Policies select by the labels of pods and namespaces, not by service accounts, clusters or Cilium's reserved labels.";
+
+/** Cilium's labels have a source in front, and those of an endpoint include the name and the labels of its namespace. */
+function podSetOf(field: Field): PodSet | undefined {
+  const selector = field.selector();
+  const namespaces: Requirement[] = [];
+  const pods: Requirement[] = [];
+  for (const requirement of requirementsOf(selector ?? {})) {
+    const key = requirement.key.replace(/^(k8s|any):/, '');
+    const ofNamespace =
+      key === 'io.kubernetes.pod.namespace' ? nameLabel : /^io\.cilium\.k8s\.namespace\.labels\.(.+)/.exec(key)?.[1];
+    if (ofNamespace !== undefined) namespaces.push({ ...requirement, key: ofNamespace });
+    else if (key.includes(':') || key.startsWith('io.cilium.')) return undefined;
+    else pods.push({ ...requirement, key });
+  }
+  return selector && { namespaces, pods };
+}
+
+/** Reports a part of a rule that is left out. */
+function omit({ allows }: Reading, field: Field, reason: string): readonly never[] {
+  field.leave(`${reason} It is left out${allows ? ', so it allows nothing' : ''}.`, !allows);
+  return [];
+}
+
+const peerKinds = ['Endpoints', 'CIDR', 'CIDRSet', 'Entities', 'Nodes', 'Groups', 'Services', 'FQDNs'] as const;
+
+function rulesOf(reading: Reading, field: Field): readonly Rule[] {
+  const { policy, direction, allows } = reading;
+  const side = peersField[direction];
+  field.explain({ [`${side}Requires`]: 'Add these labels to the selectors of all rules about these pods.' }, true);
+  if (field.at('authentication').isSet && field.at('authentication', 'mode').oneOf('disabled') === undefined)
+    return omit(reading, field, 'Subnetes does not authenticate pods.');
+  if (field.at('icmps').isSet) {
+    omit(
+      reading,
+      field.at('toPorts').isSet ? field.at('icmps') : field,
+      'Policies know TCP, UDP and SCTP. A SecurityGroup can allow ICMP.',
+    );
+    if (!field.at('toPorts').isSet) return [];
+  }
+  const lists = peerKinds.map((kind) => ({ kind, list: field.at(`${side}${kind}`) })).filter(({ list }) => list.exists);
+  const entries = field.at('toPorts').items();
+  const ports = entries.map((entry) => portsOf(reading, entry)).filter((each) => each !== undefined);
+  const named = lists.flatMap(({ kind, list }) =>
+    list.items().flatMap((item) => peersOf(reading, kind, item, list.peekAll)),
+  );
+  if (field.rest.length > 0) {
+    leaveRule(field, !allows, 'It is no rule.');
+    return [];
+  }
+  // A rule with neither peers nor ports matches nothing. It only makes the pods drop the rest.
+  const peers: readonly Peer[] = lists.length === 0 && entries.length > 0 ? [{ type: 'anybody' }] : named;
+  if (peers.length === 0 || (entries.length > 0 && ports.length === 0)) {
+    field.unneeded('Nothing else of it matches a packet.');
+    return [];
+  }
+  return [{ policy, field, direction, allows, subjects: policy.subjects, peers, ports: ports.flat() }];
+}
+
+/** The ports of an entry of `toPorts`; `undefined` if it is left out. */
+function portsOf(reading: Reading, entry: Field): readonly Port[] | undefined {
+  const ports = entry
+    .at('ports')
+    .items()
+    .flatMap((field): readonly Port[] => {
+      const given = field.at('protocol');
+      if (['TCP', 'UDP', 'SCTP', 'ANY'].includes(given.peek.toUpperCase())) given.take();
+      const protocol = given.peek.toUpperCase() || 'ANY';
+      const { value, peek } = field.at('port');
+      const text = typeof value === 'number' ? String(value) : peek;
+      if (/^\d+$/.test(text) || isPortName(text)) field.at('port').take();
+      const port = /^\d*$/.test(text) ? Number(text) || undefined : text;
+      const last = field.at('endPort').number() || undefined;
+      return (protocol === 'ANY' ? ['TCP', 'UDP', 'SCTP'] : [protocol]).map((each) =>
+        last !== undefined && port === undefined
+          ? { protocol: each, port: 1, endPort: last }
+          : { protocol: each, port, endPort: last },
+      );
+    });
+  const names = entry.at('rules', 'dns');
+  if (names.items().some((each) => each.at('matchPattern').value === '*'))
+    names.unneeded('Pods resolve every name, and agents see the answers.');
+  else if (names.isSet) names.leave('Pods now resolve every name. Policies decide only which names they reach.', true);
+  if (entry.rest.length === 0 && ports.length > 0) return ports;
+  const fields = entry.rest.map(({ title }) => title.slice(entry.title.length + 1)).join(', ');
+  omit(
+    reading,
+    entry,
+    fields === '' ? 'It has no ports.' : `Subnetes filters by address and port, and has no counterpart of ${fields}.`,
+  );
+  return undefined;
+}
+
+function peersOf(
+  reading: Reading,
+  kind: (typeof peerKinds)[number],
+  item: Field,
+  all: readonly string[],
+): readonly Peer[] {
+  const { policy, direction } = reading;
+  switch (kind) {
+    case 'Endpoints': {
+      const set = podSetOf(item);
+      if (!set) return omit(reading, item, noSelector);
+      const isHere = policy.namespace !== undefined && set.namespaces.length === 0;
+      return [{ type: 'pods', set: isHere ? inBoth([inNamespace(policy.namespace)], [set])[0]! : set }];
+    }
+    case 'CIDR':
+      return outside(reading, item, [item.text()], []);
+    case 'CIDRSet':
+      return cidrSet(reading, item);
+    case 'Entities':
+      return entity(reading, item, all);
+    case 'FQDNs':
+      return reading.allows && direction === 'egress'
+        ? domainName(reading, item)
+        : omit(reading, item, 'Names can only be allowed.');
+    case 'Nodes': {
+      const selector = direction === 'egress' ? item.selector() : undefined;
+      return selector ? [{ type: 'nodes', selector }] : omit(reading, item, byAddress);
+    }
+    case 'Services':
+      return omit(reading, item, "Policies name pods, not Services: select the Service's pods.");
+    case 'Groups':
+      return omit(reading, item, 'Subnetes knows no groups of a cloud: write their networks.');
+  }
+}
+
+const byAddress = 'Write an ipBlock with the InternalIPs of these nodes.';
+
+/** Where clusters have their pods and nodes. */
+const privateCidrs = ['10.0.0.0/8', '172.16.0.0/12', '192.168.0.0/16', '100.64.0.0/10', 'fc00::/7'];
+
+const isInside = (cidrs: readonly string[], except: readonly string[]): boolean =>
+  rangesOf(cidrs).some((range) => anyOverlap(without(range, rangesOf(except)).map(formatCidr), privateCidrs));
+
+/** Cilium reads an ipBlock of Kubernetes' own policies in its way too. */
+function listBlocks(spec: Field): void {
+  const peers = directions.flatMap((direction) =>
+    spec
+      .at(direction)
+      .items()
+      .flatMap((rule) => rule.at(peersField[direction]).items()),
+  );
+  for (const block of peers.map((peer) => peer.at('ipBlock')))
+    if (isInside(peekCidrs(block.at('cidr')), peekCidrs(block.at('except'))))
+      block.note('It now also allows pods and nodes that have these addresses. Write their ranges into except.', true);
+}
+
+/** In Cilium, a network means neither pods nor nodes. In Kubernetes it means whoever has the address. */
+function outside(reading: Reading, field: Field, texts: readonly string[], except: readonly string[]): readonly Peer[] {
+  const { podCidrs, allows } = reading;
+  const [cidrs, holes] = [texts.map(networkOf), except.map(networkOf)];
+  if (cidrs.length === 0 || ![...cidrs, ...holes].every((cidr) => parseCidr(cidr)))
+    return omit(reading, field, 'It is no network.');
+  const peers = cidrs.flatMap((cidr) => networkPeers(cidr, [...holes, ...podCidrs]));
+  if (peers.length === 0)
+    field.note('It has only addresses of pods, which a network never matches in Cilium. It is left out.');
+
+  const whom = podCidrs.length > 0 ? 'nodes' : 'pods and nodes';
+  if (isInside(cidrs, holes) && peers.length > 0 && (allows || reading.direction === 'egress'))
+    field.note(
+      `It now also ${allows ? 'allows' : 'denies'} ${whom} that have these addresses. Take their ranges out.`,
+      allows,
+    );
+  return peers;
+}
+
+function cidrSet(reading: Reading, item: Field): readonly Peer[] {
+  const name = item.at('cidrGroupRef').text();
+  const group = reading.migration.named('CiliumCIDRGroup', name);
+  if (name !== '' && !group) return omit(reading, item, `These files do not have CiliumCIDRGroup ${name}.`);
+  const cidrs = group ? group.spec.at('externalCIDRs').texts() : item.at('cidr').texts();
+  if (!cidrs.every((cidr) => parseCidr(networkOf(cidr))))
+    group?.spec.at('externalCIDRs').leave('One of them is no network.');
+  const except = item.at('except').texts();
+  return item.rest.length > 0
+    ? omit(reading, item, 'Write its networks into cidr and except.')
+    : outside(reading, item, cidrs, except);
+}
+
+function entity(reading: Reading, item: Field, all: readonly string[]): readonly Peer[] {
+  const { direction, allows } = reading;
+  const name = item.text();
+  const nodes: Peer = { type: 'nodes', selector: {} };
+  if (name === 'all') return [{ type: 'anybody' }];
+  if (name === 'none') return [];
+  if (/^world(-ipv[46])?$/.test(name))
+    return outside(
+      reading,
+      item,
+      everywhere.filter((_, index) => !name.endsWith(index === 0 ? '6' : '4')),
+      [],
+    );
+  if (name === 'cluster') {
+    if (direction === 'ingress') item.note(`It now means pods only. ${byAddress}`, !allows);
+    return [{ type: 'pods', set: allPods }, ...(direction === 'egress' ? [nodes] : [])];
+  }
+  if (name === 'host' && direction === 'ingress') {
+    item.note("A pod's own node always reaches the pod.", !allows);
+    return [];
+  }
+  if (name !== 'host' && name !== 'remote-node')
+    return omit(
+      reading,
+      item,
+      name === 'kube-apiserver'
+        ? 'Write an ipBlock with the addresses of the API servers.'
+        : `Subnetes knows no entity ${name}.`,
+    );
+  if (direction === 'ingress') return omit(reading, item, byAddress);
+  if (all.includes('host') && all.includes('remote-node')) return name === 'host' ? [nodes] : [];
+  return omit(
+    reading,
+    item,
+    "Policies can't tell a pod's own node from the others: select nodes in a ClusterNetworkPolicy.",
+  );
+}
+
+function domainName(reading: Reading, item: Field): readonly Peer[] {
+  const name = canonicalName(item.at('matchName').text() || item.at('matchPattern').text());
+  const [, stars = '', rest] = /^(\*{1,2}\.)?([\w-]+(?:\.[\w-]+)+)$/.exec(name) ?? [];
+  if (rest === undefined || item.rest.length > 0)
+    return omit(reading, item, 'A name has two labels or more, and a wildcard only in front, as in *.example.org.');
+  if (/\.svc(\.cluster\.local)?$/.test(rest))
+    return omit(reading, item, "Names open nothing inside the cluster: select the Service's pods.");
+  if (stars === '*.') item.note(`It now also allows names of more levels: a.b.${rest}.`, true);
+  return [{ type: 'name', name: stars === '' ? rest : `*.${rest}` }];
+}

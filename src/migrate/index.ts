@@ -1,0 +1,187 @@
+/** Converts the objects of another network plugin, lists all that was not converted, and checks the result. */
+import { stringify } from 'yaml';
+import { idOf } from '../manifests/complete.ts';
+import { type ManifestObject, readManifest } from '../manifests/documents.ts';
+import { type LintFinding, lint } from '../preview/lint/lint.ts';
+import { calico } from './calico/index.ts';
+import { cilium } from './cilium/index.ts';
+import type { Field, Remainder, Source } from './field.ts';
+import { kubeOvn } from './kube-ovn/index.ts';
+import { metalLb } from './metallb/index.ts';
+import { Migration, ofTools, type Plugin } from './migration.ts';
+import { ovnKubernetes } from './ovn-kubernetes/index.ts';
+
+export const plugins = {
+  'kube-ovn': kubeOvn,
+  'ovn-kubernetes': ovnKubernetes,
+  calico,
+  cilium,
+  metallb: metalLb,
+} as const satisfies Readonly<Record<string, Plugin>>;
+
+export type PluginName = keyof typeof plugins;
+
+/** The outcome of a migration. */
+export interface Migrated {
+  readonly objects: readonly ManifestObject[];
+  /** What is not converted, or works differently. */
+  readonly remainders: readonly Remainder[];
+  /** What means nothing to Subnetes. */
+  readonly unneeded: readonly Remainder[];
+  /** Objects of no network plugin. They stay as they are, apart from the remainders that name them. */
+  readonly kept: readonly string[];
+}
+
+/** Kinds in the order in which they are best applied. Policies come before the Subnets that let pods start. */
+const order = [
+  'ClusterNetworkPolicy',
+  'NetworkPolicy',
+  'SecurityGroup',
+  'Vpc',
+  'VpcPeering',
+  'ProviderNetwork',
+  'Subnet',
+  'Gateway',
+];
+
+/** Converts the objects of some manifests together. */
+export function migrate(name: PluginName, objects: readonly ManifestObject[]): Migrated {
+  const plugin: Plugin = plugins[name];
+  const migration = new Migration(plugin, objects);
+  plugin.convert(migration);
+  const kept = migration.current.filter((source) => !listRest(plugin, source));
+  const rank = ({ kind }: ManifestObject): number => (order.includes(kind) ? order.indexOf(kind) : order.length);
+  return {
+    objects: migration.objects.toSorted((a, b) => rank(a) - rank(b)),
+    remainders: migration.sources.flatMap(({ account }) => account.remainders),
+    unneeded: migration.sources.flatMap(({ account }) => account.unneeded),
+    kept: kept.map(({ account }) => idOf(account.object)),
+  };
+}
+
+/** The objects as a manifest. */
+export const manifestOf = (objects: readonly ManifestObject[]): string =>
+  // Version 1.1 quotes the words that kubectl would read as true or false.
+  objects.map((object) => stringify(object, { version: '1.1', aliasDuplicateObjects: false })).join('---\n');
+
+/** What `subnetes lint` says about that manifest. */
+export const checkOutput = (manifest: string): readonly LintFinding[] => lint([readManifest('output', manifest)]);
+
+/** Kinds of several plugins that Subnetes does not read. Each name ends its group. */
+const sharedKinds: Readonly<Record<string, readonly [group: string, advice: string]>> = {
+  AdminNetworkPolicy: ['policy.networking.k8s.io', 'Write a ClusterNetworkPolicy of tier Admin.'],
+  BaselineAdminNetworkPolicy: ['policy.networking.k8s.io', 'Write a ClusterNetworkPolicy of tier Baseline.'],
+  NetworkAttachmentDefinition: [
+    'k8s.cni.cncf.io',
+    'Keep Multus and its plugin for it, or write a Subnet and a NetworkAttachment.',
+  ],
+  MultiNetworkPolicy: [
+    'k8s.cni.cncf.io',
+    "Write a NetworkPolicy. It applies to all interfaces of the pods, so it must also allow what the pods' own network needs.",
+  ],
+  IPAMClaim: [
+    'k8s.cni.cncf.io',
+    'To keep the address, create an IP with it, and with the virtual machine as its target.',
+  ],
+};
+
+/** Annotations that several plugins read. */
+const sharedKeys = /^(k8s\.v1\.cni\.cncf\.io|v1\.multus-cni\.io)\/|^kubernetes\.io\/(in|e)gress-bandwidth$/;
+
+const lookUp = <T>(table: Readonly<Record<string, T>> | undefined, key: string): T | undefined =>
+  table && Object.hasOwn(table, key) ? table[key] : undefined;
+
+const isPolicy = (kind: string): boolean =>
+  /(NetworkPolicy|Firewall|SecurityGroup|HostEndpoint)$/.test(kind) && !kind.startsWith('Staged');
+
+/** The policies that need no migration. */
+const isEnforced = ({ kind, group }: Source): boolean =>
+  [
+    'NetworkPolicy networking.k8s.io',
+    'ClusterNetworkPolicy policy.networking.k8s.io',
+    'SecurityGroup subnetes.io',
+  ].includes(`${kind} ${group}`);
+
+const commandFor = (isOwner: (plugin: Plugin) => boolean): string | undefined => {
+  const [name] = Object.entries(plugins).find(([, plugin]) => isOwner(plugin)) ?? [];
+  return name && `It belongs to another plugin: run subnetes migrate ${name}.`;
+};
+
+/** Lists what the conversions have left of an object. Returns whether it is an object of a network plugin. */
+function listRest(plugin: Plugin, source: Source): boolean {
+  const { group, kind, name, namespace, account } = source;
+  const [sharedGroup, sharedAdvice] = lookUp(sharedKinds, kind) ?? [];
+  const settingsOf = ({ configMaps }: Plugin) =>
+    kind === 'ConfigMap' ? (lookUp(configMaps, name) ?? lookUp(configMaps, `${namespace}/${name}`)) : undefined;
+  const isOwn = plugin.groups.test(group) || group === sharedGroup || settingsOf(plugin) !== undefined;
+  const other = isOwn ? undefined : commandFor((each) => each.groups.test(group) || settingsOf(each) !== undefined);
+  if (!isOwn && other === undefined && (!isPolicy(kind) || isEnforced(source))) {
+    listKeys(plugin, source, source);
+    return false;
+  }
+  if (source.rest.length === 0) return true;
+  if (isOwn && plugin.records?.test(kind)) source.unneeded('The plugin keeps its own state in it.');
+  else if (!account.isUsed || kind === 'ConfigMap') {
+    const advice = other ?? settingsOf(plugin) ?? sharedAdvice ?? lookUp(plugin.kinds, kind);
+    source.leave(advice ?? 'Subnetes has no such kind.', isPolicy(kind));
+  } else {
+    listKeys(plugin, source, source.at('metadata'));
+    // The API server and the plugin write these.
+    for (const key of ['apiVersion', 'kind', 'status']) source.at(key).take();
+    for (const key of ofServer) source.at('metadata', key).take();
+    for (const field of source.rest) {
+      if (field.path[0] === 'metadata') field.leave('No new object gets it.');
+      else field.leave('Subnetes has no such setting, or not with this value.', isPolicy(kind));
+    }
+  }
+  return true;
+}
+
+const ofServer = [
+  ...['name', 'namespace', 'uid', 'resourceVersion', 'generation', 'creationTimestamp', 'managedFields', 'selfLink'],
+  ...['finalizers', 'ownerReferences', 'generateName'],
+];
+
+/** Lists the annotations and labels of network plugins that nothing has taken, at any depth: templates have them too. */
+function listKeys(plugin: Plugin, source: Source, field: Field): void {
+  const last = field.path.at(-1);
+  if (last === 'managedFields' || (last === 'status' && field.path.length === 1)) return;
+  if (last === 'multus' && source.kind.startsWith('VirtualMachine') && field.rest.length > 0)
+    field.leave('Write a NetworkAttachment with provision: OnRequest, and name it in the NetworkAttachmentDefinition.');
+  const isSelecting = isEnforced(source) && field.path[0] === 'spec';
+  if ((last === 'annotations' || last === 'labels') && field.path.at(-2) === 'metadata') {
+    for (const [key, value] of field.entries()) listKey(plugin, source, key, value);
+    return;
+  }
+  for (const each of [...field.items(), ...field.entries().map(([, value]) => value)]) {
+    const key = last === 'matchLabels' ? each.path.at(-1) : each.path.at(-1) === 'key' ? each.value : '';
+    if (typeof each.value === 'object') listKeys(plugin, source, each);
+    else if (isSelecting && plugin.keys.test(String(key)))
+      each.leave('Only the other plugin sets this label. Select by a label of the pods or namespaces.', true);
+  }
+}
+
+function listKey(plugin: Plugin, source: Source, key: string, field: Field): void {
+  const isOwn = plugin.keys.test(key) || sharedKeys.test(key);
+  const other = isOwn ? undefined : commandFor(({ keys }) => keys.test(key));
+  const isLabel = field.path.at(-2) === 'labels';
+  // An empty label is a mark, and says something.
+  const rest = field.value === '' && isLabel ? [field] : field.rest;
+  if (rest.length === 0) return;
+  if (
+    ofTools.test(key) &&
+    source.account.isUsed &&
+    (plugin.groups.test(source.group) || Object.hasOwn(sharedKinds, source.kind))
+  )
+    field.unneeded('A tool marks its own objects with it.');
+  else if (isOwn && (plugin.isWritten(key, source, field) || /\/networks?-status$/.test(key)))
+    field.unneeded('The plugin writes it itself.');
+  else if (isOwn || other) {
+    const advice = other ?? lookUp(plugin.advice, key.slice(key.indexOf('/') + 1));
+    for (const each of rest)
+      each.leave(
+        advice ?? `Subnetes does not read this ${isLabel ? 'label' : 'annotation'}, or not with this value.`,
+        plugin.guards?.test(key),
+      );
+  }
+}

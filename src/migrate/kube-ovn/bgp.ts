@@ -1,0 +1,89 @@
+/** Kube-OVN's speaker as a BGPPeer. Its settings are the flags of a DaemonSet, and annotations of Subnets. */
+import { canonicalAddress } from '../../net/loose.ts';
+import { holdAdvice, holdSecondsOf, oneSession, storePassword } from '../bgp.ts';
+import { type Field, type Fields, labelsIn, type Source, wordsOf } from '../field.ts';
+import { type Networks, prefix } from './networks.ts';
+import type { Migration } from '../migration.ts';
+import { withoutDots, written } from '../values.ts';
+
+/** Flags without which nothing is lost. */
+const unneeded = /^(graceful-restart.*|grpc-.*|pprof-port|enable-metrics|router-id|node-name|kubeconfig|.*log.*|v)$/;
+
+const advice: Readonly<Record<string, string>> = {
+  'announce-cluster-ip': 'Nodes announce no ClusterIPs. Use Services of type LoadBalancer, and announce their pool.',
+  passivemode: 'Nodes connect to the routers, and do not listen.',
+  'extended-nexthop': 'A session by address carries its own family. An unnumbered one (interface) carries both.',
+};
+
+/** Writes a BGPPeer for each DaemonSet that runs the speaker. @param subnets those that were converted */
+export function migrateSpeakers(migration: Migration, networks: Networks, subnets: readonly Source[]): void {
+  for (const source of migration.of('DaemonSet', /^apps$/)) {
+    const pod = source.spec.at('template', 'spec');
+    const words = pod
+      .at('containers')
+      .items()
+      .map((container) => [...container.at('command').items(), ...container.at('args').items()])
+      .find((all) => all.some(({ peek }) => /(^|\/)kube-ovn-speaker$/.test(peek)));
+    if (!words) continue;
+    const name = withoutDots(source.name);
+    const spec = sessionsOf(name, flagsIn(words));
+    if (!spec) {
+      source.note('Its flags name no router or no AS number, so it becomes no BGPPeer. Write one.');
+      continue;
+    }
+    const matchLabels = labelsIn(pod.at('nodeSelector'));
+    if (pod.at('affinity', 'nodeAffinity').isSet)
+      pod.at('affinity', 'nodeAffinity').leave('Write these conditions into spec.nodeSelector of the BGPPeer.');
+    const announce = subnets.flatMap((subnet) => {
+      const policy = subnet.annotation(`${prefix}bgp`).oneOf('true', 'cluster', 'local');
+      return policy
+        ? [written({ subnet: networks.nameOf(subnet.name), hostRoutes: policy === 'local' || undefined })]
+        : [];
+    });
+    const nodeSelector = Object.keys(matchLabels).length > 0 ? { matchLabels } : undefined;
+    migration.add('BGPPeer', name, { nodeSelector, ...spec, announce });
+    source.note(oneSession('this DaemonSet'));
+  }
+}
+
+/** A flag of the command line. */
+interface Flag {
+  readonly name: string;
+  readonly value: string;
+  readonly field: Field;
+}
+
+function flagsIn(words: readonly Field[]): readonly Flag[] {
+  return words.flatMap((field, index) => {
+    const [, name, value] = /^--([\w-]+)(?:=(.*))?$/.exec(field.peek) ?? [];
+    const next = words[index + 1]?.peek ?? '-';
+    return name === undefined ? [] : [{ name, value: value ?? (next.startsWith('-') ? 'true' : next), field }];
+  });
+}
+
+/** The fields of the BGPPeer that the flags give; `undefined` if they are not enough for a session. */
+function sessionsOf(key: string, flags: readonly Flag[]): Fields | undefined {
+  const rest = new Set(flags);
+  const read = (name: string): readonly Flag[] => flags.filter((flag) => flag.name === name && rest.delete(flag));
+  const number = (name: string): number | undefined => Number(read(name).at(-1)?.value) || undefined;
+  const addresses = [...read('neighbor-address'), ...read('neighbor-ipv6-address')].flatMap(({ value }) =>
+    wordsOf(value),
+  );
+  const [localASN, asn, hops = 1] = ['cluster-as', 'neighbor-as', 'ebgp-multihop'].map(number);
+  if (addresses.length === 0 || localASN === undefined) return undefined;
+  const [hold, password] = [read('holdtime').at(-1), read('auth-password').find(({ value }) => value !== '')];
+  const holdSeconds = hold && holdSecondsOf(hold.value);
+  if (holdSeconds === undefined) hold?.field.leave(holdAdvice);
+  password?.field.leave(storePassword(key));
+  for (const { name, value, field } of rest)
+    if (unneeded.test(name) || value === 'false') field.unneeded(`Nothing is lost without --${name}.`);
+    else field.leave(Object.hasOwn(advice, name) ? advice[name]! : `A BGPPeer has no counterpart of --${name}.`);
+  return {
+    localASN,
+    routers: addresses.map((each) =>
+      written({ address: canonicalAddress(each), asn, maxHops: hops > 1 ? hops : undefined }),
+    ),
+    passwordKey: password && key,
+    holdSeconds,
+  };
+}

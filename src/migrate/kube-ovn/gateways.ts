@@ -1,0 +1,163 @@
+/** Kube-OVN's gateways, and the rules by which Subnets leave through them. */
+import { parseCidr } from '../../net/cidr.ts';
+import { canonicalAddress } from '../../net/loose.ts';
+import { isIPv6Text } from '../../net/text.ts';
+import type { Field, Fields, Source } from '../field.ts';
+import { cidrsOfSubnet, type Networks, vpcNamed, vpcOf } from './networks.ts';
+import type { Migration } from '../migration.ts';
+import { addressesOf, anyOverlap, isCovered, peekCidrs, routeGateways, withoutDots, written } from '../values.ts';
+
+/** A rule that lets pods leave through a Gateway. */
+export interface Way {
+  /** Where the rule names its pods. */
+  readonly field: Field;
+  /** The larger one wins. */
+  readonly rank: number;
+  readonly egress: Fields;
+}
+
+export interface Gateways {
+  /** The Subnets on which they stand. */
+  readonly external: ReadonlySet<string>;
+  /** How Subnets leave, by their names. */
+  readonly ways: ReadonlyMap<string, Way>;
+}
+
+/** The External Subnet of a VpcNatGateway that names none. */
+export const usualExternal = 'ovn-vpc-external-network';
+
+const noPods = 'A Gateway needs no pods.';
+const placement = 'Write spec.placement.nodeSelector.';
+
+export function migrateGateways(migration: Migration, networks: Networks): Gateways {
+  const external = new Set<string>();
+  const ways = new Map<string, Way>();
+  const add = (from: Source, subnet: string, addresses: readonly string[]): string => {
+    const { spec } = from;
+    external.add(subnet);
+    const wanted = spec.at('replicas').number();
+    const replicas = wanted === undefined ? undefined : Math.min(Math.max(wanted, 1), 5);
+    if (replicas !== wanted) spec.at('replicas').note(`A Gateway runs on one to five nodes, so it has ${replicas}.`);
+    spec.without(noPods, 'prefix', 'image', 'resources', 'tolerations', 'podAntiAffinity', 'annotations', 'namespace');
+    spec.without(
+      'A Gateway has its own link to its Vpc.',
+      'subnet',
+      'lanIp',
+      'internalSubnet',
+      'internalIPs',
+      'internalIPPool',
+    );
+    spec.without('Gateways are always watched.', 'bfd');
+    const own = {
+      vpc: vpcNamed(spec.at('vpc').text()),
+      external: written({ subnet: subnet && networks.nameOf(subnet), addresses: [...new Set(addresses)] }),
+      placement: replicas === undefined ? undefined : { replicas },
+    };
+    return migration.add('Gateway', withoutDots(from.name), own, { from });
+  };
+  const lead = (subnet: Source, way: Way): void => {
+    const [loser, winner] = [way, ways.get(subnet.name)].sort((a, b) => (a?.rank ?? 0) - (b?.rank ?? 0));
+    ways.set(subnet.name, winner ?? way);
+    if (winner && JSON.stringify(winner.egress) !== JSON.stringify(loser!.egress))
+      loser!.field.note(`Subnet ${subnet.name} has one egress, and takes it from another rule.`);
+  };
+  /** Leads the Subnets of a Vpc that lie in some ranges. */
+  const leadRanges = (field: Field, gateway: Source, subnet: string, egress: Fields): void => {
+    const cidrs = peekCidrs(field);
+    const touched = networks.subnets.filter(
+      (each) => vpcOf(each) === vpcOf(gateway) && anyOverlap(cidrsOfSubnet(each), cidrs),
+    );
+    const outside = networks.subnet(subnet);
+    if (touched.length === 0)
+      field.leave(`These files have no Subnet of Vpc ${vpcOf(gateway)} there. Write egress.gateways into its Subnets.`);
+    for (const each of touched) {
+      const [other, ...more] = cidrsOfSubnet(each).filter((cidr) => !isCovered(cidr, cidrs));
+      if (other !== undefined && (more.length > 0 || cidrsOfSubnet(each).length === 1)) {
+        field.leave(
+          `It is only a part of Subnet ${each.name}, so these pods have no way out. Write an Egress that selects them.`,
+        );
+        continue;
+      }
+      field.take();
+      lead(each, { field, rank: parseCidr(cidrs[0]!)?.prefix ?? 0, egress });
+      if (
+        other !== undefined &&
+        outside &&
+        cidrsOfSubnet(outside).some((cidr) => isIPv6Text(cidr) === isIPv6Text(other))
+      )
+        field.note(`${other} of Subnet ${each.name} now leaves through the Gateway too.`, true);
+    }
+  };
+  for (const gateway of migration.of('VpcEgressGateway')) {
+    const { spec } = gateway;
+    const subnet = spec.at('externalSubnet').text();
+    const name = add(gateway, subnet, addressesOf(spec.at('externalIPs')));
+    for (const policy of spec.at('policies').items()) {
+      const egress = written({
+        mode: 'Centralized',
+        gateways: [name],
+        snat: policy.at('snat').flag() ? undefined : 'Disabled',
+      });
+      for (const field of policy.at('subnets').parts()) {
+        const source = networks.subnet(field.text());
+        // A name is more exact than every range.
+        if (source) lead(source, { field, rank: 129, egress });
+        else
+          field.leave(
+            `These files do not have it. Write this into Subnet ${networks.nameOf(field.peek)}: egress: ${JSON.stringify(egress)}`,
+          );
+      }
+      for (const field of policy.at('ipBlocks').parts()) leadRanges(field, gateway, subnet, egress);
+    }
+    if (spec.at('trafficPolicy').oneOf('Cluster') === undefined)
+      spec.explain({ trafficPolicy: 'One node of a Gateway carries all its traffic.' });
+    spec.explain({
+      nodeSelector: placement,
+      selectors: 'Write an Egress that selects these pods and names this Gateway.',
+      bandwidth: 'Gateways have no limit. Limit the pods with QoSPolicies.',
+      bgpConf: routeGateways,
+      evpnConf: 'Subnetes has no EVPN.',
+    });
+  }
+  for (const gateway of migration.of('VpcNatGateway')) {
+    const { spec } = gateway;
+    const rules = migration.of('IptablesSnatRule').flatMap((rule) => {
+      const eip = migration.named('IptablesEIP', rule.spec.at('eip').peek);
+      return eip?.spec.at('natGwDp').peek === gateway.name ? [{ rule, addresses: addressesOfEip(eip), eip }] : [];
+    });
+    const subnet = spec.at('externalSubnets', 0).text() || usualExternal;
+    const name = add(
+      gateway,
+      subnet,
+      rules.flatMap(({ addresses }) => addresses),
+    );
+    for (const { rule, addresses, eip } of rules) {
+      rule.spec.at('eip').take();
+      eip.spec.at('externalSubnet').oneOf(subnet);
+      const egress = written({ mode: 'Centralized', gateways: [name], snatAddresses: addresses });
+      leadRanges(rule.spec.at('internalCIDR'), gateway, subnet, egress);
+    }
+    spec.without('A Gateway has the addresses that it lists.', 'noDefaultEIP');
+    spec.explain({
+      selector: placement,
+      affinity: placement,
+      bgpSpeaker: routeGateways,
+      qosPolicy: 'Gateways have no limit.',
+    });
+  }
+  for (const rule of migration.of('IptablesSnatRule'))
+    if (!rule.account.isUsed) rule.leave('These files do not have its IptablesEIP and VpcNatGateway.');
+  return { external, ways };
+}
+
+/** Takes the addresses of an IptablesEIP or OvnEip. Those that Kube-OVN chose may be in its status only. */
+export function addressesOfEip(eip: Source): readonly string[] {
+  const { spec } = eip;
+  spec.at('natGwDp').text();
+  spec.without('The Gateway answers for the address with a MAC address of its own.', 'macAddress', 'type', 'namespace');
+  spec.explain({ qosPolicy: 'Gateways have no limit. Limit the pods with QoSPolicies.' });
+  const addresses = addressesOf(...['v4ip', 'v6ip', 'v4Ip', 'v6Ip'].map((key) => spec.at(key)));
+  return addresses.length > 0
+    ? addresses
+    : ['ip', 'v4Ip', 'v6Ip'].flatMap((key) => eip.at('status', key).peekAll).map(canonicalAddress);
+}

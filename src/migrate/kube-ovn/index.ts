@@ -1,0 +1,129 @@
+/** Kube-OVN's objects and annotations as objects of Subnetes. Facts about its API are those of its version 1.16 and earlier. */
+
+import { defaultRoute, definitionsOf, migrateAttachments } from '../additional-networks.ts';
+import { migrateAdminPolicies } from '../admin-network-policies.ts';
+import { migrateSpeakers } from './bgp.ts';
+import { migrateGateways } from './gateways.ts';
+import { definitionOf, Networks, prefix } from './networks.ts';
+import { migratePods } from './pods.ts';
+import { migrateSecurityGroups } from './security-groups.ts';
+import { migrateProviderNetwork, migrateSubnets } from './subnets.ts';
+import { migrateVpcs } from './vpcs.ts';
+import type { Migration, Plugin } from '../migration.ts';
+import { routeGateways, writeEvpn } from '../values.ts';
+import { migrateLimits, Workloads } from '../workloads.ts';
+
+const noPorts = 'Single ports are not forwarded. Use a Service of type LoadBalancer with a LoadBalancerIPPool.';
+const noGatewayPods = 'Gateways need no pods, no image and no switch.';
+const noFaults = 'Subnetes delays and drops no packets on purpose.';
+const unusedAddress =
+  'No rule that was converted uses it. To reserve the address, create an IP in the External Subnet.';
+const dns = 'List the DNS Service in spec.clusterServices of the Vpc.';
+const dhcp = 'Write the options into spec.dhcp of the Subnet.';
+const logs = 'Create a FlowExport with content: PolicyDecisions.';
+const burst = 'Write burst into the QoSPolicy.';
+
+/** What Kube-OVN writes on pods, whatever their network. */
+const ofPods =
+  /\/(allocated|routed|cidr|gateway|logical_router|pod_nic_type|vlan_id|provider_network|virtualmachine|network_types?|vf|vf_representor)$/;
+
+export const kubeOvn: Plugin = {
+  groups: /^kubeovn\.io$/,
+  // The keys for networks of other plugins begin with the name of the network.
+  keys: /(^|\.)(ovn|provider-network)\.kubernetes\.io\/|\.kubernetes\.io\/(ip_\w+|mac_address|logical_\w+|default_route|routes|allocated|cidr|gateway)(\.|$)|^kubeovn\.io\//,
+  guards: /\/(security_groups|logical_switch|network_policy_for)$/,
+  configMaps: {
+    'ovn-external-gw-config': 'Create a Gateway on an External Subnet.',
+    'ovn-ic-config': 'Subnetes does not connect clusters.',
+    'ovn-vpc-nat-config': noGatewayPods,
+    'ovn-vpc-nat-gw-config': noGatewayPods,
+    'vpc-dns-config': dns,
+    'vpc-dns-corefile': dns,
+  },
+  kinds: {
+    BgpConf: routeGateways,
+    DNSNameResolver: 'Write the names into domainNames of a ClusterNetworkPolicy.',
+    EvpnConf: writeEvpn,
+    IPPool: 'These files make no Subnet of it. Add it to spec.pools of its Subnet.',
+    IptablesDnatRule: noPorts,
+    IptablesEIP: unusedAddress,
+    OvnDnatRule: noPorts,
+    OvnEip: unusedAddress,
+    OvnSnatRule:
+      'Create a Gateway with this address on the External Subnet, and name it in egress.gateways of the Subnet.',
+    QoSPolicy: 'It limits gateways. A QoSPolicy of Subnetes limits pods.',
+    RouterLBRule: 'Use a Service of type LoadBalancer with a LoadBalancerIPPool.',
+    SwitchLBRule: 'Use a Service: it works in every Vpc.',
+    Vlan: 'No Subnet of these files is in it. A Subnet has its VLAN in spec.physical.',
+    VpcDns: dns,
+  },
+  isWritten(key, { kind, group }, { path, value }) {
+    if (group === 'kubeovn.io') return path.at(-2) === 'labels' || /\/vpc_(eip|nat)$/.test(key);
+    if (kind === 'Node')
+      return !/\/(tunnel_interface|node_networks|(in|e)gress_\w+|external-gw|ic-gw|node-ext-gw)$/.test(key);
+    if (kind === 'Namespace') return /\/(cidr|exclude_ips|ip_pool)$/.test(key);
+    if (kind === 'Service') return /\/(vpc|logical_router)$/.test(key);
+    // Subnetes always checks the addresses of a pod.
+    return ofPods.test(key) || (key.endsWith('/port_security') && value === 'true');
+  },
+  advice: {
+    aaps: 'Select the pod in spec.virtual of the IP that was its Vip.',
+    bgp: 'A BGPPeer announces whole Subnets and LoadBalancerIPPools. Add the DaemonSet kube-ovn-speaker to these files, or write one.',
+    default_route: defaultRoute,
+    'dhcp-v4-options': dhcp,
+    'dhcp-v6-options': dhcp,
+    egress_burst: burst,
+    eip: 'Create an IP with floating: true on an External Subnet.',
+    enable_log: logs,
+    ingress_burst: burst,
+    ip_address: 'Create an IP with this address and the pod as its target.',
+    ip_pool: 'Create an IP for each pod, or write spec.pools of the Subnet.',
+    jitter: noFaults,
+    latency: noFaults,
+    layer2_forward: 'A pod sends from its own address only.',
+    log_acl_actions: logs,
+    loss: noFaults,
+    mirror: 'Create a MirrorSession, which ends by itself.',
+    north_gateway: 'Write spec.policyRoutes of the Vpc.',
+    port_security: 'A pod sends from its own address only.',
+    port_vips: 'Create an IP with spec.virtual that selects the pod.',
+    routes: 'Write spec.staticRoutes of the Vpc, or spec.routes of the NetworkAttachment.',
+    security_groups: 'Write a SecurityGroup with this interface in spec.interfaces.',
+    snat: 'Write an Egress with this address in spec.snatAddresses.',
+    vip: 'Create an IP with this address and the pod as its target.',
+  },
+  convert,
+};
+
+function convert(migration: Migration): void {
+  const networks = new Networks(migration);
+  const workloads = new Workloads(migration);
+  migrateVpcs(migration);
+  for (const network of migration.of('ProviderNetwork')) migrateProviderNetwork(migration, network);
+  const gateways = migrateGateways(migration, networks);
+  const choices = migratePods(migration, networks, workloads);
+  const converted = migrateSubnets(migration, { networks, workloads, gateways, choices });
+  migrateSpeakers(migration, networks, converted);
+  migrateSecurityGroups(migration, workloads);
+  migrateLimits(migration, workloads, { ingress: `${prefix}ingress_rate`, egress: `${prefix}egress_rate` }, 1e6);
+  migrateLimits(migration, workloads);
+  migrateAdminPolicies(migration);
+  const subnetOf = (definition: string, chosen = ''): string | undefined => {
+    const own = converted.filter((each) => definitionOf(each) === definition);
+    const subnet = chosen === '' ? own[0] : own.find(({ name }) => name === chosen);
+    return subnet && networks.nameOf(subnet.name);
+  };
+  migrateAttachments(migration, workloads, (definition, { annotations }) => {
+    const chosen = annotations.at(`${definition.split('/').reverse().join('.')}.${prefix}logical_switch`);
+    const subnet = subnetOf(definition, chosen.peek);
+    if (subnet !== undefined) chosen.text();
+    return subnet;
+  });
+  for (const definition of definitionsOf(migration)) {
+    const config = definition.spec.at('config').json();
+    if (config.at('type').peek !== 'kube-ovn' || subnetOf(`${definition.namespace}/${definition.name}`) === undefined)
+      continue;
+    config.at('type').take();
+    config.without('NetworkAttachments take its place.', 'cniVersion', 'name', 'provider', 'server_socket');
+  }
+}

@@ -1,0 +1,377 @@
+/** The Subnets and addresses that Kube-OVN keeps for pods: in IP objects, and in annotations of pods and their templates. */
+import { defaultName } from '../../api/index.ts';
+import { canonicalAddress } from '../../net/loose.ts';
+import { isIPv6Text } from '../../net/text.ts';
+import { getOrCreate } from '../../store/get-or-create.ts';
+import { networksOf } from '../additional-networks.ts';
+import { type Field, type Source, wordsOf } from '../field.ts';
+import { addressesOfEip, usualExternal } from './gateways.ts';
+import {
+  cidrsOfSubnet,
+  definitionOf,
+  isPrimary,
+  joinSubnet,
+  type Networks,
+  prefix,
+  vpcNamed,
+  vpcOf,
+} from './networks.ts';
+import type { Migration } from '../migration.ts';
+import { addressesOf, isAddress, isIn } from '../values.ts';
+import { needsName, ownerOf, targetsOf, type Workload, type Workloads } from '../workloads.ts';
+
+/** A workload that names a Subnet in which its pods would not start otherwise, and that has no IPs which take them there. */
+export interface Choice {
+  readonly workload: Workload;
+  readonly field: Field;
+}
+
+interface Target {
+  readonly kind: string;
+  readonly name: string;
+}
+
+/** What is fixed about one interface. */
+interface Pin {
+  /** Its name in Kube-OVN. */
+  readonly subnet: string;
+  readonly addresses: readonly string[];
+  readonly mac: string;
+  /** Absent for eth0. */
+  readonly interface?: string | undefined;
+  readonly namespace: string;
+  readonly target: Target;
+}
+
+class Pods {
+  /** By namespace, target and interface. */
+  readonly pins = new Map<string, Pin>();
+  /** By the name of the Subnet. */
+  readonly choices = new Map<string, Choice[]>();
+
+  readonly migration: Migration;
+  readonly networks: Networks;
+  readonly workloads: Workloads;
+
+  constructor(migration: Migration, networks: Networks, workloads: Workloads) {
+    this.migration = migration;
+    this.networks = networks;
+    this.workloads = workloads;
+  }
+
+  /** Files may have an IP, its pod and that pod's workload. The first to fix a value is right. */
+  pin(field: Field, pin: Pin): void {
+    const id = JSON.stringify([pin.namespace, pin.target, pin.interface]);
+    const known = this.pins.get(id) ?? pin;
+    const addresses = known.addresses.length > 0 ? known.addresses : pin.addresses;
+    const mac = known.mac || pin.mac;
+    if (
+      known.subnet === pin.subnet &&
+      pin.addresses.every((each) => addresses.includes(each)) &&
+      [mac, ''].includes(pin.mac)
+    )
+      this.pins.set(id, { ...known, addresses, mac });
+    else
+      field.leave(
+        `These files also give ${pin.target.name} ${known.addresses.join(' and ') || 'an address'} in Subnet ${known.subnet}.`,
+      );
+  }
+}
+
+/** Writes the IPs. @returns the workloads for which Subnets need selectors, by the Subnet's name */
+export function migratePods(
+  migration: Migration,
+  networks: Networks,
+  workloads: Workloads,
+): ReadonlyMap<string, readonly Choice[]> {
+  const pods = new Pods(migration, networks, workloads);
+  for (const ip of migration.of('IP')) migrateIp(pods, ip);
+  for (const workload of workloads.all) migrateAnnotations(pods, workload);
+  for (const { subnet, namespace, target, addresses, mac, interface: name } of pods.pins.values()) {
+    networks.use(subnet, namespace);
+    const spec = { subnet: networks.nameOf(subnet), addresses, mac, interface: name, target };
+    migration.add('IP', name === undefined ? target.name : `${target.name}-${name}`, spec, { namespace });
+  }
+  for (const vip of migration.of('Vip')) migrateVip(pods, vip);
+  for (const rule of [...migration.of('IptablesFIPRule'), ...migration.of('OvnFip')]) migrateFloating(pods, rule);
+  return pods.choices;
+}
+
+const newAddress = 'An ordinary pod gets a new address.';
+
+const targetOfIp = ({ spec }: Source): Target => ({
+  kind: spec.at('podType').peek === 'VirtualMachine' ? 'VirtualMachine' : 'Pod',
+  name: spec.at('podName').peek,
+});
+
+const addressesOfIp = ({ spec }: Source): readonly string[] => [
+  ...new Set(['v4IpAddress', 'v6IpAddress', 'ipAddress'].flatMap((key) => spec.at(key).peekAll).map(canonicalAddress)),
+];
+
+/** Those of StatefulSets and virtual machines, and reserved ones, are kept. */
+function migrateIp(pods: Pods, ip: Source): void {
+  const { spec } = ip;
+  const [subnet, namespace, target] = [spec.at('subnet').peek, spec.at('namespace').peek || 'default', targetOfIp(ip)];
+  // Kube-OVN names the node in those that it creates for a running pod.
+  const isReserved = ip.labels[`${prefix}ip_reserved`] === 'true' || spec.at('nodeName').peek === '';
+  if (subnet === joinSubnet || (spec.at('podType').peek === '' && !isReserved)) {
+    if (target.name !== '') pods.networks.use(subnet, namespace);
+    const { networks, workloads } = pods;
+    const source = networks.subnet(subnet);
+    // Its pod has named the Subnet, and these files can't show how.
+    if (
+      source &&
+      isPrimary(source) &&
+      !networks.serving(namespace).includes(subnet) &&
+      workloads.in(namespace).length === 0
+    )
+      ip.leave(
+        `Subnet ${subnet} does not select its pod, which would start in another one. Add the workloads of namespace ${namespace} to these files.`,
+        true,
+      );
+    else ip.unneeded(newAddress);
+    return;
+  }
+  const source = pods.networks.subnet(subnet);
+  const network = source && definitionOf(source);
+  // Members of a StatefulSet have its name and a number.
+  const request = pods.workloads
+    .in(namespace)
+    .filter(
+      (each) => network !== undefined && [target.name, target.name.replace(/-\d+$/, '')].includes(each.source.name),
+    )
+    .flatMap(networksOf)
+    .find(({ definition }) => definition === network);
+  if (target.name === '' || subnet === '')
+    ip.leave('It names no pod, or no Subnet. To reserve the address, create an IP without target.');
+  else if (source && !isPrimary(source) && !request)
+    ip.leave(
+      network ? `These files do not have pod ${target.name} or its workload, which names the interface.` : otherPlugin,
+    );
+  else {
+    for (const key of ['subnet', 'namespace', 'podName', 'v4IpAddress', 'v6IpAddress', 'ipAddress'])
+      spec.at(key).text();
+    spec.at('podType').oneOf('StatefulSet', 'VirtualMachine');
+    spec.without('It describes the running pod.', 'nodeName', 'containerID');
+    ip.at('metadata', 'labels').unneeded('The plugin writes them itself.');
+    const mac = spec.at('macAddress').text().toLowerCase();
+    pods.pin(ip, { subnet, namespace, target, addresses: addressesOfIp(ip), mac, interface: request?.interface });
+  }
+}
+
+export const otherPlugin = 'It gives addresses to interfaces of another plugin.';
+
+function migrateVip({ migration, networks }: Pods, vip: Source): void {
+  const { spec } = vip;
+  const addresses = addressesOf(spec.at('v4ip'), spec.at('v6ip'));
+  const chosen =
+    addresses.length > 0
+      ? addresses
+      : ['v4ip', 'v6ip'].flatMap((key) => vip.at('status', key).peekAll).map(canonicalAddress);
+  const subnet = spec.at('subnet').text() || networks.defaultSubnet;
+  const namespace = spec.at('namespace').text() || 'default';
+  if (spec.at('type').isSet) {
+    vip.leave('It is the address of a load balancer or of a host. Use a Service.');
+    return;
+  }
+  networks.use(subnet, namespace);
+  migration.add('IP', vip.name, { subnet: networks.nameOf(subnet), addresses: chosen }, { namespace, from: vip });
+  spec.without('A virtual IP has the MAC address of the pod that holds it.', 'macAddress');
+  spec.explain({ selector: 'Write spec.virtual.podSelector.' });
+  vip.note(
+    'Its addresses are reserved. To move them between pods, add spec.virtual to the IP before you apply it, and spec.virtualIPs to its Subnet.',
+  );
+}
+
+function migrateFloating({ migration, networks, pins }: Pods, rule: Source): void {
+  const { spec } = rule;
+  const eip =
+    rule.kind === 'OvnFip'
+      ? migration.named('OvnEip', spec.at('ovnEip').text())
+      : migration.named('IptablesEIP', spec.at('eip').text());
+  const gateway = eip && migration.named('VpcNatGateway', eip.spec.at('natGwDp').peek);
+  const vpc = gateway ? vpcOf(gateway) : spec.at('vpc').peek && vpcNamed(spec.at('vpc').text());
+  const inside = addressesOf(spec.at('internalIp'), spec.at('v4Ip'), spec.at('v6Ip'));
+  const holderOf = (ip: Source) => ({
+    subnet: ip.spec.at('subnet').peek,
+    namespace: ip.spec.at('namespace').peek || 'default',
+    target: targetOfIp(ip),
+    addresses: addressesOfIp(ip),
+  });
+  const named = migration.named('IP', spec.at('ipName').text());
+  const isInVpc = (subnet: string): boolean => {
+    const source = networks.subnet(subnet);
+    return vpc === '' || (source ? vpcOf(source) === vpc : subnet === networks.defaultSubnet && vpc === defaultName);
+  };
+  const holders = named
+    ? [holderOf(named)]
+    : [...pins.values(), ...migration.of('IP').map(holderOf)].filter(
+        ({ subnet, addresses }) => inside.some((address) => addresses.includes(address)) && isInVpc(subnet),
+      );
+  const [holder] = holders;
+  const isOne = new Set(holders.map(({ namespace, target }) => `${namespace}/${target.name}`)).size === 1;
+  if (!eip || !holder || !isOne || holder.target.name === '' || spec.at('ipType').peek === 'vip') {
+    const cause =
+      holders.length > 1 && !isOne
+        ? 'Several pods have its address, and these files do not show its Vpc'
+        : 'These files lack its EIP, or the IP and the Subnet of its pod';
+    rule.leave(`${cause}. Create an IP with floating: true on the External Subnet.`);
+    return;
+  }
+  spec.at('ipType').oneOf('ip');
+  if (spec.at('type').oneOf('centralized') === undefined)
+    spec.explain({ type: 'Set floatingAddresses: Distributed in the Gateway.' });
+  const { namespace, target } = holder;
+  const subnet = eip.spec.at('externalSubnet').text() || gateway?.spec.at('externalSubnets', 0).peek || usualExternal;
+  networks.use(subnet, namespace);
+  const own = { subnet: networks.nameOf(subnet), floating: true, addresses: addressesOfEip(eip), target };
+  migration.add('IP', rule.name, own, { namespace, from: rule });
+  if (!pins.has(JSON.stringify([namespace, target, undefined])))
+    rule.note(`It leads to the pod called ${target.name}. If the next pod has another name, change spec.target.`);
+}
+
+function migrateAnnotations(pods: Pods, workload: Workload): void {
+  const { migration, networks } = pods;
+  const { annotations, namespace } = workload;
+  const named = annotations.at(`${prefix}logical_switch`);
+  const pool = annotations.at(`${prefix}ip_pool`);
+  const chosen = named.peek || (migration.named('IPPool', pool.peek)?.spec.at('subnet').peek ?? '');
+  const serving = networks.serving(namespace);
+  const usual = (chosen === '' ? serving : [chosen]).flatMap((name) => networks.subnet(name) ?? []);
+  // Without an annotation, only the Vpc of the namespace can be meant.
+  const others = networks.subnets.filter(
+    (each) => chosen === '' && isPrimary(each) && vpcOf(each) === (usual[0] ? vpcOf(usual[0]) : defaultName),
+  );
+  const at = (key: string): Field => annotations.at(`${prefix}${key}`);
+  const isPinned = pinInterface(
+    pods,
+    workload,
+    at,
+    [...usual, ...others],
+    chosen || (serving.length === 1 ? serving[0] : undefined),
+  );
+  if (chosen !== '') choose(pods, workload, named.peek === '' ? pool : named, chosen, isPinned);
+  for (const { definition, interface: name } of networksOf(workload)) {
+    const network = definition.split('/').reverse().join('.');
+    const atNetwork = (key: string): Field => {
+      const keys = [
+        `${network}.kubernetes.io/${key}.${name}`,
+        `${network}.${prefix}${key}.${name}`,
+        `${network}.${prefix}${key}`,
+      ];
+      return keys.map((each) => annotations.at(each)).find(({ exists }) => exists) ?? annotations.at(keys[0]!);
+    };
+    const wanted = atNetwork('logical_switch').peek;
+    const subnets = networks.subnets.filter(
+      (each) => definitionOf(each) === definition && [each.name, ''].includes(wanted),
+    );
+    if (subnets.length > 0) pinInterface(pods, workload, atNetwork, subnets, subnets[0]!.name, name);
+  }
+}
+
+function choose(pods: Pods, workload: Workload, field: Field, subnet: string, isPinned: boolean): void {
+  const { networks, choices } = pods;
+  const serving = networks.serving(workload.namespace);
+  const isPool = field.path.at(-1) === `${prefix}ip_pool`;
+  if (isPinned || (serving.length === 1 && serving[0] === subnet)) {
+    if (!isPool) field.take();
+    return;
+  }
+  const source = networks.subnet(subnet);
+  const hasSelector =
+    networks.namespacesOf(subnet).size > 0 ||
+    source?.spec.at('namespaceSelectors').isSet ||
+    subnet === networks.defaultSubnet;
+  const targets = targetsOf(workload);
+  if (!source && subnet !== networks.defaultSubnet)
+    field.leave(`These files do not have Subnet ${subnet}, so these pods start in another one.`, true);
+  else if (!hasSelector && (targets.length === 0 || workload.source.kind === 'StatefulSet'))
+    getOrCreate(choices, subnet, () => []).push({ workload, field });
+  else if (targets.length === 0)
+    field.leave(
+      `These pods start in Subnet ${serving.map((name) => networks.nameOf(name)).join(' or ')}. A Subnet has one pair of selectors: move them to a namespace that only Subnet ${networks.nameOf(subnet)} selects, or give them a Subnet of their own.`,
+      true,
+    );
+  else {
+    if (!isPool) field.take();
+    for (const target of targets)
+      pods.pin(field, { subnet, namespace: workload.namespace, target, addresses: [], mac: '' });
+    if (workload.source.kind === 'StatefulSet') field.note(furtherMembers, true);
+  }
+}
+
+const furtherMembers = 'An IP takes each member to this Subnet. Before you add members, create IPs for them.';
+
+/**
+ * Pins the addresses that the annotations of one interface name.
+ * @param subnets those that can be meant, the most likely first
+ * @param usual the one in which it is if no address tells
+ * @returns whether all pods of the workload have IPs now
+ */
+function pinInterface(
+  pods: Pods,
+  workload: Workload,
+  at: (key: string) => Field,
+  subnets: readonly Source[],
+  usual: string | undefined,
+  name?: string,
+): boolean {
+  const { source, namespace } = workload;
+  const isPool = pods.migration.named('IPPool', at('ip_pool').peek) !== undefined;
+  const fields = [at('ip_address'), ...(isPool ? [] : [at('ip_pool')]), at('mac_address')].filter(
+    ({ peek }) => peek !== '',
+  );
+  if (fields.length === 0) return false;
+  if (at('allocated').peek === 'true' && ownerOf(source) !== undefined) {
+    // The template of its workload says what is fixed.
+    for (const field of [at('ip_address'), at('mac_address')]) field.unneeded(newAddress);
+    if (!isPool && at('ip_pool').peek !== '')
+      at('ip_pool').leave('Add the workload of this pod to these files, if they lack it.');
+    return false;
+  }
+  const listed = fields.find((field) => field.path.at(-1) !== at('mac_address').path.at(-1));
+  const perPod = listed ? addressesPerPod(listed.peek) : [[]];
+  const targets = targetsOf(workload, perPod.length);
+  const homes = perPod.map((addresses) =>
+    addresses.length === 0
+      ? usual
+      : subnets.find((each) => addresses.every((address) => isIn(address, cidrsOfSubnet(each))))?.name,
+  );
+  const leave = (reason: string): false => {
+    for (const field of fields) field.leave(reason);
+    return false;
+  };
+  if (!perPod.flat().every(isAddress))
+    return leave('It is no list of addresses, and these files have no IPPool of this name.');
+  if (targets.length === 0) return leave(needsName);
+  if (targets.length < perPod.length)
+    return leave('It has several addresses of one family for one pod. Create an IP with the one that you want.');
+  if (homes.includes(undefined))
+    return leave(
+      `These files have no Subnet for these pods with ${perPod[homes.indexOf(undefined)]!.join(' and ') || 'this MAC address'}. Create an IP.`,
+    );
+  listed?.take();
+  if (listed?.path.at(-1) !== at('ip_pool').path.at(-1) && !isPool) at('ip_pool').unneeded('ip_address decides.');
+  const mac = perPod.length === 1 ? at('mac_address').text().toLowerCase() : '';
+  for (const [index, addresses] of perPod.entries())
+    pods.pin(fields[0]!, {
+      subnet: homes[index]!,
+      namespace,
+      target: targets[index]!,
+      addresses,
+      mac,
+      interface: name,
+    });
+  return targets.length === perPod.length && source.kind !== 'StatefulSet';
+}
+
+/** A semicolon separates pods. Without one, a comma does, unless it stands between the two families of one pod. */
+function addressesPerPod(text: string): readonly (readonly string[])[] {
+  const all = wordsOf(text).map(canonicalAddress);
+  if (text.includes(';'))
+    return text
+      .split(';')
+      .map((each) => wordsOf(each).map(canonicalAddress))
+      .filter(({ length }) => length > 0);
+  return all.length === 2 && isIPv6Text(all[0]!) !== isIPv6Text(all[1]!) ? [all] : all.map((address) => [address]);
+}

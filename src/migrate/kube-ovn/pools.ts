@@ -1,0 +1,46 @@
+/** Kube-OVN's IPPools as `Subnet.spec.pools`. A pool there serves the namespaces that it lists, or pods that name it in an annotation. */
+import { parseRange, type Range } from '../../net/cidr.ts';
+import { canonicalAddress } from '../../net/loose.ts';
+import type { Fields, Source } from '../field.ts';
+import { cidrsOfSubnet, prefix } from './networks.ts';
+import type { Migration } from '../migration.ts';
+import { namespacesNamed, networkOf, partsWithin, withoutDots, written } from '../values.ts';
+import type { Workloads } from '../workloads.ts';
+
+/** `10.0.0.1..10.0.0.9`, `10.0.0.0/28` or one address. */
+export const rangeOf = (text: string): Range | undefined =>
+  parseRange(text.includes('/') ? networkOf(text) : text.split('..').map(canonicalAddress).join('-'));
+
+/** The pools of one Subnet. */
+export function poolsOf(migration: Migration, workloads: Workloads, subnet: Source): readonly Fields[] {
+  return migration
+    .of('IPPool')
+    .filter(({ spec }) => spec.at('subnet').oneOf(subnet.name) !== undefined)
+    .flatMap((pool) => {
+      const { spec } = pool;
+      const ranges = spec
+        .at('ips')
+        .items()
+        .flatMap((field) => {
+          const range = rangeOf(field.text());
+          const parts = range ? partsWithin(range, cidrsOfSubnet(subnet)) : [];
+          if (parts.length === 0) field.leave(`It is no range of Subnet ${subnet.name}.`);
+          return parts;
+        });
+      const namespaces = spec.at('namespaces').texts();
+      const users = workloads.all.filter(({ annotations }) => annotations.at(`${prefix}ip_pool`).peek === pool.name);
+      // An address belongs to one pool, so a pool can't have the selectors of namespaces and of other pods.
+      const podSelector = namespaces.length === 0 && users.length > 0 ? workloads.selectorFor(users) : undefined;
+      const served = podSelector ? users.map(({ namespace }) => namespace) : namespaces;
+      if (ranges.length === 0 || served.length === 0) {
+        pool.leave(`Add it to spec.pools of Subnet ${subnet.name}, with selectors for the pods that use it.`);
+        return [];
+      }
+      for (const { annotations, namespace } of users)
+        if (served.includes(namespace)) annotations.at(`${prefix}ip_pool`).take();
+      spec.explain({ enableAddressSet: 'Policies name the range itself.' });
+      return [
+        written({ name: withoutDots(pool.name), ranges, namespaceSelector: namespacesNamed(served), podSelector }),
+      ];
+    });
+}

@@ -1,0 +1,343 @@
+/** Kube-OVN's Subnets, and the physical networks of those in VLANs. */
+import { defaultName, type LabelSelector } from '../../api/index.ts';
+import { parseCidr } from '../../net/cidr.ts';
+import { isIPv6Text } from '../../net/text.ts';
+import type { Fields, Source } from '../field.ts';
+import type { Gateways } from './gateways.ts';
+import {
+  cidrsOfSubnet,
+  definitionOf,
+  isPrimary,
+  joinSubnet,
+  type Networks,
+  ownSubnet,
+  prefix,
+  vpcNamed,
+} from './networks.ts';
+import { type Choice, otherPlugin } from './pods.ts';
+import { poolsOf, rangeOf } from './pools.ts';
+import type { Migration } from '../migration.ts';
+import {
+  addressesOf,
+  cidrsOf,
+  firstAddress,
+  installWith,
+  namespacesNamed,
+  partsWithin,
+  type Requirement,
+  requirementsOf,
+  selectorFrom,
+  withoutDots,
+  written,
+} from '../values.ts';
+import { needsLabel, type Workloads } from '../workloads.ts';
+
+/** What a Subnet needs to know of other objects. */
+export interface Around {
+  readonly networks: Networks;
+  readonly workloads: Workloads;
+  readonly gateways: Gateways;
+  readonly choices: ReadonlyMap<string, readonly Choice[]>;
+}
+
+const acls = 'Their match is an OVN expression. Write a NetworkPolicy or a ClusterNetworkPolicy.';
+const dhcpOptions = 'Write the options into spec.dhcp.';
+
+/** Writes the Subnets. @returns those that were converted */
+export function migrateSubnets(migration: Migration, around: Around): readonly Source[] {
+  const join = migration.named('Subnet', joinSubnet);
+  join?.spec.explain({ acls }, true);
+  join?.unneeded('The installation makes the join network.');
+  return around.networks.subnets.filter((subnet) => {
+    const problem = problemOf(migration, subnet, around);
+    if (problem === undefined) {
+      migrateSubnet(migration, subnet, around);
+      return true;
+    }
+    // Its pods would start among the others.
+    const hasPods =
+      isPrimary(subnet) &&
+      (around.networks.namespacesOf(subnet.name).size > 0 ||
+        around.choices.has(subnet.name) ||
+        subnet.spec.at('namespaceSelectors').isSet);
+    subnet.leave(hasPods ? `${problem} Without it, its pods start in the Subnet default.` : problem, hasPods);
+    return false;
+  });
+}
+
+function problemOf(migration: Migration, subnet: Source, { gateways }: Around): string | undefined {
+  const { spec, name } = subnet;
+  const cidrs = cidrsOfSubnet(subnet);
+  const vlan = spec.at('vlan').peek;
+  if (!isPrimary(subnet) && definitionOf(subnet) === undefined)
+    return gateways.external.has(name)
+      ? `Gateways leave through it. Write a ProviderNetwork with their NIC, and a Subnet ${name} of type External.`
+      : otherPlugin;
+  if (cidrs.length === 0) return 'It has no range. Every Subnet of Subnetes has one.';
+  if (!cidrs.every((cidr) => parseCidr(cidr))) return `Its range ${spec.at('cidrBlock').peek} is no network.`;
+  return vlan === '' || migration.named('Vlan', vlan)
+    ? undefined
+    : `These files do not have Vlan ${vlan}, which names its physical network.`;
+}
+
+function migrateSubnet(migration: Migration, subnet: Source, around: Around): void {
+  const { spec } = subnet;
+  const { networks, workloads } = around;
+  const name = networks.nameOf(subnet.name);
+  const vpc = vpcNamed(spec.at('vpc').text());
+  const cidrs = cidrsOf(spec.at('cidrBlock'));
+  const gateways = addressesOf(spec.at('gateway'));
+  const excludes = spec
+    .at('excludeIps')
+    .items()
+    .flatMap((field) => {
+      const range = rangeOf(field.text());
+      const parts = range ? partsWithin(range, cidrs) : [];
+      if (parts.length === 0) field.leave('It is no range of this Subnet.');
+      // Kube-OVN lists the router there too, which Subnetes never gives away.
+      return parts.filter((part) => !gateways.includes(part));
+    });
+  const isDefault = subnet.name === networks.defaultSubnet;
+  const selectors = isDefault ? defaultOf(subnet, networks) : selectorsOf(subnet, around);
+  const users = [...(networks.users.get(subnet.name) ?? [])];
+  const named = [...networks.namespacesOf(subnet.name).keys()];
+  const isAdditional = !isPrimary(subnet);
+  const isForOthers = !isDefault && users.some((namespace) => !named.includes(namespace));
+  const allowed = { from: 'Selector', selector: namespacesNamed([...named, ...users]) };
+  const forPods = {
+    ...selectors,
+    pools: poolsOf(migration, workloads, subnet),
+    mtu: spec.at('mtu').number() || undefined,
+    dhcp: spec.at('enableDHCP').flag() ? { mode: 'Enabled' } : undefined,
+  };
+  const common = {
+    cidrs,
+    gateways,
+    excludes,
+    allowedNamespaces: isAdditional ? { from: 'All' } : isForOthers ? allowed : undefined,
+  };
+  const isServing = Object.keys(selectors).length > 0 || isAdditional;
+  spec.at('provider').text();
+  if (isDefault && subnet.name !== ownSubnet) spec.at('default').take();
+  else spec.without('The Subnet now selects the namespaces that it had by default.', 'default');
+  spec.without(
+    'Subnetes finds it out, or does it for every Subnet.',
+    'protocol',
+    'enableLb',
+    'enableEcmp',
+    'disableGatewayCheck',
+  );
+  spec.without('Subnetes does not connect clusters.', 'disableInterConnection');
+  spec.explain({ acls }, true);
+  spec.explain({
+    dhcpV4Options: dhcpOptions,
+    dhcpV6Options: dhcpOptions,
+    enableMulticastSnoop:
+      'Write multicast: Joined into its Vpc. That holds for all Subnets of the Vpc, and between them.',
+    enableExternalLBAddress: 'Create a LoadBalancerIPPool with this Subnet.',
+    vips: 'Create an IP with spec.virtual for each.',
+    routeTable: 'A router has one table of routes. Write spec.policyRoutes of the Vpc, with sources.',
+    nodeNetwork: 'A node has one address for its tunnels.',
+  });
+  const own =
+    spec.at('vlan').peek === ''
+      ? overlayOf(subnet, vpc, common, forPods, around)
+      : physicalOf(migration, subnet, vpc, common, forPods, isServing, around);
+  spec.explain({
+    logicalGateway: 'Pods leave through a router on the physical network: write its address into spec.gateways.',
+  });
+  spec.without(
+    'Pods on physical networks always reach the other pods of their Vpc.',
+    'u2oInterconnection',
+    'u2oInterconnectionIP',
+    'u2oFeatures',
+  );
+  migration.add('Subnet', name, own, { from: subnet });
+  if (name === defaultName) subnet.note(installWith(cidrs));
+  else if (name !== subnet.name) subnet.at('metadata', 'name').note(`The Subnet is called ${name} now.`);
+  if (!isServing && own.type === undefined)
+    subnet.note(
+      'It selects no pods, because no namespace or workload of these files needs that. Give it a namespaceSelector.',
+    );
+}
+
+function defaultOf(subnet: Source, networks: Networks): Fields {
+  const reason = 'A default Subnet serves all pods that no other Subnet selects.';
+  for (const [namespace, fields] of networks.namespacesOf(subnet.name))
+    for (const field of fields)
+      if (networks.serving(namespace).length > 1) field.leave(`${reason} Another one selects this namespace.`);
+      else field.unneeded(reason);
+  subnet.spec.at('namespaceSelectors').unneeded(reason);
+  // One in a VLAN comes before the installation's.
+  return { default: true, priority: networks.nameOf(subnet.name) === defaultName ? undefined : 499 };
+}
+
+/** The selectors for its pods; none if it has no pods. */
+function selectorsOf(subnet: Source, { networks, workloads, choices }: Around): Fields {
+  const named = networks.namespacesOf(subnet.name);
+  const listed = subnet.spec.at('namespaceSelectors').items();
+  if (!isPrimary(subnet)) {
+    for (const field of [...[...named.values()].flat(), ...listed])
+      field.unneeded('NetworkAttachments select its pods.');
+    return {};
+  }
+  for (const field of [...named.values()].flat()) field.take();
+  const namespaceSelector = named.size > 0 ? namespacesNamed([...named.keys()]) : listed[0]?.selector();
+  for (const field of namespaceSelector && named.size === 0 ? listed.slice(1) : listed)
+    field.leave(
+      'A Subnet has one namespaceSelector, so these namespaces get the Subnet default. They need a common label, or a Subnet each.',
+      true,
+    );
+  if (namespaceSelector) return { namespaceSelector };
+  const chosen = choices.get(subnet.name) ?? [];
+  const podSelector =
+    chosen.length === 0
+      ? undefined
+      : workloads.selectorFor(
+          chosen.map(({ workload }) => workload),
+          ({ annotations }) => annotations.at(`${prefix}logical_switch`).peek === subnet.name,
+        );
+  for (const { field } of chosen)
+    if (!podSelector)
+      field.leave(`These pods start in another Subnet. ${needsLabel(`a podSelector in Subnet ${subnet.name}`)}`, true);
+    else if (field.peek === subnet.name) field.take();
+  return podSelector
+    ? { namespaceSelector: namespacesNamed(chosen.map(({ workload }) => workload.namespace)), podSelector }
+    : {};
+}
+
+type Common = Fields & { readonly cidrs: readonly string[]; readonly gateways: readonly string[] };
+
+function overlayOf(
+  subnet: Source,
+  vpc: string,
+  common: Common,
+  forPods: Fields,
+  { gateways, networks }: Around,
+): Fields {
+  const { spec } = subnet;
+  const way = gateways.ways.get(subnet.name)?.egress;
+  const leavesByNodes = vpc === defaultName && !way;
+  if (!leavesByNodes)
+    spec.without(
+      'Its pods do not leave through nodes.',
+      'natOutgoing',
+      'gatewayType',
+      'gatewayNode',
+      'gatewayNodeSelectors',
+    );
+  else if (spec.at('gatewayType').oneOf('distributed') !== undefined || !spec.at('gatewayType').isSet)
+    spec.without('Each pod leaves through its own node.', 'gatewayNode', 'gatewayNodeSelectors');
+  const centralized =
+    'Each pod now leaves through its own node. For chosen nodes, create a Gateway on an External Subnet, and write egress.mode: Centralized.';
+  for (const key of ['gatewayType', 'gatewayNode', 'gatewayNodeSelectors'])
+    if (spec.at(key).rest.length > 0) spec.explain({ [key]: centralized });
+  const ownNode =
+    leavesByNodes && spec.at('natOutgoing').flag() !== true ? { mode: 'Distributed', snat: 'Disabled' } : undefined;
+  const isPrivate = spec.at('private').flag() === true;
+  if (!isPrivate) spec.without('The Subnet is not private.', 'allowSubnets');
+  const allowFrom = isPrivate ? cidrsOf(spec.at('allowSubnets')).map((cidr) => ({ cidr })) : [];
+  const hasIPv6 = common.cidrs.some((cidr) => isIPv6Text(cidr));
+  if (!hasIPv6) spec.without('The Subnet has no IPv6 range.', 'enableIPv6RA');
+  const route = 'Create a Gateway, or a static route of the Vpc.';
+  spec.explain({
+    ipv6RAConfigs: 'Write spec.routerAdvertisements.',
+    natOutgoingPolicyRules: "Write destinations that keep the pod's address into spec.egress.snatExceptions.",
+    externalEgressGateway: route,
+    policyRoutingPriority: route,
+    policyRoutingTableID: route,
+    allowEWTraffic: 'Write the Subnets that may connect into spec.isolation.allowFrom.',
+  });
+  // The router of a Subnet can't be changed, and the installation has given this one the first addresses.
+  const isInstalled = networks.nameOf(subnet.name) === defaultName;
+  const first = common.cidrs.flatMap(firstAddress);
+  if (isInstalled && common.gateways.some((address) => !first.includes(address)))
+    spec.at('gateway').leave(`The router of the Subnet default has ${first.join(' and ')}.`);
+  return {
+    vpc,
+    ...common,
+    gateways: isInstalled ? undefined : common.gateways,
+    ...forPods,
+    egress: way ?? ownNode,
+    isolation: isPrivate ? written({ mode: 'Private', allowFrom }) : undefined,
+    routerAdvertisements: hasIPv6 && spec.at('enableIPv6RA').flag() ? { mode: 'Stateful' } : undefined,
+  };
+}
+
+/** A Subnet in a VLAN becomes one of type External; pods need its Vpc. */
+function physicalOf(
+  migration: Migration,
+  subnet: Source,
+  vpc: string,
+  common: Common,
+  forPods: Fields,
+  isSelecting: boolean,
+  { gateways }: Around,
+): Fields {
+  const { spec, name } = subnet;
+  const vlan = migration.named('Vlan', spec.at('vlan').text())!.spec;
+  const hasIps = migration
+    .of('IP')
+    .some((ip) => ip.spec.at('subnet').peek === name && ip.spec.at('podName').peek !== '');
+  const hasPins = migration.objects.some(
+    ({ kind, spec: ip }) => kind === 'IP' && ip?.subnet === withoutDots(name) && !ip.floating,
+  );
+  const isServing = isSelecting || hasIps || hasPins || Object.keys(written(forPods)).includes('pools');
+  if (!isServing) {
+    spec.without('It has no pods.', 'mtu', 'enableDHCP');
+    if (!gateways.external.has(name))
+      subnet.note('It serves Gateways and floating addresses. For pods, add vpc and a namespaceSelector.');
+  }
+  const restrict = 'The physical router decides who connects. Restrict pods with NetworkPolicies.';
+  const advertise = 'The routers on the physical network advertise themselves.';
+  spec.explain({ private: restrict }, true);
+  spec.explain({ allowSubnets: restrict, allowEWTraffic: restrict, enableIPv6RA: advertise, ipv6RAConfigs: advertise });
+  spec.without(
+    'Its pods leave through the physical router.',
+    'natOutgoing',
+    'gatewayType',
+    'gatewayNode',
+    'gatewayNodeSelectors',
+  );
+  gateways.ways.get(name)?.field.leave(`The pods of Subnet ${name} leave through the physical router.`);
+  const [id, earlier] = ['id', 'vlanId'].map((key) => vlan.at(key).number());
+  return {
+    type: 'External',
+    vpc: isServing ? vpc : undefined,
+    ...common,
+    gateways: common.gateways.length > 0 ? common.gateways : common.cidrs.flatMap(firstAddress),
+    physical: written({ providerNetwork: withoutDots(vlan.at('provider').text()), vlan: id || earlier || undefined }),
+    ...(isServing ? forPods : {}),
+  };
+}
+
+export function migrateProviderNetwork(migration: Migration, network: Source): void {
+  const { spec } = network;
+  const hosts = (operator: 'In' | 'NotIn', values: readonly string[]): Requirement => ({
+    key: 'kubernetes.io/hostname',
+    operator,
+    values,
+  });
+  const uplinks: { interface: string; nodeSelector?: LabelSelector }[] = spec
+    .at('customInterfaces')
+    .items()
+    .map((entry) => ({
+      interface: entry.at('interface').text(),
+      nodeSelector: { matchExpressions: [hosts('In', entry.at('nodes').texts())] },
+    }));
+  if (spec.at('defaultInterface').peek !== '') {
+    const excluded = spec.at('excludeNodes').texts();
+    const all = [
+      ...requirementsOf(spec.at('nodeSelector').selector() ?? {}),
+      ...(excluded.length > 0 ? [hosts('NotIn', excluded)] : []),
+    ];
+    uplinks.push({
+      interface: spec.at('defaultInterface').text(),
+      ...(all.length > 0 ? { nodeSelector: selectorFrom(all) } : {}),
+    });
+  }
+  migration.add('ProviderNetwork', withoutDots(network.name), { uplinks }, { from: network });
+  spec.without('Subnetes names the bridge itself.', 'exchangeLinkName');
+  const byHand = 'Create or move VLAN interfaces on the NIC by hand.';
+  spec.explain({ preserveVlanInterfaces: byHand, vlanInterfaces: byHand, autoCreateVlanSubinterfaces: byHand });
+}

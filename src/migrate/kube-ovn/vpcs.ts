@@ -1,0 +1,117 @@
+/** Kube-OVN's Vpcs, with their routes and peerings. */
+import { defaultName } from '../../api/index.ts';
+import { canonicalAddress } from '../../net/loose.ts';
+import { getOrCreate } from '../../store/get-or-create.ts';
+import type { Field, Fields, Source } from '../field.ts';
+import { vpcNamed, vpcOf } from './networks.ts';
+import type { Migration } from '../migration.ts';
+import { everywhere, isIn, networkOf, peekCidrs } from '../values.ts';
+
+export function migrateVpcs(migration: Migration): void {
+  for (const vpc of migration.of('Vpc')) migrateVpc(migration, vpc);
+  migratePeerings(migration);
+}
+
+const peeringsOf = ({ spec }: Source): readonly Field[] => spec.at('vpcPeerings').items();
+
+const leadsOver = (route: Field, peering: Field): boolean =>
+  isIn(canonicalAddress(route.at('nextHopIP').peek), peekCidrs(peering.at('localConnectIP')));
+
+function migrateVpc(migration: Migration, vpc: Source): void {
+  const { spec } = vpc;
+  const name = vpcNamed(vpc.name);
+  const gatewayPods = migration
+    .of('VpcNatGateway')
+    .flatMap((gateway) => (vpcOf(gateway) === name ? gateway.spec.at('lanIp').peekAll : []));
+  const routes = new Map<string, Fields & { readonly nextHops: string[] }>();
+  for (const route of spec.at('staticRoutes').items()) {
+    route.without('Several next hops always share the flows, and are not watched.', 'ecmpMode');
+    if (route.at('routeTable').isSet)
+      route.leave('A router has one table of routes. Write spec.policyRoutes with sources.');
+    else if (peeringsOf(vpc).some((peering) => leadsOver(route, peering))) continue;
+    else if (gatewayPods.includes(route.at('nextHopIP').peek))
+      route.unneeded('It leads to the pod of a gateway. Subnets name their Gateways in spec.egress.');
+    else if (route.at('cidr').peek === '' || route.at('nextHopIP').peek === '')
+      route.leave('It needs cidr and nextHopIP.');
+    else {
+      const match = route.at('policy').oneOf('policySrc', 'policyDst') === 'policySrc' ? 'source' : 'destination';
+      const cidr = networkOf(route.at('cidr').text());
+      const entry = getOrCreate(routes, `${match} ${cidr}`, () => ({
+        name: `route-${routes.size + 1}`,
+        [match]: cidr,
+        nextHops: [],
+      }));
+      entry.nextHops.push(...route.at('nextHopIP').texts().map(canonicalAddress));
+    }
+  }
+  const denies = spec
+    .at('policyRoutes')
+    .items()
+    .some((each) => each.at('action').value !== 'allow');
+  spec.explain(
+    { policyRoutes: 'Their match is an OVN expression. Write spec.policyRoutes with sources, destinations and ports.' },
+    denies,
+  );
+  spec.explain({
+    defaultSubnet:
+      'Subnets choose pods by selectors. If several select a namespace, give this one the smallest priority.',
+    enableExternal: 'Create a Gateway on an External Subnet.',
+    extraExternalSubnets: 'Create a Gateway on each External Subnet.',
+    enableBfd: 'Set external.bfd of the Gateway.',
+    bfdPort: 'Gateways are watched without it.',
+  });
+  vpc.at('kind').take();
+  const staticRoutes = [...routes.values()];
+  // Only a VpcDns gave the pods of a tenant the cluster's DNS.
+  const servers = migration.of('VpcDns').filter((each) => name !== defaultName && vpcOf(each) === name);
+  for (const server of servers)
+    server.unneeded('Its Vpc has the clusterServices of the NetworkConfig, with cluster DNS.');
+  const clusterServices = servers.length > 0 ? undefined : [];
+  if (name !== defaultName) migration.add('Vpc', name, { staticRoutes, clusterServices }, { from: vpc });
+  // The installation has created this one.
+  else if (staticRoutes.length > 0) migration.add('Vpc', name, { nodeAttachment: {}, staticRoutes }, { from: vpc });
+  if (name !== defaultName && name !== vpc.name) vpc.at('metadata', 'name').note(`The Vpc is called ${name} now.`);
+}
+
+/** Both Vpcs of a peering list it, and each reaches what its routes over the link name. */
+function migratePeerings(migration: Migration): void {
+  const pairs = new Map<string, Map<string, readonly string[]>>();
+  for (const vpc of migration.of('Vpc'))
+    for (const peering of peeringsOf(vpc)) {
+      const remote = peering.at('remoteVpc').peek;
+      const routes = vpc.spec
+        .at('staticRoutes')
+        .items()
+        .filter((route) => leadsOver(route, peering) && !route.at('routeTable').isSet);
+      const other = migration.named('Vpc', remote);
+      if (remote === '' || (other && !peeringsOf(other).some((each) => each.at('remoteVpc').peek === vpc.name))) {
+        for (const field of [peering, ...routes])
+          field.leave('The other Vpc does not list this peering, so it connects nothing.');
+        continue;
+      }
+      peering.at('remoteVpc').take();
+      const link = 'A VpcPeering has its own link.';
+      peering.without(link, 'localConnectIP');
+      const cidrs = routes.flatMap((route) => {
+        route.without(link, 'nextHopIP');
+        if (route.at('policy').oneOf('policySrc', 'policyDst') !== 'policySrc')
+          return route.at('cidr').texts().map(networkOf);
+        route.leave('A VpcPeering has no routes by source.');
+        return [];
+      });
+      const [own, peer] = [vpcNamed(vpc.name), vpcNamed(remote)];
+      if (cidrs.length === 0)
+        peering.note(`This Vpc had no route over it. Now it reaches all Subnets of Vpc ${peer}.`, true);
+      else if (!other)
+        peering.note(
+          `These files do not have Vpc ${remote} and its routes. It now reaches all Subnets of this one.`,
+          true,
+        );
+      const sides = getOrCreate(pairs, JSON.stringify([own, peer].sort()), () => new Map());
+      sides.set(peer, cidrs.some((cidr) => everywhere.includes(cidr)) ? [] : [...new Set(cidrs)]);
+    }
+  for (const [pair, sides] of pairs) {
+    const [vpc, peer] = JSON.parse(pair) as [string, string];
+    migration.add('VpcPeering', `${vpc}-${peer}`, { vpc, peer, cidrs: sides.get(vpc), peerCidrs: sides.get(peer) });
+  }
+}

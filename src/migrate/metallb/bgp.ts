@@ -1,0 +1,142 @@
+/** MetalLB's BGPPeers, each with the BGPAdvertisements that apply to it, as BGPPeers of Subnetes. */
+import { selects } from '../../model/kubernetes/selector.ts';
+import { canonicalAddress } from '../../net/loose.ts';
+import { holdAdvice, holdSecondsOf, oneSession, storePassword } from '../bgp.ts';
+import type { Field, Fields, Source } from '../field.ts';
+import type { Migration } from '../migration.ts';
+import { withoutDots, written } from '../values.ts';
+
+/** Writes the BGPPeers. @returns the names of the pools that they announce */
+export function migratePeers(migration: Migration): ReadonlySet<string> {
+  const peers = migration.of('BGPPeer').filter(isConvertible);
+  const adverts = migration.of('BGPAdvertisement').flatMap((each) => advertOf(migration, each, peers) ?? []);
+  for (const peer of peers)
+    migratePeer(
+      migration,
+      peer,
+      adverts.filter((each) => each.peers.includes(peer)),
+    );
+  return new Set(adverts.flatMap(({ pools }) => pools));
+}
+
+function isConvertible(peer: Source): boolean {
+  const { spec } = peer;
+  const hasRouter = spec.at('peerAddress').peek !== '' || spec.at('interface').peek !== '';
+  if (spec.at('vrf').isSet) peer.leave('Sessions of Subnetes are in no VRF.');
+  else if (!hasRouter || typeof spec.at('myASN').value !== 'number') peer.leave('It lacks myASN, or its router.');
+  else return true;
+  return false;
+}
+
+function migratePeer(migration: Migration, from: Source, adverts: readonly Advert[]): void {
+  const { spec } = from;
+  const name = withoutDots(from.name);
+  const localASN = spec.at('myASN').number();
+  const address = spec.at('peerAddress').text();
+  const asn =
+    spec.at('peerASN').number() ||
+    (spec.at('dynamicASN').oneOf('internal', 'external') === 'internal' ? localASN : undefined);
+  const router = address
+    ? { address: canonicalAddress(address), asn, maxHops: spec.at('ebgpMultiHop').flag() ? 255 : undefined }
+    : { interface: spec.at('interface').text(), asn };
+  const [selector, ...others] = spec.at('nodeSelectors').items();
+  for (const field of others)
+    field.leave('A BGPPeer has one nodeSelector. Give these nodes a common label, or a BGPPeer of their own.');
+  const hold = spec.at('holdTime');
+  const holdSeconds = holdSecondsOf(hold.peek);
+  if (holdSeconds !== undefined) hold.take();
+  else if (hold.exists) hold.leave(holdAdvice);
+  const passwords = [spec.at('password'), spec.at('passwordSecret')].filter(({ isSet }) => isSet);
+  for (const field of passwords) field.leave(storePassword(name));
+  const profile = spec.at('bfdProfile');
+  if (profile.text() !== '') profile.note('BFD has the timers in spec.bfd of the NetworkConfig.');
+  if (spec.at('peerPort').value === 179) spec.without('It is the default.', 'peerPort');
+  else spec.explain({ peerPort: 'Nodes connect to port 179.' });
+  spec.without('Subnetes chooses it.', 'keepaliveTime', 'connectTime', 'routerID');
+  spec.without('Graceful restart is always on.', 'enableGracefulRestart');
+  spec.without('A session by address carries its own family.', 'disableMP');
+  spec.explain({
+    sourceAddress: 'A node uses the address of its route to the router.',
+    dualStackAddressFamily:
+      "A session by address carries its own family. Add the router's other address to spec.routers.",
+  });
+  const announce = [...new Set(adverts.flatMap(({ pools }) => pools))].map((pool): Fields => {
+    const own = adverts.filter(({ pools }) => pools.includes(pool));
+    return written({
+      loadBalancerIPPool: pool,
+      communities: [...new Set(own.flatMap(({ communities }) => communities))],
+      localPreference: own.find(({ localPreference }) => localPreference)?.localPreference,
+    });
+  });
+  const own = {
+    nodeSelector: selector?.selector(),
+    localASN,
+    routers: [written(router)],
+    passwordKey: passwords.length > 0 ? name : undefined,
+    bfd: profile.peek === '' ? undefined : 'Enabled',
+    holdSeconds,
+    announce,
+  };
+  migration.add('BGPPeer', name, own, { from });
+  from.note(oneSession("MetalLB's BGPPeer"));
+}
+
+/** A BGPAdvertisement. */
+interface Advert {
+  readonly peers: readonly Source[];
+  readonly pools: readonly string[];
+  readonly communities: readonly string[];
+  readonly localPreference: number | undefined;
+}
+
+function advertOf(migration: Migration, advert: Source, all: readonly Source[]): Advert | undefined {
+  const { spec } = advert;
+  const known = migration.of('IPAddressPool');
+  const [names, selectors] = [spec.at('ipAddressPools'), spec.at('ipAddressPoolSelectors')];
+  const matching = (field: Field) =>
+    known.filter(({ labels }) => field.peekSelector && selects(field.peekSelector, labels));
+  const chosen = [...names.peekAll, ...selectors.items().flatMap((field) => matching(field).map(({ name }) => name))];
+  const pools = names.isSet || selectors.items().length > 0 ? chosen : known.map(({ name }) => name);
+  const wanted = spec.at('peers');
+  const peers = all.filter(({ name }) => !wanted.isSet || wanted.peekAll.includes(name));
+  if (peers.length === 0 || pools.length === 0) return undefined;
+  advert.at('kind').take();
+  names.texts();
+  for (const field of selectors.items())
+    if (matching(field).length > 0) field.selector();
+    else field.leave('It selects no pool of these files.');
+  for (const field of wanted.items())
+    if (peers.some(({ name }) => name === field.peek)) field.take();
+    else field.leave('These files make no BGPPeer of it.');
+  for (const [key, length] of [
+    ['aggregationLength', 32],
+    ['aggregationLengthV6', 128],
+  ] as const)
+    if (spec.at(key).value === length) spec.without('It is the default.', key);
+    else spec.explain({ [key]: 'Nodes announce each address by itself. Aggregate them on the router.' });
+  spec.explain({
+    nodeSelectors: 'All nodes of the BGPPeer announce the pool. Narrow its nodeSelector.',
+    serviceSelectors: 'Nodes announce all Services of the pool. Give these Services a pool of their own.',
+  });
+  return {
+    peers,
+    pools,
+    communities: spec
+      .at('communities')
+      .items()
+      .flatMap((field) => communityOf(migration, field) ?? []),
+    localPreference: spec.at('localPref').number(),
+  };
+}
+
+/** A community by its numbers, or by a name that a Community gives them. */
+function communityOf(migration: Migration, field: Field): string | undefined {
+  const alias = migration
+    .of('Community')
+    .flatMap(({ spec }) => spec.at('communities').items())
+    .find((each) => field.peek !== '' && each.at('name').peek === field.peek);
+  const [, small, large] = /^(?:(\d+:\d+)|large:(\d+:\d+:\d+))$/.exec((alias?.at('value') ?? field).peek) ?? [];
+  if ((small ?? large) === undefined) field.leave('It is neither a community nor a name of one in these files.');
+  else for (const each of [field, alias?.at('name'), alias?.at('value')]) each?.take();
+  return small ?? large;
+}

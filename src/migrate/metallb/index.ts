@@ -1,0 +1,106 @@
+/** MetalLB's pools as LoadBalancerIPPools. */
+
+import type { LabelSelector } from '../../api/index.ts';
+import { gaps, parseRange, type Range } from '../../net/cidr.ts';
+import { canonicalAddress } from '../../net/loose.ts';
+import type { Field, Source } from '../field.ts';
+import { migratePeers } from './bgp.ts';
+import type { Migration, Plugin } from '../migration.ts';
+import { announce, askForAddress, listClasses, poolLabel, shareAddress, writeServicePool } from '../pools.ts';
+import { namespacesNamed, networkOf, noBgp } from '../values.ts';
+
+const choosePool = `Pools select Services: give the pool a serviceSelector, and the Service a label such as ${poolLabel}.`;
+const oldConfig =
+  'MetalLB reads objects in its place since version 0.13. Convert it with their tool, and give the result to this command.';
+
+export const metalLb: Plugin = {
+  groups: /^(frrk8s\.)?metallb\.io$/,
+  keys: /^metallb\.(io|universe\.tf)\//,
+  configMaps: { 'metallb-system/config': oldConfig, metallb: oldConfig },
+  kinds: {
+    L2Advertisement: `The nodes answer no ARP for the addresses of a pool. ${announce}`,
+    BGPAdvertisement: `It applies to no BGPPeer or no pool of these files. ${noBgp}`,
+    BFDProfile: 'All BFD sessions have the timers in spec.bfd of the NetworkConfig.',
+    Community: 'No BGPAdvertisement of these files uses it. A BGPPeer has the numbers themselves.',
+    FRRConfiguration: noBgp,
+    MetalLB: 'It installs MetalLB.',
+  },
+  records: /(Status|State)$/,
+  isWritten: (key) => key.endsWith('/ip-allocated-from-pool'),
+  advice: { 'address-pool': choosePool, loadBalancerIPs: askForAddress, 'allow-shared-ip': shareAddress },
+  convert(migration) {
+    const announced = migratePeers(migration);
+    for (const pool of [...migration.of('IPAddressPool'), ...migration.of('AddressPool')])
+      migratePool(migration, pool, announced.has(pool.name));
+    listClasses(migration, /metallb/);
+  },
+};
+
+function migratePool(migration: Migration, from: Source, isAnnounced: boolean): void {
+  const { spec } = from;
+  const ranges = spec
+    .at('addresses')
+    .items()
+    .flatMap((field) => {
+      const text = field.peek.trim();
+      const range = parseRange(
+        text.includes('/') ? networkOf(text) : text.split(/ *- */).map(canonicalAddress).join('-'),
+      );
+      if (range) field.take();
+      else field.leave('It is neither a network nor a range.');
+      return range ?? [];
+    });
+  const allocation = spec.at('serviceAllocation');
+  const names = allocation.at('namespaces').texts();
+  const byName = names.length > 0 ? namespacesNamed(names) : undefined;
+  const namespaceSelector = firstOf(allocation.at('namespaceSelectors'), byName);
+  const serviceSelector = firstOf(allocation.at('serviceSelectors'));
+  allocation.explain({ priority: 'Pools have no priority. Give them selectors that exclude each other.' });
+  if (allocation.rest.length > 0) {
+    from.leave(`Subnetes can't tell whom it serves: it has no counterpart of ${allocation.rest[0]!.title}.`);
+    return;
+  }
+  spec.without('A pool does not say how it is announced.', 'protocol');
+  spec.explain({ bgpAdvertisements: noBgp });
+  const avoids = spec.at('avoidBuggyIPs').flag() === true;
+  const isAutomatic = spec.at('autoAssign').flag() !== false;
+  writeServicePool(migration, {
+    from,
+    ranges: avoids ? withoutEnds(spec.at('avoidBuggyIPs'), ranges) : ranges,
+    isAutomatic,
+    isAnnounced,
+    serviceSelector,
+    namespaceSelector,
+  });
+}
+
+/** MetalLB takes any of several selectors, and a pool of Subnetes has one. */
+function firstOf(list: Field, before?: LabelSelector): LabelSelector | undefined {
+  const [first, ...others] = list.items();
+  for (const field of before && first ? [first, ...others] : others)
+    field.leave('A pool has one selector of each kind. Give these a common label, or a pool of their own.');
+  return before ?? first?.selector();
+}
+
+/** What a pool can list. */
+const mostRanges = 64;
+
+/** Without the IPv4 addresses that end in .0 or .255. */
+function withoutEnds(field: Field, ranges: readonly Range[]): readonly Range[] {
+  const blocksOf = ({ family, first, last }: Range): number =>
+    family === 'ipv4' ? Number((last >> 8n) - (first >> 8n)) + 1 : 0;
+  if (ranges.reduce((sum, range) => sum + Math.max(blocksOf(range), 1), 0) > mostRanges) {
+    field.leave(`A pool has at most ${mostRanges} ranges, so it also gives out addresses that end in .0 and .255.`);
+    return ranges;
+  }
+  return ranges.flatMap((range) => {
+    const ends = Array.from(
+      { length: blocksOf(range) },
+      (_, index) => ((range.first >> 8n) + BigInt(index)) << 8n,
+    ).flatMap((base) => [base, base + 255n]);
+    return gaps(
+      range,
+      ends.map((value) => ({ family: range.family, first: value, last: value })),
+    );
+  });
+}

@@ -1,0 +1,134 @@
+/** A migration under way: the objects that it reads, and those that it writes. */
+import { apiVersion, type KindName } from '../api/index.ts';
+import { equal } from '../store/equal.ts';
+import { getOrCreate } from '../store/get-or-create.ts';
+import type { ManifestObject } from '../manifests/documents.ts';
+import { type Field, type Fields, Source } from './field.ts';
+import { nameLabel, numbered, written } from './values.ts';
+
+/** A network plugin whose objects can be read. */
+export interface Plugin {
+  /** The API groups of its objects. */
+  readonly groups: RegExp;
+  /** The keys of its annotations and labels. */
+  readonly keys: RegExp;
+  /** ConfigMaps that hold its settings, by `name` or `namespace/name`, with the advice for each. */
+  readonly configMaps?: Readonly<Record<string, string>>;
+  /** The advice for an object of which nothing was converted, by its kind. */
+  readonly kinds: Readonly<Record<string, string>>;
+  /** Kinds in which the plugin keeps its own state. */
+  readonly records?: RegExp;
+  /** Whether the plugin writes an annotation or label itself. */
+  isWritten(key: string, source: Source, field: Field): boolean;
+  /** The keys of annotations that deny connections. */
+  readonly guards?: RegExp;
+  /** The advice for annotations and labels that were not converted, by what follows the slash in their keys. */
+  readonly advice: Readonly<Record<string, string>>;
+  convert(migration: Migration): void;
+}
+
+/** Where an object is written. */
+export interface Place {
+  readonly namespace?: string;
+  /** The object that it replaces, whose labels and annotations it gets. */
+  readonly from?: Source | undefined;
+}
+
+/** The group of Kubernetes' core. */
+export const coreGroup = /^$/;
+
+const versions: Readonly<Record<string, string>> = {
+  NetworkPolicy: 'networking.k8s.io/v1',
+  ClusterNetworkPolicy: 'policy.networking.k8s.io/v1alpha2',
+};
+
+/** Keys by which tools know the objects that they manage. On another object they would make a tool adopt or prune it. */
+export const ofTools =
+  /^(kubectl\.kubernetes\.io|(meta\.)?helm\.sh|argocd\.argoproj\.io|\w+\.toolkit\.fluxcd\.io)\/|^app\.kubernetes\.io\/(managed-by|instance)$/;
+
+/** The kinds that a migration writes. */
+export type WrittenKind = KindName | 'NetworkPolicy' | 'ClusterNetworkPolicy';
+
+export class Migration {
+  readonly sources: readonly Source[];
+  readonly objects: ManifestObject[] = [];
+  readonly #plugin: Plugin;
+  readonly #byKind = new Map<string, Source[]>();
+  readonly #byName = new Map<string, Source[]>();
+  readonly #written = new Set<string>();
+
+  constructor(plugin: Plugin, objects: readonly ManifestObject[]) {
+    this.#plugin = plugin;
+    this.sources = objects.map((object) => new Source(object));
+    const last = new Map<string, Source>();
+    for (const source of this.sources) {
+      // Calico serves each object in two groups.
+      const group = source.group.replace(/^crd\./, '');
+      const id = JSON.stringify([group, source.kind, source.namespace, source.name]);
+      const earlier = last.get(id);
+      if (equal(earlier?.value, source.value)) earlier?.unneeded('These files have it twice.');
+      else earlier?.leave('These files have it again with another content, and the last one counts.');
+      last.set(id, source);
+    }
+    for (const source of last.values()) {
+      getOrCreate(this.#byKind, source.kind, () => []).push(source);
+      getOrCreate(this.#byName, `${source.kind} ${source.name}`, () => []).push(source);
+    }
+  }
+
+  /** The objects, without those that the files have again. */
+  get current(): readonly Source[] {
+    const current = new Set([...this.#byKind.values()].flat());
+    return this.sources.filter((source) => current.has(source));
+  }
+
+  /** The objects of a kind of the plugin, or of other groups. */
+  of(kind: string, groups: RegExp = this.#plugin.groups): readonly Source[] {
+    return (this.#byKind.get(kind) ?? []).filter(({ group }) => groups.test(group));
+  }
+
+  named(kind: string, name: string, groups: RegExp = this.#plugin.groups): Source | undefined {
+    return this.#byName.get(`${kind} ${name}`)?.find(({ group }) => groups.test(group));
+  }
+
+  get namespaces(): readonly Source[] {
+    return this.of('Namespace', coreGroup);
+  }
+
+  /** The labels of a namespace, as far as the files have them. */
+  labelsOfNamespace(name: string): Readonly<Record<string, string>> {
+    return { ...this.named('Namespace', name, coreGroup)?.labels, [nameLabel]: name };
+  }
+
+  /** Writes an object. If another one has its name, it gets a number. @returns its name */
+  add(kind: WrittenKind, wanted: string, spec: Fields, { namespace, from }: Place = {}): string {
+    let name = wanted;
+    for (let index = 1; this.#written.has(`${kind} ${namespace} ${name}`); index++) name = numbered(wanted, index);
+    this.#written.add(`${kind} ${namespace} ${name}`);
+    if (name !== wanted && ['Vpc', 'Subnet', 'ProviderNetwork'].includes(kind))
+      from?.note(`Another ${kind} is called ${wanted}, so this one is ${name}. Check the objects that name it.`);
+    const metadata = {
+      name,
+      ...(namespace === undefined ? {} : { namespace }),
+      ...(from ? this.#metadataOf(from) : {}),
+    };
+    // In these kinds an empty list allows nothing, unlike an absent one.
+    const own = written(spec, kind === 'SecurityGroup' ? ['ingress', 'egress'] : ['clusterServices']);
+    this.objects.push({ apiVersion: versions[kind] ?? apiVersion, kind, metadata, spec: own });
+    return name;
+  }
+
+  #metadataOf(source: Source): Fields {
+    source.at('kind').take();
+    return Object.fromEntries(
+      ['labels', 'annotations'].flatMap((map) => {
+        const own = source
+          .at('metadata', map)
+          .entries()
+          .filter(([key, { value }]) => typeof value === 'string' && !this.#plugin.keys.test(key) && !ofTools.test(key))
+          .map(([key, field]) => [key, field.take()]);
+        return own.length === 0 ? [] : [[map, Object.fromEntries(own)]];
+      }),
+    );
+  }
+}

@@ -1,0 +1,283 @@
+/** OVN-Kubernetes' networks, each a Vpc with one Subnet for each range, and its ClusterNetworkConnects, a VpcPeering for each pair. */
+import { defaultName, type LabelSelector } from '../../api/index.ts';
+import { selects } from '../../model/kubernetes/selector.ts';
+import { overlaps, parseCidr, type Range } from '../../net/cidr.ts';
+import { isIPv6Text } from '../../net/text.ts';
+import { getOrCreate } from '../../store/get-or-create.ts';
+import { definitionsOf } from '../additional-networks.ts';
+import type { Field, Source } from '../field.ts';
+import type { Migration } from '../migration.ts';
+import {
+  addressesOf,
+  isIn,
+  namespacesNamed,
+  networkOf,
+  numbered,
+  pairsOf,
+  partsWithin,
+  rangesOf,
+  withoutDots,
+  writeEvpn,
+} from '../values.ts';
+import { ownerOf } from '../workloads.ts';
+
+interface Network {
+  readonly from: Source;
+  readonly name: string;
+  /** The NetworkAttachmentDefinitions by which pods name it: `namespace/name`, or the name that it has in every namespace. */
+  readonly definitions: readonly string[];
+  readonly isPrimary: boolean;
+  readonly namespaceSelector: LabelSelector;
+  readonly cidrs: readonly string[];
+  readonly gateways: readonly string[];
+  readonly excluded: readonly Field[];
+  readonly mtu: number | undefined;
+  readonly isPersistent: boolean;
+}
+
+const physical = 'Write a ProviderNetwork, and a Subnet of type External with a vpc.';
+const noAddresses =
+  'It gives pods no addresses, and every Subnet of Subnetes does. Write a Vpc and a Subnet with a range.';
+
+/** Writes the networks. @returns the Subnet of a NetworkAttachmentDefinition, `namespace/name` */
+export function migrateNetworks(migration: Migration): (definition: string) => string | undefined {
+  const defined = [...migration.of('UserDefinedNetwork'), ...migration.of('ClusterUserDefinedNetwork')];
+  const all = [...defined.flatMap(definedNetwork), ...overlays(migration)];
+  const joins = joinNetworks(rangesOf(all.flatMap(({ cidrs }) => cidrs)));
+  const attached: Range[] = [];
+  const vpcs = new Map<Network, string>();
+  const subnets = new Map<string, string>();
+  for (const network of all) {
+    const { from, cidrs, isPrimary, namespaceSelector } = network;
+    const join = isPrimary && isFree(cidrs, attached) ? joins.next().value : undefined;
+    if (join) attached.push(...rangesOf(cidrs));
+    if (join)
+      from.note(
+        'Nodes and pods with hostNetwork now reach its pods. To keep them out, remove nodeAttachment from the Vpc.',
+        true,
+      );
+    else if (isPrimary)
+      from.note(
+        'Its Vpc is private, because nodes reach its range in another Vpc, or have too many. For a way out, create a Gateway. For the API server, write spec.clusterServices.',
+      );
+    const nodeAttachment = join && {
+      interface: join.interface,
+      cidrs: cidrs.some((cidr) => isIPv6Text(cidr)) ? [join.ipv4, join.ipv6] : [join.ipv4],
+    };
+    const name = withoutDots(network.name === defaultName ? 'ovn-kubernetes-default' : network.name);
+    const vpc = migration.add('Vpc', name, { nodeAttachment }, { from });
+    vpcs.set(network, vpc);
+    for (const [index, pair] of pairsOf(cidrs).entries()) {
+      const subnet = migration.add('Subnet', numbered(vpc, index), {
+        vpc,
+        cidrs: pair,
+        gateways: network.gateways.filter((address) => isIn(address, pair)),
+        excludes: network.excluded.flatMap((field) => excludesOf(field, pair)),
+        mtu: network.mtu,
+        ...(isPrimary
+          ? { namespaceSelector }
+          : { allowedNamespaces: { from: 'Selector', selector: namespaceSelector } }),
+        retain: network.isPersistent ? 'VirtualMachines' : undefined,
+      });
+      if (index === 0 && !isPrimary) for (const definition of network.definitions) subnets.set(definition, subnet);
+    }
+  }
+  migrateConnections(migration, vpcs);
+  return (definition) => subnets.get(definition) ?? subnets.get(definition.split('/')[1]!);
+}
+
+const isFree = (cidrs: readonly string[], taken: readonly Range[]): boolean =>
+  rangesOf(cidrs).every((range) => !taken.some((other) => overlaps(range, other)));
+
+function excludesOf(field: Field, cidrs: readonly string[]): readonly string[] {
+  const parts = rangesOf(field.peekAll.map(networkOf)).flatMap((range) => partsWithin(range, cidrs));
+  if (parts.length > 0) field.take();
+  return parts;
+}
+
+/** Each attached Vpc needs an interface and addresses of its own for the nodes. They are from 100.64.0.0/10, after those of the Vpc `default`. */
+function* joinNetworks(
+  taken: readonly Range[],
+): Generator<{ interface: string; ipv4: string; ipv6: string }, undefined> {
+  let number = 0;
+  for (let block = 16; block < 1024 && number < 999; block++) {
+    const [ipv4, ipv6] = [
+      `100.${64 + (block >> 4)}.${(block & 15) << 4}.0/20`,
+      `fd00:100:65:${block.toString(16)}::/64`,
+    ];
+    if (isFree([ipv4, ipv6], taken)) yield { interface: `ovn${++number}`, ipv4, ipv6 };
+  }
+}
+
+/** Reports a network that is left out. */
+function omit(from: Source, isPrimary: boolean, reason: string): readonly never[] {
+  from.leave(isPrimary ? `${reason} Without it, its pods start in the Subnet default.` : reason, isPrimary);
+  return [];
+}
+
+function problemOf(cidrs: readonly string[]): string | undefined {
+  const wrong = cidrs.find((cidr) => !parseCidr(cidr));
+  return cidrs.length === 0 ? noAddresses : wrong && `Its range ${wrong} is no network.`;
+}
+
+function definedNetwork(from: Source): readonly Network[] {
+  const isOfCluster = from.kind === 'ClusterUserDefinedNetwork';
+  const network = isOfCluster ? from.spec.at('network') : from.spec;
+  const topology = network.at('topology').oneOf('Layer2', 'Layer3');
+  if (topology === undefined)
+    return omit(
+      from,
+      false,
+      network.at('topology').value === 'Localnet' ? physical : 'It has no topology that Subnetes knows.',
+    );
+  const details = network.at(topology.toLowerCase());
+  const isPrimary = details.at('role').oneOf('Primary', 'Secondary') === 'Primary';
+  const cidrs = details
+    .at('subnets')
+    .items()
+    .map((each) => {
+      each.without('Subnetes gives each pod an address of the whole range.', 'hostSubnet');
+      return networkOf(each.text() || each.at('cidr').text());
+    });
+  const namespaceSelector = isOfCluster
+    ? from.spec.at('namespaceSelector').selector()
+    : namespacesNamed([from.namespace]);
+  const problem =
+    details.at('ipam', 'mode').oneOf('Enabled', 'Disabled') === 'Disabled' ? noAddresses : problemOf(cidrs);
+  if (problem !== undefined || !namespaceSelector)
+    return omit(from, isPrimary, problem ?? 'Its namespaceSelector is no label selector.');
+  details.without('Each Vpc gets its own addresses for the nodes.', 'joinSubnets');
+  if (details.at('reservedSubnets').isSet)
+    details
+      .at('reservedSubnets')
+      .note('No pod gets these addresses now, not even on request. For some pods, write spec.pools instead.');
+  const transport = 'Packets between nodes go through Geneve or VXLAN tunnels.';
+  if (network.at('transport').oneOf('Geneve') === undefined) network.explain({ transport });
+  network.explain({ noOverlay: transport, evpn: writeEvpn });
+  from.spec.explain({ uplinks: 'Write a ProviderNetwork and a Gateway.' });
+  const gateways = details
+    .at('defaultGatewayIPs')
+    .parts()
+    .filter(({ peek }) => isIn(peek, cidrs));
+  return [
+    {
+      from,
+      name: isOfCluster ? from.name : `${from.namespace}-${from.name}`,
+      definitions: [isOfCluster ? from.name : `${from.namespace}/${from.name}`],
+      isPrimary,
+      namespaceSelector,
+      cidrs,
+      gateways: addressesOf(...gateways),
+      excluded: ['reservedSubnets', 'infrastructureSubnets'].flatMap((key) => details.at(key).parts()),
+      mtu: details.at('mtu').number(),
+      isPersistent: [details.at('ipam', 'lifecycle'), details.at('ipamLifecycle')].some((each) =>
+        each.oneOf('Persistent'),
+      ),
+    },
+  ];
+}
+
+/** Networks that users wrote as NetworkAttachmentDefinitions. Those with the same name in their configuration are one network. */
+function overlays(migration: Migration): readonly Network[] {
+  const byName = new Map<string, { readonly from: Source; readonly config: Field }[]>();
+  for (const from of definitionsOf(migration)) {
+    const config = from.spec.at('config').json();
+    if (config.at('type').oneOf('ovn-k8s-cni-overlay') === undefined) continue;
+    const owners = migration.of(ownerOf(from) ?? '').filter(({ name }) => name === from.name);
+    if (owners.some(({ kind, namespace }) => kind === 'ClusterUserDefinedNetwork' || namespace === from.namespace))
+      from.unneeded('The plugin writes it for a user-defined network.');
+    else
+      getOrCreate(byName, config.at('name').text() || `${from.namespace}-${from.name}`, () => []).push({
+        from,
+        config,
+      });
+  }
+  return [...byName].flatMap(([name, all]) => {
+    const { from, config } = all[0]!;
+    const settingsOf = (each: Field): string =>
+      JSON.stringify(
+        each
+          .entries()
+          .flatMap(([key, { value }]) => (key === 'netAttachDefName' ? [] : `${key} ${JSON.stringify(value)}`))
+          .sort(),
+      );
+    const isPrimary = config.at('role').oneOf('primary', 'secondary') === 'primary';
+    // In layer 3, a second length is that of each node's part.
+    const cidrs = config
+      .at('subnets')
+      .texts()
+      .map((text) => networkOf(text.split('/').slice(0, 2).join('/')));
+    const topology = config.at('topology').oneOf('layer2', 'layer3');
+    const problem = topology
+      ? problemOf(cidrs)
+      : config.at('topology').value === 'localnet'
+        ? physical
+        : 'It has no topology that Subnetes knows.';
+    if (problem !== undefined) return all.flatMap((each) => omit(each.from, isPrimary, problem));
+    config.without('NetworkAttachments take its place.', 'cniVersion', 'netAttachDefName');
+    config.without('Each Vpc gets its own addresses for the nodes.', 'joinSubnet', 'joinSubnets');
+    for (const other of all.slice(1))
+      if (settingsOf(other.config) === settingsOf(config)) other.from.spec.at('config').take();
+      else
+        other.from.spec
+          .at('config')
+          .note(`Its network ${name} has the settings of ${from.namespace}/${from.name}, which differ.`);
+    return {
+      from,
+      name: name.toLowerCase().replaceAll('_', '-'),
+      definitions: all.map((each) => `${each.from.namespace}/${each.from.name}`),
+      isPrimary,
+      namespaceSelector: namespacesNamed(all.map((each) => each.from.namespace)),
+      cidrs,
+      gateways: [],
+      excluded: config.at('excludeSubnets').parts(),
+      mtu: config.at('mtu').number(),
+      isPersistent: config.at('allowPersistentIPs').flag() === true,
+    };
+  });
+}
+
+function migrateConnections(migration: Migration, vpcs: ReadonlyMap<Network, string>): void {
+  const done = new Set<string>();
+  for (const connect of migration.of('ClusterNetworkConnect')) {
+    const { spec } = connect;
+    const selectors = spec
+      .at('networkSelectors')
+      .items()
+      .map((entry) => {
+        entry.at('networkSelectionType').oneOf('ClusterUserDefinedNetworks', 'PrimaryUserDefinedNetworks');
+        return {
+          networks: entry.at('clusterUserDefinedNetworkSelector', 'networkSelector').selector(),
+          namespaces: entry.at('primaryUserDefinedNetworkSelector', 'namespaceSelector').selector(),
+        };
+      });
+    const isSelected = ({ from, isPrimary }: Network): boolean =>
+      isPrimary &&
+      selectors.some(({ networks, namespaces }) =>
+        from.kind === 'ClusterUserDefinedNetwork'
+          ? selects(networks, from.labels)
+          : selects(namespaces, migration.labelsOfNamespace(from.namespace)),
+      );
+    const names = [...vpcs].flatMap(([network, vpc]) => (isSelected(network) ? vpc : [])).sort();
+    const connectivity = spec
+      .at('connectivity')
+      .items()
+      .map((each) => each.oneOf('PodNetwork', 'ServiceNetwork', 'ClusterIPServiceNetwork'));
+    if (!connectivity.includes('PodNetwork') || names.length < 2) {
+      connect.leave(
+        names.length < 2
+          ? 'These files have fewer than two of its networks. Add them, and the Namespaces.'
+          : 'It connects Services alone. A VpcPeering would connect pods too.',
+      );
+      continue;
+    }
+    if (connectivity.length === 1) spec.at('connectivity').note('The VpcPeerings connect Services too.', true);
+    spec.without('A VpcPeering has its own link.', 'connectSubnets');
+    for (const [index, vpc] of names.entries())
+      for (const peer of names.slice(index + 1)) {
+        if (!done.has(`${vpc} ${peer}`))
+          migration.add('VpcPeering', `${vpc}-${peer}`, { vpc, peer }, { from: connect });
+        done.add(`${vpc} ${peer}`);
+      }
+  }
+}

@@ -1,0 +1,159 @@
+/** Pools of Calico, Cilium and MetalLB: those of pods become Subnets of the Vpc `default`, those of Services LoadBalancerIPPools. */
+import { defaultName, type LabelSelector } from '../api/index.ts';
+import { formatCidr, type Range, cidrsOf as split } from '../net/cidr.ts';
+import { poolClass } from '../topology/services/pool-selection.ts';
+import type { Field, Fields, Source } from './field.ts';
+import { coreGroup, type Migration } from './migration.ts';
+import { installWith, namespacesNamed, numbered, pairsOf, partsWithin, rangeText, withoutDots } from './values.ts';
+import { needsLabel, type Workloads } from './workloads.ts';
+
+/** Addresses for pods. */
+export interface PodPool {
+  readonly sources: readonly Source[];
+  readonly name: string;
+  readonly cidrs: readonly string[];
+  /** Whether pods get addresses here without asking. */
+  readonly isAutomatic: boolean;
+  readonly namespaceSelector?: LabelSelector | undefined;
+  readonly podSelector?: LabelSelector | undefined;
+  readonly egress?: Fields | undefined;
+}
+
+/** A Subnet that was written. */
+export interface PodSubnet {
+  readonly name: string;
+  readonly cidrs: readonly string[];
+}
+
+/**
+ * Writes the Subnets. The first automatic pool becomes the Subnet `default`.
+ * @param asking the places in a map of annotations that name a pool
+ */
+export function writePodPools(
+  migration: Migration,
+  workloads: Workloads,
+  pools: readonly PodPool[],
+  asking: (annotations: Field, pool: PodPool) => readonly Field[],
+  excluded: readonly Range[] = [],
+): readonly PodSubnet[] {
+  let defaults = 0;
+  return pools.flatMap((pool) => {
+    const [from] = pool.sources;
+    const namespaces = migration.namespaces
+      .map((each) => ({ name: each.name, fields: asking(each.at('metadata', 'annotations'), pool) }))
+      .filter(({ fields }) => fields.length > 0);
+    const users = workloads.all.filter(({ annotations }) => asking(annotations, pool).length > 0);
+    const names = namespaces.map(({ name }) => name);
+    const isAsked = names.length + users.length > 0;
+    const isDefault = pool.isAutomatic && !pool.namespaceSelector && !pool.podSelector && (defaults === 0 || !isAsked);
+    const isFirst = isDefault && defaults === 0;
+    let selectors: Fields = {};
+    const give = (fields: readonly Field[]): void => {
+      for (const field of fields) field.take();
+    };
+    if (pool.namespaceSelector || pool.podSelector)
+      selectors = { namespaceSelector: pool.namespaceSelector ?? {}, podSelector: pool.podSelector };
+    else if (isFirst) {
+      for (const field of [
+        ...namespaces.flatMap(({ fields }) => fields),
+        ...users.flatMap(({ annotations }) => asking(annotations, pool)),
+      ])
+        field.unneeded('Pods that no other Subnet selects are in the Subnet default.');
+    } else if (names.length > 0) {
+      selectors = { namespaceSelector: namespacesNamed(names) };
+      give(namespaces.flatMap(({ fields }) => fields));
+      give(
+        users
+          .filter(({ namespace }) => names.includes(namespace))
+          .flatMap(({ annotations }) => asking(annotations, pool)),
+      );
+    } else if (users.length > 0) {
+      const podSelector = workloads.selectorFor(users);
+      const fields = users.flatMap(({ annotations }) => asking(annotations, pool));
+      if (podSelector)
+        selectors = { namespaceSelector: namespacesNamed(users.map(({ namespace }) => namespace)), podSelector };
+      if (podSelector) give(fields);
+      else for (const field of fields) field.leave(needsLabel(`a podSelector in Subnet ${pool.name}`));
+    }
+    if (!isDefault && Object.keys(selectors).length === 0)
+      from!.note('Its Subnet serves no pods yet. Give it a namespaceSelector.');
+    else if (!isDefault && pool.isAutomatic && isAsked)
+      from!.note('Its Subnet serves only the pods that ask for the pool in these files.');
+    return pairsOf(pool.cidrs).map((cidrs, index) => {
+      const rank = isDefault ? defaults++ : index;
+      const isInstalled = isDefault && rank === 0;
+      if (isInstalled) from!.note(installWith(cidrs));
+      const wanted = isInstalled
+        ? defaultName
+        : numbered(withoutDots(pool.name === defaultName ? 'pool' : pool.name), index);
+      const spec = {
+        vpc: defaultName,
+        cidrs,
+        excludes: excluded.flatMap((range) => partsWithin(range, cidrs)),
+        default: isDefault || undefined,
+        ...selectors,
+        priority: rank === 0 ? undefined : 500 + rank,
+        // In both plugins, every pod may ask for every pool.
+        allowedNamespaces: isDefault ? undefined : { from: 'All' },
+        egress: pool.egress,
+      };
+      return {
+        name: migration.add('Subnet', wanted, spec, { from: from!.kind === 'ConfigMap' ? undefined : from }),
+        cidrs,
+      };
+    });
+  });
+}
+
+/** Addresses for Services. */
+export interface ServicePool {
+  readonly from: Source;
+  readonly ranges: readonly Range[];
+  /** Whether Services get addresses here without asking. */
+  readonly isAutomatic: boolean;
+  /** Whether a BGPPeer of this migration lists it. */
+  readonly isAnnounced?: boolean;
+  readonly serviceSelector?: LabelSelector | undefined;
+  readonly namespaceSelector?: LabelSelector | undefined;
+}
+
+/** The label by which a Service asks for a pool that is not automatic. */
+export const poolLabel = 'load-balancer-pool';
+
+export function writeServicePool(
+  migration: Migration,
+  { from, ranges, isAutomatic, isAnnounced, serviceSelector, namespaceSelector }: ServicePool,
+): void {
+  if (ranges.length === 0) {
+    from.leave('It has no addresses.');
+    return;
+  }
+  const isNetwork = (range: Range): boolean => split(range).length === 1 && range.first !== range.last;
+  const asked = { ...serviceSelector, matchLabels: { ...serviceSelector?.matchLabels, [poolLabel]: from.name } };
+  const spec = {
+    cidrs: ranges.filter(isNetwork).flatMap(split).map(formatCidr),
+    ranges: ranges.filter((range) => !isNetwork(range)).map(rangeText),
+    serviceSelector: isAutomatic ? serviceSelector : asked,
+    namespaceSelector,
+  };
+  migration.add('LoadBalancerIPPool', from.name, spec, { from });
+  if (!isAnnounced) from.note(`Subnetes does not announce these addresses yet. ${announce}`);
+  if (!isAutomatic) from.note(`Services ask for this pool with the label ${poolLabel}: ${from.name}.`);
+}
+
+/** How packets for the addresses of a pool reach the cluster. */
+export const announce =
+  'List the pool in a BGPPeer, or route them to the nodes. For ARP on a physical network, use a pool with subnet, and a Gateway.';
+
+/** Services of the plugin's class would wait for it. */
+export function listClasses(migration: Migration, classes: RegExp): void {
+  for (const { spec } of migration.of('Service', coreGroup))
+    if (classes.test(spec.at('loadBalancerClass').peek))
+      spec.at('loadBalancerClass').leave(`Create the Service again without it, or with ${poolClass}.`);
+}
+
+/** The advice for an annotation that asks for addresses. */
+export const askForAddress = 'Write the address into spec.loadBalancerIP, which takes one.';
+/** The advice for an annotation that lets Services share an address. */
+export const shareAddress =
+  'Only Services of a Gateway share an address: use a pool with subnet, and the same spec.loadBalancerIP.';

@@ -1,0 +1,157 @@
+/** Pods and the templates of pods, and selectors for them: annotations of other plugins become objects that select pods. */
+import type { LabelSelector } from '../api/index.ts';
+import { selects } from '../model/kubernetes/selector.ts';
+import { getOrCreate } from '../store/get-or-create.ts';
+import { type Field, type Fields, labelsIn, type Source } from './field.ts';
+import type { Migration } from './migration.ts';
+import { selectorFrom } from './values.ts';
+
+/** A pod, a virtual machine, or what creates them. */
+export interface Workload {
+  readonly source: Source;
+  readonly namespace: string;
+  /** The annotations of its pods. */
+  readonly annotations: Field;
+  /** The labels by which its pods can be selected. */
+  readonly labels: Readonly<Record<string, string>>;
+}
+
+/** Labels that controllers give their pods: they change, or differ from pod to pod. */
+const passing =
+  /^(pod-template-hash|controller-revision-hash|pod-template-generation|statefulset\.kubernetes\.io\/pod-name|apps\.kubernetes\.io\/pod-index|(batch\.kubernetes\.io\/)?controller-uid)$/;
+
+function podMetadata(source: Source): Field | undefined {
+  if (source.kind === 'Pod' || source.kind === 'VirtualMachineInstance') return source.at('metadata');
+  // An earlier revision of a Deployment has no pods.
+  if (source.kind === 'ReplicaSet' && source.spec.at('replicas').value === 0) return undefined;
+  const template =
+    source.kind === 'CronJob' ? source.spec.at('jobTemplate', 'spec', 'template') : source.spec.at('template');
+  return template.exists ? template.at('metadata') : undefined;
+}
+
+/** The workloads of some files. */
+export class Workloads {
+  readonly all: readonly Workload[];
+  readonly #byNamespace = new Map<string, Workload[]>();
+
+  constructor({ current }: Migration) {
+    this.all = current.flatMap((source) => {
+      const metadata = podMetadata(source);
+      if (!metadata) return [];
+      const labels = Object.entries(labelsIn(metadata.at('labels'))).filter(([key]) => !passing.test(key));
+      const { namespace } = source;
+      return [{ source, namespace, annotations: metadata.at('annotations'), labels: Object.fromEntries(labels) }];
+    });
+    for (const each of this.all) getOrCreate(this.#byNamespace, each.namespace, () => []).push(each);
+  }
+
+  in(namespace: string): readonly Workload[] {
+    return this.#byNamespace.get(namespace) ?? [];
+  }
+
+  /**
+   * A selector for these workloads, which selects no others of their namespaces: by the labels that all have, or by the values of one label.
+   * @param isAlike others that it may select as well
+   */
+  selectorFor(
+    chosen: readonly Workload[],
+    isAlike: (other: Workload) => boolean = () => false,
+  ): LabelSelector | undefined {
+    const inside = chosen.map(({ labels }) => new Map(Object.entries(labels)));
+    const outside = [...new Set(chosen.map(({ namespace }) => namespace))].flatMap((namespace) => this.in(namespace));
+    const requirements = [...(inside[0]?.keys() ?? [])]
+      .filter((key) => inside.every((labels) => labels.has(key)))
+      .map((key) => ({
+        key,
+        operator: 'In' as const,
+        values: [...new Set(inside.map((labels) => labels.get(key)!))].sort(),
+      }));
+    return [requirements.filter(({ values }) => values.length === 1), ...requirements.map((each) => [each])]
+      .filter(({ length }) => length > 0)
+      .map(selectorFrom)
+      .find(
+        (selector) =>
+          !outside.some((other) => selects(selector, other.labels) && !chosen.includes(other) && !isAlike(other)),
+      );
+  }
+}
+
+/** The pods of a workload as targets of IPs, if their names outlast them. @param least how many members of a StatefulSet are meant at least */
+export function targetsOf(
+  { source }: Workload,
+  least = 1,
+): readonly { readonly kind: string; readonly name: string }[] {
+  const { kind, name, spec } = source;
+  if (kind === 'VirtualMachine' || kind === 'VirtualMachineInstance') return [{ kind: 'VirtualMachine', name }];
+  if (kind === 'Pod') return [undefined, 'StatefulSet'].includes(ownerOf(source)) ? [{ kind, name }] : [];
+  if (kind !== 'StatefulSet') return [];
+  const [replicas, start] = [spec.at('replicas'), spec.at('ordinals', 'start')].map(({ value }) => Number(value) || 0);
+  const length = Math.min(Math.max(replicas!, least), mostMembers);
+  return Array.from({ length }, (_, index) => ({ kind: 'Pod', name: `${name}-${start! + index}` }));
+}
+
+const mostMembers = 10_000;
+
+/** The kind of the object that has created this one. */
+export const ownerOf = (source: Source): string | undefined =>
+  source.at('metadata', 'ownerReferences', 0, 'kind').peek || undefined;
+
+/** The advice for fixed addresses where {@link targetsOf} finds nothing. */
+export const needsName =
+  'Only pods with fixed names keep addresses. Use a StatefulSet, or write the addresses into spec.pools of the Subnet, with a podSelector.';
+
+/** The advice where {@link Workloads.selectorFor} finds nothing. */
+export const needsLabel = (object: string): string =>
+  `No label tells these pods from others of their namespace. Give them one, and write ${object} that selects it.`;
+
+/** The annotations of the bandwidth plugin. */
+export const bandwidthKeys = {
+  ingress: 'kubernetes.io/ingress-bandwidth',
+  egress: 'kubernetes.io/egress-bandwidth',
+} as const;
+
+/**
+ * Writes a QoSPolicy for each workload with limits.
+ * @param unit the bits per second that a plain number in the annotations counts
+ */
+export function migrateLimits(
+  migration: Migration,
+  workloads: Workloads,
+  keys: { readonly ingress: string; readonly egress: string } = bandwidthKeys,
+  unit = 1,
+): void {
+  const done = new Set<string>();
+  const ratesOf = ({ annotations }: Workload) => [annotations.at(keys.ingress), annotations.at(keys.egress)];
+  const textOf = (workload: Workload): string => JSON.stringify(ratesOf(workload).map(({ peek }) => peek));
+  for (const workload of workloads.all) {
+    const { source, namespace } = workload;
+    const fields = ratesOf(workload);
+    const limiting = fields.filter((field) => field.oneOf('0') === undefined && rateOf(field.peek, unit) !== undefined);
+    if (limiting.length === 0) continue;
+    const podSelector = workloads.selectorFor([workload], (other) => textOf(other) === textOf(workload));
+    if (!podSelector) {
+      for (const field of limiting) field.leave(needsLabel('a QoSPolicy'));
+      continue;
+    }
+    const [ingress, egress] = fields.map((field): Fields | undefined =>
+      limiting.includes(field) ? { rate: rateOf(field.text(), unit) } : undefined,
+    );
+    // Files may have a workload and its pods.
+    const id = JSON.stringify([namespace, podSelector, ingress, egress]);
+    if (!done.has(id)) migration.add('QoSPolicy', source.name, { podSelector, ingress, egress }, { namespace });
+    done.add(id);
+  }
+}
+
+/** A quantity of Kubernetes as a rate of Subnetes, which counts whole thousands. */
+function rateOf(text: string, unit: number): string | undefined {
+  const [, amount, prefix, binary] = /^(\d+(?:\.\d+)?)(?:([kKMGT])(i)?)?$/.exec(text.trim()) ?? [];
+  const factor = prefix === undefined ? unit : (binary ? 1024 : 1000) ** ('KMGT'.indexOf(prefix.toUpperCase()) + 1);
+  const thousands = Math.floor((Number(amount) * factor) / 1000);
+  if (!(thousands >= 1)) return undefined;
+  return thousands % 1e6 === 0
+    ? `${thousands / 1e6}G`
+    : thousands % 1000 === 0
+      ? `${thousands / 1000}M`
+      : `${thousands}k`;
+}

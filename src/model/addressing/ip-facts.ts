@@ -1,0 +1,96 @@
+// What translations may read of an IP. A controller keeps one of these for each pod, so their shape decides its memory.
+import { findCondition, type IP, type IPAttachment, type IPSpec, labels } from '../../api/index.ts';
+import { type ResourceFacts, resourceFacts } from '../resource-facts.ts';
+import { type Keeper, keeperOf } from '../kubernetes/stateful-sets.ts';
+
+/** An IP, with what the controller decided about it. */
+export interface IPFacts extends ResourceFacts<IPSpec> {
+  /** Whether the controller created it for one pod or Gateway. */
+  readonly made: boolean;
+  /** Addresses that the status holds, by family. */
+  readonly held: { readonly ipv4?: string; readonly ipv6?: string; readonly mac?: string };
+  /** Its own labels; absent when it has none but ours. */
+  readonly labels?: Readonly<Record<string, string>>;
+  /** The pod it is bound to. */
+  readonly bound: { readonly uid: string; readonly node: string } | undefined;
+  /** How the pod that it is bound to gets the interface. */
+  readonly attachment?: IPAttachment;
+  /** Whether its port was up once, by its Ready condition. */
+  readonly wasUp: boolean;
+  /** For whom the controller retains it when the pod is deleted. */
+  readonly keptFor?: Keeper;
+  /** The controller retained it, and its owner is not known any more. */
+  readonly ownerless?: true;
+  /** Of a virtual machine: the pod that runs it, and the one that it is moving to. */
+  readonly pod?: string;
+  readonly movingTo?: string;
+  /** The Gateway that translates it, if it is a floating address, and the pod's addresses to which it does. */
+  readonly gateway?: string;
+  readonly translatedTo?: readonly string[];
+  /** The node that translates it, unless that is left to the Gateway's active node. */
+  readonly translatedOn?: string;
+  /** The Vpc into which it leads, if it is a floating address. */
+  readonly leadsInto?: string;
+}
+
+/** Facts of an IP. */
+export function ipFacts(ip: IP): IPFacts {
+  const { spec, status, metadata } = ip;
+  const ours = metadata.labels?.[labels.managedBy] === 'controller';
+  const made = ours && spec.target?.uid !== undefined;
+  const keptFor = ours && !made ? keeperOf(metadata) : undefined;
+  const ownerless = ours && !made && isRetained(spec) && (metadata.ownerReferences ?? []).length === 0;
+  const uid = made ? spec.target?.uid : status?.uid;
+  const node = made ? spec.node : status?.node;
+  const attachment = made ? spec.attachment : status?.attachment;
+  const { meta, accepted, acceptedGeneration, programmed } = resourceFacts(ip, spec);
+  // Named one by one: V8 gives every object that is spread first and added to afterwards a hidden class of its own.
+  return {
+    meta,
+    spec,
+    accepted,
+    programmed,
+    made,
+    held: heldBy(status),
+    bound: uid && node ? { uid, node } : undefined,
+    wasUp: [
+      'PortUp',
+      'ProbesUnreachable',
+      'PortDown',
+      'InUse',
+      'NodeUnreachable',
+      'AddressShared',
+      'MACMismatch',
+    ].includes(findCondition(status?.conditions, 'Ready')?.reason ?? ''),
+    // Only of an IP that was edited since, which few are.
+    ...(acceptedGeneration === undefined || acceptedGeneration === meta.generation ? {} : { acceptedGeneration }),
+    ...(attachment ? { attachment } : {}),
+    ...(keptFor ? { keptFor } : {}),
+    ...(ownerless ? { ownerless } : {}),
+    ...(status?.pod === undefined ? {} : { pod: status.pod }),
+    ...(status?.migration === undefined ? {} : { movingTo: status.migration.pod }),
+    ...(hasOwnLabels(metadata.labels) ? { labels: metadata.labels } : {}),
+    ...(status?.gateway === undefined ? {} : { gateway: status.gateway }),
+    ...(status?.translatedTo === undefined ? {} : { translatedTo: status.translatedTo }),
+    ...(status?.translatedOn === undefined ? {} : { translatedOn: status.translatedOn }),
+    ...(status?.vpc === undefined ? {} : { leadsInto: status.vpc }),
+  };
+}
+
+/** What the status says that an IP has. Assigned one by one: several spread parts would give each object a hidden class of its own. */
+function heldBy({ ipv4, ipv6, mac }: Partial<NonNullable<IP['status']>> = {}): IPFacts['held'] {
+  const held: { ipv4?: string; ipv6?: string; mac?: string } = {};
+  if (ipv4) held.ipv4 = ipv4;
+  if (ipv6) held.ipv6 = ipv6;
+  if (mac) held.mac = mac;
+  return held;
+}
+
+/** Whether an IP looks like those that the controller retains: for a member of a StatefulSet, or a virtual machine. */
+const isRetained = ({ reclaimPolicy, target }: IPSpec): boolean =>
+  reclaimPolicy === 'Retain' &&
+  (target?.kind === 'VirtualMachine' || (target?.kind === 'Pod' && /-\d+$/.test(target.name)));
+
+/** Whether an object has labels that the controller did not write. */
+const hasOwnLabels = (all: Readonly<Record<string, string>> = {}): boolean =>
+  Object.keys(all).some((key) => key !== labels.managedBy);

@@ -1,0 +1,22 @@
+/** The nodes on which Subnetes runs, and the others. */
+import type { Derivation } from '../../store/store.ts';
+import type { Inputs } from '../facts.ts';
+import { hasForeignLabels } from './foreign-nodes.ts';
+
+/** Whether a node runs no OVN. A derivation of its own, so that other changes of the Node concern no pod. */
+export const isForeign: Derivation<Inputs, boolean> = {
+  name: 'isForeign',
+  compute: (world, node) => hasForeignLabels(world.get('Node', node)?.labels),
+};
+
+/** Whether a node has no Node object. A derivation of its own for the same reason. */
+export const isNodeMissing: Derivation<Inputs, boolean> = {
+  name: 'isNodeMissing',
+  compute: (world, node) => world.get('Node', node) === undefined,
+};
+
+/** All Nodes but the foreign ones, sorted. */
+export const ownNodes: Derivation<Inputs, readonly string[]> = {
+  name: 'ownNodes',
+  compute: (world) => world.all('Node').filter((node) => !world.derive(isForeign, node)),
+};

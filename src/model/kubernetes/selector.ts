@@ -1,0 +1,48 @@
+/** Kubernetes label selectors (metav1 `LabelSelector`). */
+import type { LabelSelector } from '../../api/index.ts';
+
+/**
+ * A label that every selected object has: its key and its possible values; `undefined` if there is none. An index uses
+ * it to find the few selectors that can select an object.
+ */
+export function requiredLabel({
+  matchLabels = {},
+  matchExpressions = [],
+}: LabelSelector): { readonly key: string; readonly values: readonly string[] } | undefined {
+  const [key] = Object.keys(matchLabels).sort();
+  if (key !== undefined) return { key, values: [matchLabels[key]!] };
+  const expression = matchExpressions.find(({ operator }) => operator === 'In');
+  return expression && { key: expression.key, values: expression.values ?? [] };
+}
+
+/**
+ * The value of a label that a user names. Never write `labels[key]` for such a key: every object inherits `constructor`, `toString` and others. For
+ * the same reason whatever is listed by name is a `Map`.
+ */
+export function labelOf(labels: Readonly<Record<string, string>>, key: string): string | undefined {
+  return Object.hasOwn(labels, key) ? labels[key] : undefined;
+}
+
+/** Whether labels match. An absent selector selects nothing, an empty one everything. */
+export function selects(selector: LabelSelector | undefined, labels: Readonly<Record<string, string>>): boolean {
+  if (!selector) return false;
+  return (
+    Object.entries(selector.matchLabels ?? {}).every(([key, value]) => labelOf(labels, key) === value) &&
+    (selector.matchExpressions ?? []).every(({ key, operator, values = [] }) => {
+      const label = labelOf(labels, key);
+      switch (operator) {
+        case 'In':
+          return label !== undefined && values.includes(label);
+        case 'NotIn':
+          return label === undefined || !values.includes(label);
+        case 'Exists':
+          return label !== undefined;
+        case 'DoesNotExist':
+          return label === undefined;
+        default:
+          // An operator that this version does not know: select nothing rather than everything.
+          return operator satisfies never;
+      }
+    })
+  );
+}

@@ -1,0 +1,78 @@
+/** Removes the unused fields of pods, namespaces, nodes and StatefulSets as they arrive, to save memory. */
+import type { KubeObject } from '../../kube/resource.ts';
+import { hybridAnnotationsOf } from '../hybrid/hybrid-annotations.ts';
+import { type Container, type CoreObject, hugePagesOf, isDevice, podCidrOf, podIPv4Of } from './kubernetes-objects.ts';
+import { orphanFinalizer } from './stateful-sets.ts';
+
+/** Owners of pods for which addresses are kept. */
+const keepers: ReadonlySet<string> = new Set(['StatefulSet', 'VirtualMachineInstance']);
+
+const mirrorMark = 'kubernetes.io/config.mirror';
+
+/** Keeps what facts are made of, and the object's identity and version. */
+export function trimmed(object: KubeObject): KubeObject {
+  const { apiVersion, kind, spec, status } = object as KubeObject & CoreObject;
+  const containers = (list: readonly Container[] | undefined) => list?.map(readFields);
+  const [podCIDR, podIP] = [podCidrOf(object as CoreObject), podIPv4Of(object as CoreObject)];
+  const hugePages = hugePagesOf(object as CoreObject);
+  const small = {
+    apiVersion,
+    kind,
+    metadata: slight(object.metadata),
+    spec: {
+      nodeName: spec?.nodeName,
+      hostNetwork: spec?.hostNetwork,
+      taints: spec?.taints,
+      ...(spec?.unschedulable ? { unschedulable: true } : {}),
+      ...(podCIDR ? { podCIDR } : {}),
+      replicas: spec?.replicas,
+      ordinals: spec?.ordinals,
+      containers: containers(spec?.containers),
+      initContainers: containers(spec?.initContainers),
+    },
+    status: {
+      phase: status?.phase,
+      addresses: status?.addresses,
+      daemonEndpoints: status?.daemonEndpoints,
+      ...(hugePages.length > 0 ? { allocatable: Object.fromEntries(hugePages) } : {}),
+      conditions: status?.conditions?.filter(({ type }) => type === 'Ready'),
+      ...(podIP ? { podIP } : {}),
+    },
+  };
+  return small;
+}
+
+function slight(metadata: KubeObject['metadata']): KubeObject['metadata'] {
+  const { name, namespace, uid, resourceVersion, generation, creationTimestamp, deletionTimestamp, labels } = metadata;
+  // For a static pod the runtime knows another uid than the API server; this mark of the kubelet's joins them.
+  const mirror = metadata.annotations?.[mirrorMark];
+  const annotations = mirror === undefined ? hybridAnnotationsOf(metadata.annotations) : { [mirrorMark]: mirror };
+  const owners = metadata.ownerReferences?.filter(({ kind, controller }) => controller || keepers.has(kind)) ?? [];
+  return {
+    name,
+    namespace,
+    uid,
+    resourceVersion,
+    generation,
+    creationTimestamp,
+    deletionTimestamp,
+    labels,
+    ...(annotations ? { annotations } : {}),
+    ...(owners.length === 0 ? {} : { ownerReferences: owners }),
+    ...(metadata.finalizers?.includes(orphanFinalizer) ? { finalizers: [orphanFinalizer] } : {}),
+  };
+}
+
+function readFields(container: Container): Container {
+  const { restartPolicy, ports, resources, livenessProbe, readinessProbe, startupProbe, lifecycle } = container;
+  const devices = Object.entries(resources?.limits ?? {}).filter(([name]) => isDevice(name));
+  return {
+    ...(restartPolicy ? { restartPolicy } : {}),
+    ...(ports ? { ports } : {}),
+    ...(devices.length > 0 ? { resources: { limits: Object.fromEntries(devices) } } : {}),
+    ...(livenessProbe ? { livenessProbe } : {}),
+    ...(readinessProbe ? { readinessProbe } : {}),
+    ...(startupProbe ? { startupProbe } : {}),
+    ...(lifecycle ? { lifecycle } : {}),
+  };
+}

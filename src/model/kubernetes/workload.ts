@@ -1,0 +1,23 @@
+/** The workload of a pod, as people know it. */
+import type { ObjectMeta } from '../../kube/resource.ts';
+
+/** An object in the pod's namespace. */
+export interface Workload {
+  readonly kind: string;
+  readonly name: string;
+}
+
+/** The pod's controller. The ReplicaSet of a Deployment has the Deployment's name and the hash of the pod's template. */
+export function workloadOf({
+  ownerReferences,
+  labels,
+}: Pick<ObjectMeta, 'ownerReferences' | 'labels'>): Workload | undefined {
+  const owner = ownerReferences?.find(({ controller }) => controller);
+  // The owner of a static pod is its Node.
+  if (!owner || owner.kind === 'Node') return undefined;
+  const { kind, name } = owner;
+  const suffix = `-${labels?.['pod-template-hash']}`;
+  return kind === 'ReplicaSet' && name.endsWith(suffix)
+    ? { kind: 'Deployment', name: name.slice(0, -suffix.length) }
+    : { kind, name };
+}

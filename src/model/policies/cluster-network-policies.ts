@@ -1,0 +1,188 @@
+/**
+ * ClusterNetworkPolicies (policy.networking.k8s.io/v1alpha2, kubernetes-sigs/network-policy-api): facts. An administrator's
+ * rules about the pods of all namespaces, before NetworkPolicies (tier Admin) or after them (tier Baseline).
+ */
+import type { LabelSelector, ObjectMeta } from '../../api/index.ts';
+import { parseCidr } from '../../net/cidr.ts';
+import { canonicalName } from './domain-names.ts';
+import type { PolicyPort, Protocol } from '../kubernetes/kubernetes.ts';
+import { type Meta, metaOf } from '../meta.ts';
+
+/** `spec.tier`. */
+export type ClusterPolicyTier = 'Admin' | 'Baseline';
+
+/** Pods of the namespaces that are selected. */
+export interface NamespacedPods {
+  readonly namespaceSelector: LabelSelector;
+  readonly podSelector: LabelSelector;
+}
+
+/** The other end of the traffic: pods, nodes, networks in CIDR notation, or domain names in their canonical spelling. */
+export type ClusterPolicyPeer =
+  | { readonly pods: NamespacedPods }
+  | { readonly nodes: LabelSelector }
+  | { readonly networks: readonly string[] }
+  | { readonly domainNames: readonly string[] };
+
+/** A rule: what happens to traffic of any of the peers on any of the ports (all when there are none). */
+export interface ClusterPolicyRule {
+  readonly name: string;
+  readonly action: 'Accept' | 'Deny' | 'Pass';
+  readonly peers: readonly ClusterPolicyPeer[];
+  readonly ports: readonly PolicyPort[];
+  /** Fields that Subnetes does not know or support: see {@link inForce}. */
+  readonly unsupported: readonly string[];
+}
+
+/** A ClusterNetworkPolicy. */
+export interface ClusterNetworkPolicyFacts {
+  readonly meta: Meta;
+  readonly tier: ClusterPolicyTier;
+  /** 0 to 1000; the smaller comes first. */
+  readonly priority: number;
+  /** Absent when it is something that we do not know. */
+  readonly subject?: NamespacedPods;
+  readonly ingress: readonly ClusterPolicyRule[];
+  readonly egress: readonly ClusterPolicyRule[];
+  /** Present if its status says that OVN is too old for it: agents do nothing for its domain names then. */
+  readonly withoutTiers?: true;
+}
+
+interface PeerObject {
+  readonly namespaces?: LabelSelector;
+  readonly pods?: { readonly namespaceSelector?: LabelSelector; readonly podSelector?: LabelSelector };
+  readonly nodes?: LabelSelector;
+  readonly networks?: readonly string[];
+  readonly domainNames?: readonly string[];
+}
+
+interface PortObject {
+  readonly destinationPort?: {
+    readonly number?: number;
+    readonly range?: { readonly start: number; readonly end: number };
+  };
+}
+
+interface ProtocolObject {
+  readonly tcp?: PortObject;
+  readonly udp?: PortObject;
+  readonly sctp?: PortObject;
+  readonly destinationNamedPort?: string;
+}
+
+interface RuleObject {
+  readonly name?: string;
+  readonly action: ClusterPolicyRule['action'];
+  readonly from?: readonly PeerObject[];
+  readonly to?: readonly PeerObject[];
+  readonly protocols?: readonly ProtocolObject[];
+}
+
+/**
+ * The fields of a ClusterNetworkPolicy that are read. Its CustomResourceDefinition is not ours, so every value is
+ * checked.
+ */
+interface ClusterNetworkPolicyObject {
+  readonly metadata: ObjectMeta;
+  readonly spec: {
+    readonly tier: ClusterPolicyTier;
+    readonly priority: number;
+    readonly subject: Pick<PeerObject, 'namespaces' | 'pods'>;
+    readonly ingress?: readonly RuleObject[];
+    readonly egress?: readonly RuleObject[];
+  };
+  readonly status?: { readonly conditions?: readonly { readonly type: string; readonly reason: string }[] };
+}
+
+/** Facts of a ClusterNetworkPolicy. */
+export function clusterNetworkPolicyFacts(policy: ClusterNetworkPolicyObject): ClusterNetworkPolicyFacts {
+  const { metadata, spec, status } = policy;
+  const withoutTiers = status?.conditions?.some(({ type, reason }) => type === 'Accepted' && reason === 'NoTiers');
+  const subject = podsOf(spec.subject);
+  return {
+    meta: metaOf(metadata),
+    tier: spec.tier,
+    priority: spec.priority,
+    ...(subject ? { subject } : {}),
+    ingress: (spec.ingress ?? []).map((rule) => ruleFacts(rule, rule.from ?? [])),
+    egress: (spec.egress ?? []).map((rule) => ruleFacts(rule, rule.to ?? [])),
+    ...(withoutTiers ? { withoutTiers } : {}),
+  };
+}
+
+/** What something is by that we do not know. */
+const fieldsOf = (value: object): string => Object.keys(value).sort().join(', ') || 'nothing';
+
+function ruleFacts({ name = '', action, protocols = [] }: RuleObject, peers: readonly PeerObject[]): ClusterPolicyRule {
+  const unsupported: string[] = peers.length === 0 ? ['no peers'] : [];
+  return {
+    name,
+    action,
+    peers: peers.flatMap((peer) => {
+      const known = peerFacts(peer);
+      if (!known) unsupported.push(`a peer by ${fieldsOf(peer)}`);
+      // The addresses of a name are never known completely. The API allows it in Accept rules only.
+      if (peer.domainNames && action !== 'Accept') unsupported.push(`domainNames with action ${action}`);
+      if (peer.domainNames && protocols.some(({ destinationNamedPort }) => destinationNamedPort))
+        unsupported.push('domainNames with a destinationNamedPort');
+      return known ?? [];
+    }),
+    ports: protocols.flatMap((protocol) => {
+      const known = portFacts(protocol);
+      if (known.length === 0) unsupported.push(`a protocol by ${fieldsOf(protocol)}`);
+      return known;
+    }),
+    unsupported,
+  };
+}
+
+function podsOf({ namespaces, pods }: PeerObject): NamespacedPods | undefined {
+  if (namespaces) return { namespaceSelector: namespaces, podSelector: {} };
+  return pods && { namespaceSelector: pods.namespaceSelector ?? {}, podSelector: pods.podSelector ?? {} };
+}
+
+function peerFacts(peer: PeerObject): ClusterPolicyPeer | undefined {
+  const pods = podsOf(peer);
+  if (pods) return { pods };
+  if (peer.nodes) return { nodes: peer.nodes };
+  if (peer.domainNames) return { domainNames: peer.domainNames.map(canonicalName) };
+  return peer.networks?.every((text) => parseCidr(text)) ? { networks: peer.networks } : undefined;
+}
+
+/** A name is one of any protocol. */
+function portFacts({ tcp, udp, sctp, destinationNamedPort }: ProtocolObject): readonly PolicyPort[] {
+  if (destinationNamedPort)
+    return (['TCP', 'UDP', 'SCTP'] as const).map((protocol) => ({ protocol, port: destinationNamedPort }));
+  if (tcp) return numbered('TCP', tcp);
+  if (udp) return numbered('UDP', udp);
+  return sctp ? numbered('SCTP', sctp) : [];
+}
+
+function numbered(protocol: Protocol, { destinationPort }: PortObject): readonly PolicyPort[] {
+  if (!destinationPort) return [{ protocol }];
+  const { number: port, range } = destinationPort;
+  if (isPort(port)) return [{ protocol, port }];
+  return isPort(range?.start) && isPort(range.end) ? [{ protocol, port: range.start, endPort: range.end }] : [];
+}
+
+const isPort = (value: number | undefined): value is number => Number.isInteger(value);
+
+/**
+ * The part of a rule that is enforced. A rule with an unsupported field fails closed, as the API demands: Accept
+ * matches no traffic, Deny and Pass deny all traffic (ClusterNetworkPolicyEgressPeer).
+ */
+export function inForce(rule: ClusterPolicyRule): ClusterPolicyRule | undefined {
+  if (rule.unsupported.length === 0) return rule;
+  return rule.action === 'Accept' ? undefined : { ...rule, action: 'Deny', peers: [], ports: [] };
+}
+
+/** The domain names in the rules of policies that are enforced, each once. Sorted. */
+export const everyDomainName = (policies: readonly ClusterNetworkPolicyFacts[]): readonly string[] =>
+  [
+    ...new Set(
+      policies
+        .flatMap(({ egress, withoutTiers }) => (withoutTiers ? [] : egress))
+        .flatMap((rule) => inForce(rule)?.peers ?? [])
+        .flatMap((peer) => ('domainNames' in peer ? peer.domainNames : [])),
+    ),
+  ].sort();

@@ -1,0 +1,21 @@
+/**
+ * The numbers by which OVN's samples name what policies decide. They follow from names alone: they are the same after a restart, in each cluster
+ * with the same policies, and for a reader without OVN. Collectors keep them, so they never change.
+ */
+import { createHash } from 'node:crypto';
+import type { Owner } from '../../reconcile/output.ts';
+
+/** What happens to a connection. */
+export type Decision = 'Allowed' | 'Dropped';
+
+/**
+ * `Sample.metadata` of a decision (ovn-nb(5), Sample), which IPFIX has as observationPointId.
+ * @param owner the policy, or the PodSet whose pods accept only what policies allow
+ */
+export const decisionNumber = (owner: Owner, direction: 'ingress' | 'egress', decision: Decision): number =>
+  1 + (digest(`${decision} ${direction} ${owner}`).readUInt32BE(0) % 0xffff_ffff);
+
+/** The number of the collectors to which OVN sends samples for a FlowExport (`Sample_Collector.set_id`, `Flow_Sample_Collector_Set.id`), 1 to 255. */
+export const collectorSetOf = (flowExport: string): number => 1 + (digest(flowExport).readUInt8(0) % 255);
+
+const digest = (text: string): Buffer => createHash('sha256').update(text).digest();

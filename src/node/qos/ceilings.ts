@@ -1,0 +1,63 @@
+/**
+ * Limits the traffic of a pod to the maximum rate of its Subnet, whatever its QoSPolicies say. OVN's meters enforce each limit separately; only
+ * the link sees the sum of a pod's traffic.
+ *
+ * Each end of the link has a token bucket filter: the node's end for what the pod receives, the pod's for what it sends. The filter delays packets
+ * that the meters would drop, so connections run smoothly at the limit. On a kernel without sch_tbf only the meters limit the traffic.
+ */
+
+import type { KernelObject, Qdisc } from '../../kernel/objects.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { ceilingOf, type Direction } from '../../topology/qos/qos.ts';
+import { type AgentInputs, local, type SandboxFacts } from '../facts.ts';
+import { ipBehindSandbox } from '../pods/sandbox-ip.ts';
+
+/** What a link may carry, by the direction that the pod sees. */
+export type LinkRates = { readonly [D in Direction]?: Qdisc['tbf'] };
+
+/** The qdiscs of all links that have or had one, by the key of the sandbox. */
+export function ceilingsKernel(world: World<AgentInputs>): ReadonlyMap<string, readonly KernelObject[]> {
+  return new Map(
+    world.all('Sandbox').flatMap((key) => {
+      const objects = world.derive(ceilingsOfSandbox, key);
+      return objects ? [[key, objects]] : [];
+    }),
+  );
+}
+
+/** The qdiscs of one link. */
+export const ceilingObjects = (
+  { hostInterface, ifname, netns }: Pick<SandboxFacts, 'hostInterface' | 'ifname' | 'netns'>,
+  { Ingress, Egress }: LinkRates,
+): readonly KernelObject[] => [
+  { kind: 'Qdisc', device: hostInterface, ...(Ingress ? { tbf: Ingress } : {}) },
+  { kind: 'Qdisc', in: netns, device: ifname, ...(Egress ? { tbf: Egress } : {}) },
+];
+
+/** A link that never had a limit needs no object, so that its ADD starts no `tc`. Qdiscs stay as they are while the limits are not known. */
+const ceilingsOfSandbox: Derivation<AgentInputs, readonly KernelObject[] | undefined> = {
+  name: 'ceilingsOfSandbox',
+  compute(world, key) {
+    const sandbox = world.get('Sandbox', key);
+    if (!sandbox || sandbox.vhostSocket !== undefined) return undefined;
+    const mayHaveQdiscs = world.get('Kernel', `ceilings/${key}`) ?? world.get('Recalled', local)?.sandboxes.has(key);
+    const subnet = ipBehindSandbox(world, key)?.spec.subnet;
+    if (subnet === undefined || !world.get('Subnet', subnet)) return mayHaveQdiscs ? [] : undefined;
+    const rateOf = (direction: Direction): Qdisc['tbf'] => {
+      const bucket = ceilingOf(world, subnet, direction);
+      return bucket && { rate: bucket.rate * 1000, burst: bucket.burst * 125 };
+    };
+    const rates = { Ingress: rateOf('Ingress'), Egress: rateOf('Egress') };
+    return rates.Ingress || rates.Egress || mayHaveQdiscs ? ceilingObjects(sandbox, rates) : undefined;
+  },
+};
+
+/** Whether a failure has the words of tc for a kernel without sch_tbf, or those for a node without tc. Pods start there all the same. */
+export const lacksTbf = (problem: string): boolean =>
+  /qdisc kind is unknown|Unknown qdisc|spawn (tc|nsenter) ENOENT|failed to execute tc/.test(problem);
+
+/** A failure with what follows from it. */
+export const ceilingsNote = (problem: string): string =>
+  lacksTbf(problem)
+    ? `${problem} The kernel or tc of this node knows no token bucket filter: where several rules of QoSPolicies limit one pod, each is held to the ceiling of its Subnet by itself, not their sum.`
+    : problem;

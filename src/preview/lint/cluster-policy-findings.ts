@@ -1,0 +1,111 @@
+/** Mistakes in ClusterNetworkPolicies: domain names that the API server refuses or that can never work, and rules that fail closed. */
+
+import type { Inputs } from '../../model/facts.ts';
+import { podSetKey } from '../../model/policies/pod-sets.ts';
+import { formatCidr } from '../../net/cidr.ts';
+import { parseLooseCidr } from '../../net/loose.ts';
+import { asNetwork } from '../../net/text.ts';
+import type { World } from '../../store/store.ts';
+import { clusterPolicyVerdict } from '../../topology/policies/cluster-policy-verdict.ts';
+import { withoutDns } from '../../topology/policies/names-verdict.ts';
+import { vpcsOfSet } from '../../topology/policies/pod-set-members.ts';
+import { listedServices } from '../../topology/services/cluster-services.ts';
+import { dnsService, isAroundDns } from '../../topology/services/dns-service.ts';
+import type { ManifestObject } from '../../manifests/documents.ts';
+import { domainName as allowed } from '../../manifests/server/cluster-policy.ts';
+import { shadowedRules } from './shadowed-rules.ts';
+
+/** A mistake at a field. */
+export interface FieldFinding {
+  readonly field: string;
+  readonly message: string;
+}
+
+/** A mistake that shows beside other objects, with the reason that the policy's condition would have. */
+export interface PolicyFinding extends FieldFinding {
+  readonly severity: 'error' | 'warning';
+  readonly code: string;
+}
+
+/** The domain names of a policy with their fields. The object may hold anything. */
+function written({ spec }: ManifestObject): readonly { readonly field: string; readonly name: string }[] {
+  const items = (value: unknown, field: string) =>
+    Array.isArray(value) ? value.map((item: unknown, index) => ({ item, field: `${field}[${index}]` })) : [];
+  const entry = (item: unknown, key: string) =>
+    typeof item === 'object' && item !== null ? (item as Readonly<Record<string, unknown>>)[key] : undefined;
+  return items(spec?.egress, 'spec.egress')
+    .flatMap(({ item, field }) => items(entry(item, 'to'), `${field}.to`))
+    .flatMap(({ item, field }) => items(entry(item, 'domainNames'), `${field}.domainNames`))
+    .flatMap(({ item, field }) => (typeof item === 'string' ? [{ field, name: item }] : []));
+}
+
+/** Domain names that are none, each with what to write instead. */
+export const domainNameFindings = (policy: ManifestObject): readonly FieldFinding[] =>
+  written(policy).flatMap(({ field, name }) => {
+    const mistake = mistakeIn(name);
+    return mistake === undefined ? [] : [{ field, message: `${field} ${mistake}` }];
+  });
+
+/** What is wrong with a name, and the cure. */
+function mistakeIn(name: string): string | undefined {
+  const host = name
+    .trim()
+    .replace(/^[a-z][a-z0-9+.-]*:\/\//i, '')
+    .replace(/[/?#].*$/, '')
+    .replace(/^.*@/, '')
+    .replace(/:\d*$/, '');
+  const network = networkIn(name) ?? networkIn(host);
+  if (network !== undefined) return `is no domain name: write it into networks, as ${network}`;
+  if (/\.svc(?:\.cluster\.local)?\.?$/i.test(host))
+    return 'names a Service of this cluster, and domain names open nothing inside: select its pods with pods';
+  if (allowed.test(name) && name.length <= 253) return undefined;
+  if (host !== name && allowed.test(host))
+    return `is more than a domain name: write ${host}${/:\d+/.test(name) ? ', and the port into protocols of the rule' : ''}`;
+  if (host === '*') return 'means every name: write networks: [0.0.0.0/0, "::/0"] instead';
+  if (host.startsWith('.') && allowed.test(`*${host}`))
+    return `begins with a dot: write *${host} for all names below ${host.slice(1)}`;
+  const parent = host.replace(/^.*\*[^.]*\.?/, '');
+  if (host !== parent) {
+    const instead = allowed.test(`*.${parent}`) ? `*.${parent}` : '*.example.org';
+    return `has a wildcard where none can be: one can only stand in front of two labels or more, as in ${instead}`;
+  }
+  if (/^[\w-]+$/.test(host)) return 'has no dot: write the full name, as in api.example.org';
+  return 'is no domain name: write letters, digits and dashes between dots, as in api.example.org';
+}
+
+/** An address or a network as `networks` of a rule takes it; `undefined` for other texts. */
+function networkIn(text: string): string | undefined {
+  const bare = text.replace(/^\[|\]$/g, '');
+  const cidr = parseLooseCidr(asNetwork(bare));
+  return cidr && formatCidr(cidr);
+}
+
+/** What a policy can't do beside the other objects. */
+export function policyFindings(world: World<Inputs>, policy: ManifestObject): readonly PolicyFinding[] {
+  const verdict = clusterPolicyVerdict(world, policy.metadata.name);
+  // The API server accepts an address or a Service as a name.
+  const findings = domainNameFindings(policy).map(
+    (name): PolicyFinding => ({ severity: 'error', code: 'UnsupportedRule', ...name }),
+  );
+  if (verdict?.reason === 'UnsupportedRule' || verdict?.reason === 'UnsupportedSubject')
+    findings.push({ severity: 'error', code: verdict.reason, field: 'spec', message: verdict.message });
+  for (const rule of shadowedRules(world, policy.metadata.name))
+    findings.push({ severity: 'warning', code: 'Shadowed', ...rule });
+  const [first] = written(policy);
+  const vpc = first && vpcWithoutDns(world, policy.metadata.name);
+  if (vpc !== undefined) {
+    const message = withoutDns([vpc], dnsService(world));
+    findings.push({ severity: 'warning', code: 'NamesUnknown', field: first!.field, message });
+  }
+  return findings;
+}
+
+/** A Vpc of the policy's pods that don't use the cluster's DNS server, as far as the objects show. */
+function vpcWithoutDns(world: World<Inputs>, policy: string): string | undefined {
+  const subject = world.get('ClusterNetworkPolicy', policy)?.subject;
+  const dns = dnsService(world);
+  const hasDns = (vpc: string) =>
+    world.derive(isAroundDns, vpc) ||
+    listedServices(world, vpc).some(({ namespace, name }) => `${namespace}/${name}` === dns);
+  return subject && world.derive(vpcsOfSet, podSetKey(subject)).find((vpc) => !hasDns(vpc));
+}

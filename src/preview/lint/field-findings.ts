@@ -1,0 +1,92 @@
+/** Mistakes in one object alone: what the API server would refuse, and what it accepts although it is a slip. */
+import { ruleTrees } from '../../api/generated/rules.ts';
+import { emptyFields } from '../../api/rules.ts';
+import { sources } from '../../model/sources.ts';
+import { domainNameFindings } from './cluster-policy-findings.ts';
+import { complete, nameOf, ownKind, sourceKind } from '../../manifests/complete.ts';
+import type { ManifestDocument, ManifestObject, Place } from '../../manifests/documents.ts';
+import { corrections } from '../../manifests/fix.ts';
+import { identityMistake, notEnforced } from '../../manifests/identity.ts';
+import { doubtfulNulls } from '../../manifests/server/decode.ts';
+import { kubernetesRelease } from '../../manifests/server/generated/kubernetes.ts';
+import { knownKind } from '../../manifests/server/kinds.ts';
+import { refusals } from '../../manifests/server/refusals.ts';
+import type { Misfit } from '../../manifests/server/shape.ts';
+
+/** How bad a finding is: an `error` does not work; a `warning` depends on the cluster, or is about something without effect. */
+export type Severity = 'error' | 'warning';
+
+/** One mistake. */
+export interface LintFinding {
+  readonly severity: Severity;
+  /** Stable: one of docs/preview.md, or the reason that the object's condition would have. */
+  readonly code: string;
+  /** `Kind/name`, `Kind/namespace/name`; absent when the text holds no object. */
+  readonly object?: string;
+  /** For example `spec.cidrs[0]`. */
+  readonly field?: string;
+  readonly message: string;
+  readonly place: Place;
+  /** Of an `InvalidField`. */
+  readonly cause?: Misfit['cause'];
+}
+
+/** The findings of one object. Translations cannot read an object with an error. */
+export function fieldFindings(document: ManifestDocument): readonly LintFinding[] {
+  const { object, written, place } = document;
+  const finding = (severity: Severity, code: string, field: string, message: string): LintFinding => {
+    return { severity, code, object: nameOf(object), field, message, place: place(field) };
+  };
+  const mistake = identityMistake(object);
+  if (mistake) return [finding('error', 'InvalidField', mistake.field, mistake.message)];
+  const foreign = notEnforced(object);
+  if (foreign) return [finding('warning', 'NotEnforced', 'kind', foreign)];
+  const kind = ownKind(object);
+  const refused = refusals(object);
+  const better = betterMessages(document, refused);
+  const findings = refused.map(({ path, message, cause }) => {
+    // The cluster that returned an object may be of a later release.
+    const isDoubtful = cause === 'cluster' || (cause === 'unknown' && object.metadata.uid !== undefined);
+    const release = cause === 'unknown' && knownKind(object)?.shape.title ? ` (Kubernetes ${kubernetesRelease})` : '';
+    const sentence = better.get(path) ?? `${path} ${message}${release}`;
+    return { ...finding(isDoubtful ? 'warning' : 'error', 'InvalidField', path, sentence), ...(cause && { cause }) };
+  });
+  if (findings.length === 0 && !isLegible(object)) {
+    const message = 'has a field of the wrong type: kubectl apply --dry-run=server names it';
+    return [{ ...finding('error', 'InvalidField', 'spec', message), cause: 'type' }];
+  }
+  const doubt = 'has no value, and what that means depends on how it is applied: write one, or remove the field';
+  const empty = [
+    ...(kind === undefined ? [] : emptyFields(ruleTrees[kind], written)),
+    ...doubtfulNulls(written, knownKind(object)?.shape).map((path) => ({ path, message: doubt })),
+  ];
+  return [
+    ...findings,
+    ...empty.map(({ path, message }) => finding('warning', 'EmptyValue', path, `${path} ${message}`)),
+  ];
+}
+
+/** The value itself helps more than an example. By field. */
+function betterMessages(document: ManifestDocument, refused: readonly Misfit[]): ReadonlyMap<string, string> {
+  if (refused.length === 0) return new Map();
+  if (sourceKind(document.object) === 'ClusterNetworkPolicy')
+    return new Map(domainNameFindings(document.object).map(({ field, message }) => [field, message]));
+  const right = new Map(corrections(document).map(({ field, after }) => [field, after]));
+  return new Map(
+    refused.flatMap(({ path, message }) =>
+      right.has(path) ? [[path, `${path} ${message.replace(/: write .*/, `: write ${right.get(path)}`)}`]] : [],
+    ),
+  );
+}
+
+/** Whether the fields without a known form, those of a status and of a VirtualMachine, have the types that facts need. */
+function isLegible(object: ManifestObject): boolean {
+  const kind = sourceKind(object);
+  if (kind === undefined || (kind !== 'VirtualMachine' && object.status === undefined)) return true;
+  try {
+    sources[kind].facts(complete(object) as never);
+    return true;
+  } catch {
+    return false;
+  }
+}

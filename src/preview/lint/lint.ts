@@ -1,0 +1,191 @@
+/** Finds mistakes in manifests before anything is applied: in single objects, and between the objects of all files. */
+import { type Condition, type ReasonEntry, reasonEntries } from '../../api/index.ts';
+import { mostWrong, nearest } from '../../api/nearest.ts';
+import { equal } from '../../store/equal.ts';
+import { policyFindings } from './cluster-policy-findings.ts';
+import { groupOf, nameOf, ownKind, sourceKind } from '../../manifests/complete.ts';
+import type { ManifestDocument, ManifestFile, ManifestObject } from '../../manifests/documents.ts';
+import { fieldFindings, type LintFinding } from './field-findings.ts';
+import { nearMisses } from './near-misses.ts';
+import { policySlips } from './policy-slips.ts';
+import { serviceRangeFindings } from './service-range-findings.ts';
+import { servingFindings } from './serving.ts';
+import { simulate } from '../simulation.ts';
+import { isAboutAny, missesSurroundings, surroundings } from '../surroundings.ts';
+import { paced, type Tick } from '../../manifests/tick.ts';
+
+export { fieldFindings, type LintFinding };
+
+/** What an object refers to may be in the cluster already. */
+export const mayBeElsewhere: ReadonlySet<string> = new Set(['RefNotFound', 'RefNotPermitted', 'NoNetworkConfig']);
+
+/** Reasons of objects that are Ready, and do less than they say. */
+const withoutEffect: ReadonlySet<string> = new Set(['Shadowed', 'PartlyReachable', 'NothingToReach']);
+
+/** Without `cidrs`, the Subnets to reach may be in the cluster. */
+const isWithoutEffect = (reason: string, { spec }: ManifestObject): boolean =>
+  withoutEffect.has(reason) && (reason !== 'NothingToReach' || Boolean(spec?.cidrs ?? spec?.peerCidrs));
+
+/** Checks the objects of some files together. */
+export function lint(files: readonly ManifestFile[], tick?: Tick): readonly LintFinding[] {
+  const documents = files.flatMap((file) => file.documents);
+  const step = paced(tick);
+  const checked = documents.map((document) => {
+    step();
+    const findings = fieldFindings(document);
+    return { document, findings, isSound: findings.every(({ severity }) => severity === 'warning') };
+  });
+  const sound = checked.flatMap(({ document, isSound }) => (isSound ? [document] : []));
+  const unsound = new Set(checked.flatMap(({ document, isSound }) => (isSound ? [] : [document.object.metadata.name])));
+  return [
+    ...files.flatMap(textFindings),
+    ...checked.flatMap(({ findings }) => findings),
+    ...duplicates(documents),
+    ...conflicts(sound, unsound, tick),
+  ].sort(byPlace);
+}
+
+/** What is wrong with the text of a file. */
+export const textFindings = ({ unreadable, ignored }: ManifestFile): readonly LintFinding[] => [
+  ...unreadable.map((each) => ({ severity: 'error' as const, code: 'Unreadable', ...each })),
+  ...ignored.map((each) => ({ severity: 'warning' as const, code: 'Ignored', ...each })),
+];
+
+function duplicates(documents: readonly ManifestDocument[]): readonly LintFinding[] {
+  const first = new Map<string, ManifestDocument>();
+  return documents.flatMap((document) => {
+    const { object, place } = document;
+    const name = nameOf(object);
+    // Several groups have a kind Gateway, and several NetworkPolicy.
+    const id = `${groupOf(object)} ${name}`;
+    const earlier = first.get(id);
+    if (!earlier) {
+      first.set(id, document);
+      return [];
+    }
+    // Two files that need the same object may both have it.
+    if (equal(object, earlier.object)) return [];
+    const there = earlier.place();
+    const message = `is also in ${there.file}, line ${there.line}, with another content: kubectl apply would keep the last one. Remove one of the two.`;
+    return [{ severity: 'error' as const, code: 'Duplicate', object: name, message, place: place() }];
+  });
+}
+
+/**
+ * What the controller would report when all these objects are applied together.
+ * @param unsound names of the objects that the API server would refuse: that others miss them is no mistake of its own
+ */
+function conflicts(
+  documents: readonly ManifestDocument[],
+  unsound: ReadonlySet<string>,
+  tick?: Tick,
+): readonly LintFinding[] {
+  const present = documents.map(({ object }) => object);
+  const around = surroundings(present);
+  const simulation = simulate([...present, ...around], undefined, tick);
+  const step = paced(tick);
+  const eachDocument = <T>(check: (document: ManifestDocument) => readonly T[]): readonly T[] =>
+    documents.flatMap((document) => {
+      step();
+      return check(document);
+    });
+  const { objects } = simulation;
+  const reported = eachDocument(({ object, place }) => {
+    const name = nameOf(object);
+    const conditions = (objects.get(name)?.status?.conditions ?? []) as readonly Condition[];
+    const condition = conditions.find(({ type, status, reason }) =>
+      type === 'Ready' ? isWithoutEffect(reason, object) : status === 'False' && isMistake(reason),
+    );
+    if (!condition || ownKind(object) === undefined) return [];
+    const { reason: code } = condition;
+    const { field, value } = namedField(object, condition.message);
+    if (code === 'RefNotFound' && (unsound.has(value) || missesSurroundings(condition.message))) return [];
+    const isCertain = !mayBeElsewhere.has(code) && !withoutEffect.has(code) && !isAboutAny(condition.message, around);
+    const severity = isCertain ? ('error' as const) : ('warning' as const);
+    const meant = code === 'RefNotFound' ? meantObject(value, condition.message, present) : undefined;
+    const message = meant === undefined ? condition.message : `${condition.message} These files have ${meant}.`;
+    return [{ severity, code, object: name, message, place: place(field), refersTo: value }];
+  });
+  // An object whose reference is not accepted for a reason that is told already has no mistake of its own.
+  const told = new Set(reported.map(({ object }) => object.split('/').at(-1)));
+  const causes = reported.filter(({ code, refersTo }) => code !== 'RefNotAccepted' || !told.has(refersTo));
+  const served = eachDocument(({ object, place }) =>
+    [
+      ...servingFindings(simulation, object),
+      ...serviceRangeFindings(simulation.world, object),
+      ...policySlips(simulation.world, object),
+    ].map(({ field, ...finding }) => ({
+      severity: 'warning' as const,
+      object: nameOf(object),
+      field,
+      ...finding,
+      place: place(field),
+    })),
+  );
+  // Their conditions are not among those of our kinds.
+  const policies = eachDocument(({ object, place }) =>
+    isClusterPolicy(object)
+      ? policyFindings(simulation.world, object).map((finding) => ({
+          ...finding,
+          object: nameOf(object),
+          place: place(finding.field),
+        }))
+      : [],
+  );
+  const missesOf = nearMisses(present);
+  const misses = eachDocument(({ object, place }) =>
+    missesOf(object).map((miss) => ({
+      severity: 'warning' as const,
+      object: nameOf(object),
+      ...miss,
+      place: place(miss.field),
+    })),
+  );
+  // In the wrong namespace nothing else is right either.
+  const lost = new Set(misses.flatMap(({ field, object }) => (field === 'metadata.namespace' ? [object] : [])));
+  return [
+    ...[...causes.map(({ refersTo: _, ...each }) => each), ...served, ...policies].filter(
+      ({ object }) => !lost.has(object),
+    ),
+    ...misses,
+  ];
+}
+
+const isClusterPolicy = (object: ManifestObject): boolean => sourceKind(object) === 'ClusterNetworkPolicy';
+
+/** Whether only a person can end it: what time ends is no mistake in a file. */
+const isMistake = (reason: string): boolean =>
+  (reasonEntries as readonly ReasonEntry[]).some((entry) => entry.reason === reason && entry.endedBy === 'person');
+
+/** An object of a kind that the message names, whose name is nearly the one that was not found, or the same in another namespace. */
+function meantObject(name: string, message: string, present: readonly ManifestObject[]): string | undefined {
+  const candidates = present.filter((each) => ownKind(each) !== undefined && message.includes(`${each.kind} `));
+  const names = candidates.map(({ metadata }) => metadata.name);
+  const found = candidates[names.indexOf(nearest(name, names, mostWrong(name)) ?? '')];
+  return found && nameOf(found);
+}
+
+/** The field that a message is about, and its value: the first one that the message names. */
+function namedField(object: ManifestObject, message: string): { readonly field: string; readonly value: string } {
+  const words = new Set(message.split(/[\s,;:()"]+/).map((word) => word.replace(/\.$/, '')));
+  const search = (value: unknown, field: string): { field: string; value: string } | undefined => {
+    if (typeof value === 'string')
+      return value !== object.metadata.name && words.has(value) ? { field, value } : undefined;
+    if (typeof value !== 'object' || value === null) return undefined;
+    for (const [key, each] of Object.entries(value)) {
+      const found = search(each, Array.isArray(value) ? `${field}[${key}]` : `${field}.${key}`);
+      if (found !== undefined) return found;
+    }
+    return undefined;
+  };
+  return search(object.spec, 'spec') ?? { field: '', value: '' };
+}
+
+function byPlace(a: LintFinding, b: LintFinding): number {
+  const [left, right] = [a.place, b.place];
+  return left.file === right.file
+    ? left.line - right.line || left.column - right.column
+    : left.file < right.file
+      ? -1
+      : 1;
+}

@@ -1,0 +1,109 @@
+/** What the objects of some files say about each other: a namespace with a letter too many, labels in another spelling, an address twice. */
+import type { IPSpec, LabelSelector } from '../../api/index.ts';
+import { mostWrong, nearest } from '../../api/nearest.ts';
+import { labelOf, selects } from '../../model/kubernetes/selector.ts';
+import { groupOf, ownKind, podsOf, sourceKind } from '../../manifests/complete.ts';
+import type { ManifestObject } from '../../manifests/documents.ts';
+
+/** One mistake, at a field of the object. */
+export interface NearMiss {
+  readonly code: string;
+  readonly field: string;
+  readonly message: string;
+}
+
+type Labels = Readonly<Record<string, string>>;
+
+/** Finds such words in the objects of some files. */
+export function nearMisses(present: readonly ManifestObject[]): (object: ManifestObject) => readonly NearMiss[] {
+  const namespaces = present
+    .filter((each) => each.kind === 'Namespace' && groupOf(each) === '')
+    .map(({ metadata }) => metadata.name);
+  const pods = new Map<string, Map<string, Labels>>();
+  for (const { kind, metadata } of present.flatMap((each) => (each.kind === 'Pod' ? [each] : podsOf(each)))) {
+    const { namespace = 'default', labels = {} } = metadata;
+    if (kind === 'Pod')
+      pods.set(namespace, (pods.get(namespace) ?? new Map<string, Labels>()).set(JSON.stringify(labels), labels));
+  }
+  const subnets = new Set(present.flatMap((each) => (ownKind(each) === 'Subnet' ? [each.metadata.name] : [])));
+  const holders = new Map<string, ManifestObject>();
+  for (const each of present)
+    for (const claim of claimsIn(each, subnets)) if (!holders.has(claim)) holders.set(claim, each);
+  return (object) => {
+    const taken = claimsIn(object, subnets).find((claim) => holders.get(claim) !== object);
+    if (taken !== undefined) {
+      const { metadata } = holders.get(taken)!;
+      const [subnet, address] = taken.split(' ');
+      const message = `IP ${metadata.namespace ?? 'default'}/${metadata.name} has address ${address} of Subnet ${subnet}, too. Choose another one.`;
+      return [{ code: 'AddressTaken', field: 'spec.addresses', message }];
+    }
+    const { namespace } = object.metadata;
+    const meant = namespace === undefined ? undefined : misspelt(namespace, namespaces);
+    if (meant !== undefined) {
+      const message = `is in namespace ${namespace}, which these files do not have. They have namespace ${meant}: write that, or create the other one.`;
+      return [{ code: 'RefNotFound', field: 'metadata.namespace', message }];
+    }
+    return selectorMisses(object, [...(pods.get(namespace ?? 'default')?.values() ?? [])]);
+  };
+}
+
+/** The addresses that an IP names in a Subnet that only the cluster has: those of other Subnets are compared when the controller is simulated. */
+function claimsIn(object: ManifestObject, subnets: ReadonlySet<string>): readonly string[] {
+  if (ownKind(object) !== 'IP') return [];
+  const { subnet, addresses = [] } = object.spec as unknown as IPSpec;
+  if (subnets.has(subnet)) return [];
+  return addresses.map((address) => `${subnet} ${address}`);
+}
+
+/** The selectors of an object for pods of its own namespace. */
+function podSelector(object: ManifestObject): { readonly field: string; readonly selector: LabelSelector } | undefined {
+  const { spec } = object;
+  const kind = sourceKind(object);
+  if (kind === 'Service' && spec?.selector)
+    return { field: 'spec.selector', selector: { matchLabels: spec.selector as Labels } };
+  const isOurs = ownKind(object) !== undefined && object.metadata.namespace !== undefined;
+  return (isOurs || kind === 'NetworkPolicy') && spec?.podSelector
+    ? { field: 'spec.podSelector', selector: spec.podSelector }
+    : undefined;
+}
+
+function selectorMisses(object: ManifestObject, pods: readonly Labels[]): readonly NearMiss[] {
+  const found = podSelector(object);
+  const meant = found && misspeltLabel(found.selector, pods);
+  if (!meant) return [];
+  const message = `selects no pod of these files: they have the label ${meant.is}, not ${meant.written}. Write ${meant.is}.`;
+  return [{ code: 'NoMatchingPods', field: found.field, message }];
+}
+
+/** The label of a selector that selects none, but would if one word of it were written as in the labels. */
+export function misspeltLabel(
+  selector: LabelSelector,
+  candidates: readonly Labels[],
+): { readonly written: string; readonly is: string } | undefined {
+  if (candidates.some((labels) => selects(selector, labels))) return undefined;
+  for (const [key, value] of Object.entries(selector.matchLabels ?? {})) {
+    const { [key]: _, ...others } = selector.matchLabels!;
+    for (const labels of candidates.filter((each) => selects({ ...selector, matchLabels: others }, each))) {
+      const present = labelOf(labels, key);
+      if (present !== undefined && misspelt(value, [present]) !== undefined)
+        return { written: `${key}: ${value}`, is: `${key}: ${present}` };
+      const known = misspelt(
+        key,
+        Object.keys(labels).filter((each) => labels[each] === value),
+      );
+      if (known !== undefined) return { written: `${key}: ${value}`, is: `${known}: ${value}` };
+    }
+  }
+  return undefined;
+}
+
+/** The known word that was meant; `undefined` if the word is known itself, or one of a series as team-a and team-b are. */
+function misspelt(word: string, known: readonly string[]): string | undefined {
+  if (known.includes(word)) return undefined;
+  // Of short words only swapped letters are sure to be a slip.
+  const meant = nearest(word, known, mostWrong(word)) ?? known.find((each) => letters(each) === letters(word));
+  return meant !== undefined && stem(meant) !== stem(word) ? meant : undefined;
+}
+
+const letters = (word: string): string => [...word].sort().join('');
+const stem = (word: string): string => word.replace(/[-_.]?\d+$|[-_.][^-_.]{1,2}$/, '');

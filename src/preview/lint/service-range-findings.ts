@@ -1,0 +1,45 @@
+/** Egress rules that name addresses of Services, in all three kinds of policies. */
+import type { Inputs } from '../../model/facts.ts';
+import { overlaps, parseCidr } from '../../net/cidr.ts';
+import type { World } from '../../store/store.ts';
+import { configOf } from '../../topology/addressing/join-network.ts';
+import {
+  egressRanges,
+  isInside,
+  serviceRange,
+  serviceRangeCure,
+  serviceRangeMessage,
+} from '../../topology/policies/service-ranges.ts';
+import { nameOf, sourceKind } from '../../manifests/complete.ts';
+import type { ManifestObject } from '../../manifests/documents.ts';
+import type { ServingFinding } from './serving.ts';
+
+/** The ranges of Services by default: of kubeadm, kind, k0s and Talos, and of k3s and RKE2. */
+const usualRanges = ['10.96.0.0/12', '10.43.0.0/16'];
+
+/** The finding about one policy. Manifests seldom say which range the cluster's Services have. */
+export function serviceRangeFindings(world: World<Inputs>, object: ManifestObject): readonly ServingFinding[] {
+  const kind = sourceKind(object);
+  if (kind !== 'NetworkPolicy' && kind !== 'SecurityGroup' && kind !== 'ClusterNetworkPolicy') return [];
+  const key = nameOf(object).slice(kind.length + 1);
+  const finding = (index: number, message: string) => [
+    { code: 'ServiceAddress', field: `spec.egress[${index}]`, message },
+  ];
+  const certain = serviceRange(world, kind, key);
+  if (certain) return finding(certain.index, serviceRangeMessage(certain));
+  if (configOf(world)?.spec.serviceCidrs?.length) return [];
+  const subnets = world
+    .all('Subnet')
+    .flatMap((name) => world.get('Subnet', name)?.spec.cidrs ?? [])
+    .flatMap((text) => parseCidr(text) ?? []);
+  const likely = egressRanges(world, kind, key).ranges.find(({ cidr }) => {
+    const range = parseCidr(cidr);
+    return range && isInside(range, usualRanges) && !subnets.some((subnet) => overlaps(subnet, range));
+  });
+  if (!likely) return [];
+  const { index, cidr } = likely;
+  return finding(
+    index,
+    `egress[${index}]: most clusters have their Services in ${cidr}. If yours does, the rule does not match their traffic. ${serviceRangeCure}`,
+  );
+}

@@ -1,0 +1,141 @@
+/** Mistakes that no condition tells: a Subnet or a pool that serves no pods, a Gateway without nodes, and workloads whose pods get no address. */
+import type { LabelSelector, Subnet } from '../../api/index.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { selects } from '../../model/kubernetes/selector.ts';
+import type { World } from '../../store/store.ts';
+import { capacity } from '../../topology/addressing/subnet-ranges.ts';
+import { servedNamespaces } from '../../topology/addressing/subnet-selection.ts';
+import { subnetNetwork } from '../../topology/addressing/subnets.ts';
+import { anyNode, complete, idOf, podsOf, sourceKind } from '../../manifests/complete.ts';
+import type { ManifestObject } from '../../manifests/documents.ts';
+import { misspeltLabel } from './near-misses.ts';
+import { shadowedRoutes } from './shadowed-rules.ts';
+import type { Simulation } from '../simulation.ts';
+
+/** One mistake, at a field of the object. */
+export interface ServingFinding {
+  readonly code: string;
+  readonly field: string;
+  readonly message: string;
+}
+
+/** The mistakes of one object. */
+export function servingFindings(simulation: Simulation, object: ManifestObject): readonly ServingFinding[] {
+  const kind = sourceKind(object);
+  if (kind === 'Gateway') return withoutNode(simulation, object);
+  if (kind === 'Vpc')
+    return shadowedRoutes(simulation.world, object.metadata.name).map((each) => ({ code: 'Shadowed', ...each }));
+  return kind === 'Subnet'
+    ? [...servesNobody(simulation, object), ...withoutRoom(simulation, object), ...uselessPools(simulation, object)]
+    : withoutAddress(simulation, object);
+}
+
+/** A Gateway whose selector matches none of the nodes that the files have. */
+function withoutNode({ world }: Simulation, { metadata: { name } }: ManifestObject): readonly ServingFinding[] {
+  const selector = world.get('Gateway', name)?.spec.placement.nodeSelector;
+  const nodes = world.all('Node').filter((node) => node !== anyNode);
+  if (!selector || nodes.length === 0) return [];
+  if (nodes.some((node) => selects(selector, world.get('Node', node)?.labels ?? {}))) return [];
+  const message = `selects none of the nodes ${nodes.slice(0, 3).join(', ')}${nodes.length > 3 ? ', …' : ''}, so nothing leaves through this Gateway. Change the selector, or label nodes.`;
+  return [{ code: 'NoEligibleNode', field: 'spec.placement.nodeSelector', message }];
+}
+
+/** A Subnet of which every address is excluded or in a pool. */
+function withoutRoom({ world }: Simulation, { metadata: { name } }: ManifestObject): readonly ServingFinding[] {
+  const parts = world.derive(subnetNetwork, name)?.parts ?? [];
+  if (parts.length === 0 || parts.some(({ families }) => families.some((family) => capacity(family) > 0n))) return [];
+  const message = 'has no address to give: all are excluded or reserved. Change spec.excludes.';
+  return [{ code: 'SubnetExhausted', field: 'spec.excludes', message }];
+}
+
+/** Pools without an address to give, and pools that select no namespace. */
+function uselessPools(simulation: Simulation, { metadata: { name } }: ManifestObject): readonly ServingFinding[] {
+  const { world } = simulation;
+  const parts = world.derive(subnetNetwork, name)?.parts ?? [];
+  return (world.get('Subnet', name)?.spec.pools ?? []).flatMap((pool, index): readonly ServingFinding[] => {
+    const field = `spec.pools[${index}]`;
+    const families = parts.find((part) => part.name === pool.name)?.families ?? [];
+    if (families.length === 0 || families.some((family) => capacity(family) > 0n))
+      return selectsNobody(simulation, pool.namespaceSelector, `${field}.namespaceSelector`);
+    const message = `pool ${pool.name} has no address to give: all are excluded, reserved or in an earlier pool. Change its ranges.`;
+    return [{ code: 'SubnetExhausted', field: `${field}.ranges`, message }];
+  });
+}
+
+/** Pods of a workload that get no address because its Subnet is full. */
+function withoutAddress({ refusals }: Simulation, object: ManifestObject): readonly ServingFinding[] {
+  const pods = sourceKind(object) === 'Pod' ? [object] : podsOf(object);
+  const refused = pods.flatMap((pod) => refusals.get(idOf(complete(pod)).slice('Pod/'.length)) ?? []);
+  const [first] = refused;
+  if (!first) return [];
+  const count = pods.length === 1 ? 'gets no address' : `${refused.length} of ${pods.length} pods get no address`;
+  return [{ code: first.reason, field: 'spec.replicas', message: `${count}: ${first.message}` }];
+}
+
+function servesNobody(simulation: Simulation, object: ManifestObject): readonly ServingFinding[] {
+  const { world } = simulation;
+  const { name } = object.metadata;
+  const selector = (object.spec as Subnet['spec'] | undefined)?.namespaceSelector;
+  if (!selector) return [];
+  const { serving, shadowed } = world.derive(servedNamespaces, name);
+  const field = 'spec.namespaceSelector';
+  const [other] = shadowed;
+  if (serving === 0 && other) {
+    const { namespace, by } = other;
+    const vpc = world.get('Subnet', by)?.spec.vpc;
+    const message = `serves no pod: namespace ${namespace} belongs to Subnet ${by} of Vpc ${vpc}, and all pods of a namespace are in one Vpc. Change one of the two selectors, or the priority.`;
+    return [{ code: 'Shadowed', field, message }];
+  }
+  return selectsNobody(simulation, selector, field);
+}
+
+/** A selector that matches none of the namespaces in the files, although one of them seems to be meant. */
+function selectsNobody(
+  { world, objects }: Simulation,
+  selector: LabelSelector | undefined,
+  field: string,
+): readonly ServingFinding[] {
+  if (!selector) return [];
+  const all = world
+    .all('Namespace')
+    .map((each) => ({ name: each, labels: world.get('Namespace', each)?.labels ?? {} }));
+  if (all.some(({ labels }) => selects(selector, labels))) return [];
+  // The labels of the others are in the cluster: here they are known by their names only.
+  const namespaces = all.filter(({ name }) => objects.get(`Namespace/${name}`)?.apiVersion !== undefined);
+  const finding = (cause: string) => [{ code: 'NotServed', field, message: `selects no namespace: ${cause}` }];
+  const named = Object.entries(selector.matchLabels ?? {}).find(([, value]) =>
+    namespaces.some(({ name }) => name === value),
+  );
+  if (named) {
+    const [key, value] = named;
+    return finding(
+      `namespace ${value} has no label ${key}=${value}. Write kubernetes.io/metadata.name: ${value}, or give it the label.`,
+    );
+  }
+  const unserved = namespaces.filter(({ labels }) => !isServed(world, labels));
+  const meant =
+    selector &&
+    misspeltLabel(
+      selector,
+      unserved.map(({ labels }) => labels),
+    );
+  if (meant)
+    return finding(`these files have one with the label ${meant.is}, not ${meant.written}. Write ${meant.is}.`);
+  // One that the files only mention may have the label.
+  if (
+    unserved.length === 0 ||
+    all.some(({ name }) => !namespaces.some((each) => each.name === name) && !isSystem(name))
+  )
+    return [];
+  const names = unserved.slice(0, 3).map(({ name }) => name);
+  return finding(
+    `no Subnet of these files selects ${names.join(', ')}${unserved.length > 3 ? ', …' : ''}. Compare the labels, unless the cluster has the namespace that is meant.`,
+  );
+}
+
+/** Namespaces of Kubernetes and Subnetes themselves. */
+const isSystem = (name: string): boolean => /^(default|kube-.*|subnetes-system)$/.test(name);
+
+/** Whether a Subnet selects a namespace with these labels. */
+const isServed = (world: World<Inputs>, labels: Readonly<Record<string, string>>): boolean =>
+  world.all('Subnet').some((name) => selects(world.get('Subnet', name)?.spec.namespaceSelector, labels));

@@ -1,0 +1,132 @@
+/** Rules of ClusterNetworkPolicies, and policy routes of Vpcs, that never apply, because an earlier one decides about all their traffic in another way. */
+
+import type { LabelSelector, VpcSpec } from '../../api/index.ts';
+import type {
+  ClusterNetworkPolicyFacts,
+  ClusterPolicyPeer,
+  ClusterPolicyRule,
+  NamespacedPods,
+} from '../../model/policies/cluster-network-policies.ts';
+import type { Inputs } from '../../model/facts.ts';
+import type { PolicyPort } from '../../model/kubernetes/kubernetes.ts';
+import { contains, parseCidr } from '../../net/cidr.ts';
+import { isIPv6Text } from '../../net/text.ts';
+import type { World } from '../../store/store.ts';
+
+/** A rule that has no effect, and the one that comes first. */
+export interface ShadowedRule {
+  readonly field: string;
+  readonly message: string;
+}
+
+const verbs = { Accept: 'accepts', Deny: 'denies', Pass: 'passes on' } as const;
+
+/** The rules of one policy that never apply. Only what single rules show: several together may cover another one, too. */
+export function shadowedRules(world: World<Inputs>, name: string): readonly ShadowedRule[] {
+  const policy = world.get('ClusterNetworkPolicy', name);
+  if (!policy?.subject) return [];
+  const earlier = world
+    .all('ClusterNetworkPolicy')
+    .map((each) => world.get('ClusterNetworkPolicy', each)!)
+    .filter(({ tier, priority, subject }) => {
+      return tier === policy.tier && priority < policy.priority && subject && coversPods(subject, policy.subject!);
+    });
+  return (['ingress', 'egress'] as const).flatMap((direction) =>
+    policy[direction].flatMap((rule, index) => {
+      const covers = (each: ClusterPolicyRule) => each.action !== rule.action && coversRule(each, rule);
+      const own = policy[direction].slice(0, index).find(covers);
+      const [other, first] = own ? [policy, own] : firstOf(earlier, direction, covers);
+      if (!first || !other) return [];
+      const where = own ? 'an earlier rule' : `ClusterNetworkPolicy ${other.meta.name}`;
+      const cure = own ? 'Write this rule first' : 'Give this policy a smaller priority';
+      const title = first.name === '' ? '' : ` (${first.name})`;
+      const message = `has no effect: ${where}${title} comes first and ${verbs[first.action]} all its traffic. ${cure}, or remove it.`;
+      return [{ field: `spec.${direction}[${index}]`, message }];
+    }),
+  );
+}
+
+/** The policy routes of a Vpc that never apply. */
+export function shadowedRoutes(world: World<Inputs>, vpc: string): readonly ShadowedRule[] {
+  const routes = world.get('Vpc', vpc)?.spec.policyRoutes ?? [];
+  return routes.flatMap((route, index) => {
+    const first = routes.find(
+      (each) => each.priority < route.priority && each.action !== route.action && coversRoute(each, route),
+    );
+    if (!first) return [];
+    const message = `has no effect: policy route ${first.name} has a smaller priority and matches all its packets. Give this one a smaller priority, or remove it.`;
+    return [{ field: `spec.policyRoutes[${index}]`, message }];
+  });
+}
+
+type PolicyRoute = NonNullable<VpcSpec['policyRoutes']>[number];
+
+/** A route is about one family. What it does not name is every address of that family. */
+function coversRoute(wide: PolicyRoute, narrow: PolicyRoute): boolean {
+  const named = [...(narrow.sources ?? []), ...(narrow.destinations ?? [])];
+  const all = [named.some((text) => isIPv6Text(text)) ? '::/0' : '0.0.0.0/0'];
+  const covers = (ranges: readonly string[] | undefined, needed: readonly string[] = all) =>
+    ranges === undefined || needed.every((text) => ranges.some((range) => coversNetwork(range, text)));
+  return (
+    covers(wide.sources, narrow.sources) &&
+    covers(wide.destinations, narrow.destinations) &&
+    coversPorts(wide.ports ?? [], narrow.ports ?? [])
+  );
+}
+
+function firstOf(
+  policies: readonly ClusterNetworkPolicyFacts[],
+  direction: 'ingress' | 'egress',
+  covers: (rule: ClusterPolicyRule) => boolean,
+): readonly [ClusterNetworkPolicyFacts?, ClusterPolicyRule?] {
+  for (const policy of policies) {
+    const rule = policy[direction].find(covers);
+    if (rule) return [policy, rule];
+  }
+  return [];
+}
+
+function coversRule(wide: ClusterPolicyRule, narrow: ClusterPolicyRule): boolean {
+  if (wide.unsupported.length > 0 || narrow.unsupported.length > 0) return false;
+  return narrow.peers.every((peer) => coversPeer(wide.peers, peer)) && coversPorts(wide.ports, narrow.ports);
+}
+
+/** No ports are all ports. */
+const coversPorts = (wide: readonly PolicyPort[], narrow: readonly PolicyPort[]): boolean =>
+  wide.length === 0 || (narrow.length > 0 && narrow.every((port) => wide.some((each) => coversPort(each, port))));
+
+function coversPeer(wide: readonly ClusterPolicyPeer[], narrow: ClusterPolicyPeer): boolean {
+  if ('pods' in narrow) return wide.some((each) => 'pods' in each && coversPods(each.pods, narrow.pods));
+  if ('nodes' in narrow) return wide.some((each) => 'nodes' in each && coversLabels(each.nodes, narrow.nodes));
+  const networks = wide.flatMap((each) => ('networks' in each ? each.networks : []));
+  // A name may have addresses of both families, anywhere.
+  const needed = 'networks' in narrow ? narrow.networks : ['0.0.0.0/0', '::/0'];
+  return needed.every((text) => networks.some((each) => coversNetwork(each, text)));
+}
+
+const coversPods = (wide: NamespacedPods, narrow: NamespacedPods): boolean =>
+  coversLabels(wide.namespaceSelector, narrow.namespaceSelector) && coversLabels(wide.podSelector, narrow.podSelector);
+
+/** Whether a selector asks for nothing that the other one does not ask for, too. */
+function coversLabels(wide: LabelSelector, narrow: LabelSelector): boolean {
+  const asked = new Set(requirements(narrow));
+  return requirements(wide).every((each) => asked.has(each));
+}
+
+const requirements = ({ matchLabels = {}, matchExpressions = [] }: LabelSelector): readonly string[] => [
+  ...Object.entries(matchLabels).map((entry) => JSON.stringify(entry)),
+  ...matchExpressions.map(({ key, operator, values = [] }) => JSON.stringify([key, operator, [...values].sort()])),
+];
+
+function coversNetwork(wide: string, narrow: string): boolean {
+  const [outer, inner] = [parseCidr(wide), parseCidr(narrow)];
+  if (!outer || !inner || outer.family !== inner.family) return false;
+  return [inner.first, inner.last].every((value) => contains(outer, { family: inner.family, value }));
+}
+
+function coversPort(wide: PolicyPort, narrow: PolicyPort): boolean {
+  if (wide.protocol !== narrow.protocol) return false;
+  if (wide.port === undefined || (typeof wide.port === 'string' && wide.port === narrow.port)) return true;
+  if (typeof wide.port !== 'number' || typeof narrow.port !== 'number') return false;
+  return wide.port <= narrow.port && (narrow.endPort ?? narrow.port) <= (wide.endPort ?? wide.port);
+}

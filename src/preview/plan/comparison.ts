@@ -1,0 +1,257 @@
+/** The world before and after `kubectl apply` or `kubectl delete` of some manifests, once all controllers have followed. */
+import { ipStep } from '../../allocation/lifecycle.ts';
+import { type Condition, defaultName, findCondition, kinds, type Violation } from '../../api/index.ts';
+import { keyOf } from '../../model/facts.ts';
+import { equal } from '../../store/equal.ts';
+import { isOfGateway } from '../../topology/addressing/ip.ts';
+import { candidates } from '../../topology/addressing/subnet-selection.ts';
+import { gatewayNeeds } from '../../topology/egress/gateways.ts';
+import { applied, created, type Manner } from '../../manifests/apply.ts';
+import { complete, idOf, isPlanned, isSource, nameOf, placed, type StoredObject } from '../../manifests/complete.ts';
+import { slicesOf, withSlices } from '../endpoint-slices.ts';
+import { outerAddresses } from '../outer-addresses.ts';
+import { Rollouts } from './rollouts.ts';
+import { isWorkload, knownKind, type ManifestObject } from '../../manifests/server/kinds.ts';
+import { ServiceAddresses } from '../../manifests/server/service-addresses.ts';
+import { type Simulation, simulate } from '../simulation.ts';
+import { paced, type Tick } from '../../manifests/tick.ts';
+
+export type Action = 'create' | 'change' | 'delete';
+
+/** How manifests are applied. */
+export interface PlanOptions extends Manner {
+  readonly tick?: Tick;
+}
+
+/** A change that the API server refuses. The object stays as it is. */
+export interface Refused {
+  readonly object: string;
+  readonly action: Action;
+  readonly refusal: Violation;
+}
+
+/** The outcome of {@link compare}. */
+export interface Comparison {
+  readonly before: Simulation;
+  readonly after: Simulation;
+  readonly actions: ReadonlyMap<string, Action>;
+  readonly refused: readonly Refused[];
+  /** Where a result is not what its manifest suggests. */
+  readonly notes: readonly string[];
+}
+
+/** @param present the objects of the cluster, or of a folder of manifests */
+export function compare(
+  present: readonly ManifestObject[],
+  manifests: readonly ManifestObject[],
+  remove = false,
+  options: PlanOptions = {},
+): Comparison {
+  const { tick } = options;
+  const cluster = new Cluster(present, options);
+  const { before, objects } = cluster;
+  const step = paced(tick);
+  for (const manifest of manifests.filter(knownKind)) {
+    step();
+    if (remove) cluster.remove(placed(manifest));
+    else cluster.apply(placed(manifest));
+  }
+  if (remove) withdraw(objects, [...cluster.actions.keys()], before, tick);
+  releaseAddresses(objects);
+  let after = simulate([...objects.values()], before, tick);
+  if (movePods(objects, cluster.replaced, before, after)) after = simulate([...objects.values()], before, tick);
+  const served = withSlices(after.objects, slicesOf(before), slicesOf(after));
+  const { actions, refused, notes } = cluster;
+  return {
+    before,
+    after: settled(served ? simulate(served, before, tick) : after, before, tick),
+    actions,
+    refused,
+    notes,
+  };
+}
+
+/** A Service gets an IP, and then that IP's address. */
+const mostSteps = 3;
+
+/** A simulation after the controller has given Services their outer addresses. */
+function settled(first: Simulation, before: Simulation | undefined, tick: Tick | undefined): Simulation {
+  let simulation = first;
+  for (let step = 0; step < mostSteps; step++) {
+    const changed = outerAddresses(simulation).map((object) => [idOf(object), object] as const);
+    if (changed.length === 0) break;
+    simulation = simulate([...new Map([...simulation.objects, ...changed]).values()], before, tick);
+  }
+  return simulation;
+}
+
+/** The objects of a cluster, which take one request after the other. */
+class Cluster {
+  readonly before: Simulation;
+  /** Also workloads, which a simulation does not keep. */
+  readonly objects: Map<string, StoredObject>;
+  readonly actions = new Map<string, Action>();
+  readonly refused: Refused[] = [];
+  readonly notes: string[] = [];
+  /** The ids of pods that their workloads replace. */
+  readonly replaced = new Set<string>();
+  readonly #options: PlanOptions;
+  readonly #services: ServiceAddresses;
+  readonly #rollouts: Rollouts;
+  /** The manifests that objects came from. */
+  readonly #sources = new Map<string, ManifestObject>();
+
+  constructor(present: readonly ManifestObject[], options: PlanOptions) {
+    this.#options = options;
+    const known = present.filter(knownKind);
+    const config = known.find(({ kind, metadata }) => kind === 'NetworkConfig' && metadata.name === defaultName);
+    this.#services = new ServiceAddresses((config?.spec?.serviceCidrs ?? []) as readonly string[]);
+    const isWritten = ({ metadata }: ManifestObject) => metadata.uid === undefined && !metadata.managedFields;
+    for (const object of known.filter(isWritten)) this.#sources.set(nameOf(object), object);
+    for (const object of known) if (object.kind === 'Service') this.#services.hold(placed(object));
+    const whole = known.map((object) =>
+      object.kind === 'Service' && isWritten(object) ? this.#services.allocated(complete(object)) : object,
+    );
+    const first = simulate(whole, undefined, options.tick);
+    const planned = [...slicesOf(first)].filter(
+      ([id, slices]) => slices.length > 0 && isPlanned(first.objects.get(id)!),
+    );
+    const served = withSlices(first.objects, new Map(), new Map(planned));
+    this.before = settled(served ? simulate(served, undefined, options.tick) : first, undefined, options.tick);
+    const workloads = known.filter((each) => !isSource(each)).map(complete);
+    this.objects = new Map([...this.before.objects, ...workloads.map((each) => [idOf(each), each] as const)]);
+    this.#rollouts = new Rollouts(this.objects);
+  }
+
+  apply(manifest: ManifestObject): void {
+    const id = idOf(manifest);
+    const current = this.objects.get(id);
+    const outcome = current
+      ? applied(current, manifest, this.#services, this.#options, this.#sources.get(id))
+      : (this.#withoutNamespace(manifest) ?? created(manifest, this.#services, this.#options));
+    if (outcome.note !== undefined) this.notes.push(`${id}: ${outcome.note}`);
+    if ('refusal' in outcome) {
+      this.refused.push({ object: id, action: current ? 'change' : 'create', refusal: outcome.refusal });
+      return;
+    }
+    const object = current ? outcome.object : inTurn(outcome.object, this.actions.size);
+    this.#sources.set(id, manifest);
+    if (object === current) return;
+    if (object.kind === 'Service') this.#services.hold(object, current);
+    // A workload that has pods exists, also if the caller may not read it.
+    const isHidden = !current && !isSource(object) && this.#rollouts.podsOf(object).some((pod) => !isPlanned(pod));
+    if (!isHidden) this.#put(id, object);
+    for (const [key, pod] of isWorkload(object) ? this.#rollouts.after(current, object) : []) {
+      if (pod && this.objects.has(key)) this.replaced.add(key);
+      this.#put(key, pod);
+    }
+  }
+
+  /** Only notes what goes: finalizers decide when. */
+  remove(manifest: ManifestObject): void {
+    const { kind, metadata } = manifest;
+    const current = this.objects.get(idOf(manifest));
+    const within = (object: StoredObject): boolean =>
+      object.metadata.namespace === metadata.name && !['IP', 'EndpointSlice'].includes(object.kind);
+    const gone = [
+      ...(current ? [current] : []),
+      ...(isWorkload(manifest) ? this.#rollouts.podsOf(current ?? manifest) : []),
+      ...(kind === 'Namespace'
+        ? [...this.objects.values()].filter((each) => within(each) || isOwnIp(each, metadata.name))
+        : []),
+    ];
+    for (const object of gone) this.actions.set(idOf(object), 'delete');
+  }
+
+  #put(id: string, object: StoredObject | undefined): void {
+    const isNew = !this.objects.has(id) || this.actions.get(id) === 'create';
+    this.actions.set(id, object ? (isNew ? 'create' : 'change') : 'delete');
+    if (object) this.objects.set(id, object);
+    else this.objects.delete(id);
+  }
+
+  /** Only a cluster's own list of namespaces is complete. */
+  #withoutNamespace({ metadata: { namespace } }: ManifestObject) {
+    const system = this.objects.get('Namespace/kube-system');
+    if (!system?.metadata.managedFields || namespace === undefined || this.objects.has(`Namespace/${namespace}`))
+      return undefined;
+    const message = `${namespace} does not exist: create it before this object`;
+    return { refusal: { path: 'metadata.namespace', message }, note: undefined };
+  }
+}
+
+/** A new object is younger than those before it in the files, so it loses a conflict with them. */
+function inTurn(object: StoredObject, turn: number): StoredObject {
+  const creationTimestamp = new Date(Date.UTC(9999, 1, 1, 0, 0, turn)).toISOString().replace('.000', '');
+  return isPlanned(object) ? { ...object, metadata: { ...object.metadata, creationTimestamp } } : object;
+}
+
+const targetOf = ({ kind, spec }: StoredObject) =>
+  kind === 'IP' ? (spec?.target as Partial<Record<'kind' | 'name' | 'uid', string>> | undefined) : undefined;
+
+/** An IP of a namespace that does not go with a pod. */
+const isOwnIp = (object: StoredObject, namespace: string): boolean =>
+  object.kind === 'IP' && object.metadata.namespace === namespace && targetOf(object)?.uid === undefined;
+
+/** The condition Ready of an object. */
+export const ready = ({ objects }: Simulation, id: string): Condition | undefined =>
+  findCondition(objects.get(id)?.status?.conditions as readonly Condition[] | undefined, 'Ready');
+
+/** Deletes objects as the API server does: one that is still in use is marked, and stays until nothing uses it. */
+function withdraw(objects: Map<string, StoredObject>, ids: readonly string[], before: Simulation, tick?: Tick): void {
+  for (const id of ids) {
+    const { metadata, ...rest } = objects.get(id)!;
+    if (Object.hasOwn(kinds, rest.kind)) {
+      objects.set(id, { ...rest, metadata: { ...metadata, deletionTimestamp: metadata.creationTimestamp } });
+    } else objects.delete(id);
+  }
+  releaseAddresses(objects);
+  // An object may be in use only by others that go.
+  for (let left = ids.filter((id) => objects.has(id)); left.length > 0; ) {
+    const marked = simulate([...objects.values()], before, tick);
+    const free = left.filter((id) => ready(marked, id)?.reason !== 'InUse');
+    const gone = [...free, ...unneededIps(marked)].filter((id) => objects.delete(id));
+    left = gone.length === 0 ? [] : left.filter((id) => objects.has(id));
+  }
+}
+
+/** The IPs that the controller created for Gateways, routers and Services, and deletes once their rows are gone. */
+const unneededIps = ({ world }: Simulation): readonly string[] =>
+  world.all('IP').flatMap((key) => {
+    const ip = world.get('IP', key)!;
+    return (isOfGateway(ip) ? !gatewayNeeds(world, key) : ipStep(world, key) === 'delete') ? [`IP/${key}`] : [];
+  });
+
+/** Removes the addresses of pods and Services that are gone, as the controller does. */
+function releaseAddresses(objects: Map<string, StoredObject>): void {
+  for (const [id, object] of objects) {
+    const { kind, name, uid } = targetOf(object) ?? {};
+    if ((kind !== 'Pod' && kind !== 'Service') || uid === undefined) continue;
+    const target = objects.get(`${kind}/${object.metadata.namespace}/${name}`);
+    if (target?.metadata.uid !== uid || (kind === 'Service' && target.spec?.type !== 'LoadBalancer'))
+      objects.delete(id);
+  }
+}
+
+/** Makes new pods of those whose replacements get their addresses elsewhere. Returns whether there are any. */
+function movePods(
+  objects: Map<string, StoredObject>,
+  replaced: ReadonlySet<string>,
+  before: Simulation,
+  after: Simulation,
+): boolean {
+  const moved = [...replaced].filter((id) => {
+    const key = objects.has(id) ? keyOf(objects.get(id)!.metadata) : '';
+    const [was, is] = [before, after].map(({ world }) => {
+      const pod = world.get('Pod', key);
+      return pod && !pod.hostNetwork ? candidates(world, pod) : [];
+    });
+    return !equal(was as never, is as never);
+  });
+  for (const id of moved) {
+    const { status: _, ...pod } = objects.get(id)!;
+    objects.set(id, { ...pod, metadata: { ...pod.metadata, uid: `planned/${id}/next` } });
+  }
+  releaseAddresses(objects);
+  return moved.length > 0;
+}

@@ -1,0 +1,106 @@
+/** Which additional interfaces pods will have, or no longer have, after their next start: a running pod keeps those that it has. */
+import type { Inputs } from '../../model/facts.ts';
+import type { World } from '../../store/store.ts';
+import { subnetRefusal } from '../../topology/addressing/ip-findings.ts';
+import { attachmentsFor, isOnRequest, mainAttachmentFor } from '../../topology/attachments/attachments.ts';
+
+/** What changes for a pod, as in {@link PodChange}. */
+export interface InterfaceChange {
+  readonly effect: string;
+  readonly loss: boolean;
+}
+
+/** An interface that a NetworkAttachment gives a pod. */
+interface Given {
+  readonly subnet: string;
+  readonly routes: readonly string[];
+  /** What the interface is. */
+  readonly device: string;
+  /** Whether pods get it only when they ask for it, and start without it otherwise. */
+  readonly onRequest: boolean;
+  /** Why it can't be created. */
+  readonly refusal: string | undefined;
+}
+
+/** What changes for the interfaces of one pod, by its key. */
+export function interfaceChanges(before: World<Inputs>, after: World<Inputs>, key: string): readonly InterfaceChange[] {
+  const was = interfacesOf(before, key);
+  const is = interfacesOf(after, key);
+  const names = [...new Set([...was.keys(), ...is.keys()])];
+  return [...mainChanges(before, after, key), ...names.flatMap((name) => changesOf(name, was.get(name), is.get(name)))];
+}
+
+/** Of eth0 only the device can change. */
+function mainChanges(before: World<Inputs>, after: World<Inputs>, key: string): readonly InterfaceChange[] {
+  const [was, is] = [before, after].map((world) => {
+    const pod = world.get('Pod', key);
+    return pod && mainAttachmentFor(world, pod)?.spec.device;
+  });
+  const pod = after.get('Pod', key);
+  if (!pod || was?.resource === is?.resource) return [];
+  const refusal = unrequested(pod, is?.resource);
+  return refusal === undefined
+    ? [{ effect: `have ${kindOf(is)} as interface eth0 after their next start`, loss: false }]
+    : [{ effect: `can't start again, because of interface eth0: ${refusal}`, loss: true }];
+}
+
+function interfacesOf(world: World<Inputs>, key: string): ReadonlyMap<string, Given> {
+  const pod = world.get('Pod', key);
+  const attachments = pod ? attachmentsFor(world, pod) : [];
+  return new Map(
+    attachments.map((attachment) => {
+      const { interface: name, subnet, routes = [], device } = attachment.spec;
+      const ways = routes.map(({ destination, nextHop }) => `${destination}${nextHop ? ` by ${nextHop}` : ''}`);
+      const refusal =
+        subnetRefusal(world, subnet, attachment.meta.namespace)?.message ?? unrequested(pod!, device?.resource);
+      return [name, { subnet, onRequest: isOnRequest(attachment), routes: ways, device: kindOf(device), refusal }];
+    }),
+  );
+}
+
+/** Why an interface can't be a device of a plugin. */
+const unrequested = ({ devices = [] }: Inputs['Pod'], resource: string | undefined): string | undefined =>
+  resource === undefined || devices.includes(resource)
+    ? undefined
+    : `No container requests ${resource}. Add it to resources.limits of one.`;
+
+/** What an interface is, in words. */
+function kindOf(device: Inputs['NetworkAttachment']['spec']['device']): string {
+  if (device?.vhostUser) return 'a vhost-user socket';
+  return device?.resource === undefined ? 'a virtual Ethernet pair' : `a device of ${device.resource}`;
+}
+
+function changesOf(name: string, was: Given | undefined, is: Given | undefined): readonly InterfaceChange[] {
+  if (!is) return [{ effect: `have no interface ${name} after their next start`, loss: was?.refusal === undefined }];
+  if (is.refusal !== undefined) {
+    if (is.refusal === was?.refusal && is.onRequest === was?.onRequest) return [];
+    const outcome = is.onRequest ? "can't get" : "can't start again, because of";
+    return [{ effect: `${outcome} interface ${name}: ${is.refusal}`, loss: true }];
+  }
+  if (!was || was.refusal !== undefined || was.onRequest !== is.onRequest) {
+    const moment = is.onRequest ? 'when they ask for it' : 'at their next start';
+    return [{ effect: `get interface ${name} in Subnet ${is.subnet} ${moment}`, loss: false }];
+  }
+  const without = (left: readonly string[], right: readonly string[]) => left.filter((each) => !right.includes(each));
+  const lost = without(was.routes, is.routes);
+  const found = without(is.routes, was.routes);
+  return [
+    ...(was.subnet === is.subnet
+      ? []
+      : [
+          {
+            effect: `have interface ${name} in Subnet ${is.subnet} instead of ${was.subnet} after their next start`,
+            loss: true,
+          },
+        ]),
+    ...(was.device === is.device
+      ? []
+      : [{ effect: `have ${is.device} as interface ${name} after their next start`, loss: false }]),
+    ...(lost.length === 0
+      ? []
+      : [{ effect: `no longer reach ${lost.join(', ')} through ${name} after their next start`, loss: true }]),
+    ...(found.length === 0
+      ? []
+      : [{ effect: `reach ${found.join(', ')} through ${name} after their next start`, loss: false }]),
+  ];
+}

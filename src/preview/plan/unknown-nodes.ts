@@ -1,0 +1,17 @@
+/** NodeNetworks that a change creates for nodes that the cluster does not have. No agent reports on them, so a slip in the name would go unnoticed. */
+import { nearest } from '../../api/nearest.ts';
+import type { Inputs } from '../../model/facts.ts';
+import type { World } from '../../store/store.ts';
+
+export function unknownNodeNotes(before: World<Inputs>, after: World<Inputs>): readonly string[] {
+  const nodes = after.all('Node');
+  // Manifests name some nodes at most, and have no addresses for them.
+  if (!nodes.some((name) => after.get('Node', name)?.addresses.length)) return [];
+  return after
+    .all('NodeNetwork')
+    .filter((name) => !before.get('NodeNetwork', name) && !after.get('Node', name))
+    .map((name) => {
+      const meant = nearest(name, nodes);
+      return `NodeNetwork ${name}: the cluster has no Node of that name, so it has no effect until one joins.${meant === undefined ? '' : ` Did you mean ${meant}?`}`;
+    });
+}

@@ -1,0 +1,239 @@
+/**
+ * What policies say about one new connection, without OVN: tier Admin, then NetworkPolicies and SecurityGroups, then tier Baseline, as in
+ * src/northbound/priorities.ts. It asks selectors and not sets, so it also judges pods that no longer exist.
+ */
+import type { SecurityGroupRule } from '../api/index.ts';
+import {
+  type ClusterNetworkPolicyFacts,
+  type ClusterPolicyPeer,
+  type ClusterPolicyTier,
+  inForce,
+} from '../model/policies/cluster-network-policies.ts';
+import { isMeant } from '../model/policies/domain-names.ts';
+import type { Inputs } from '../model/facts.ts';
+import type { Flow } from '../model/flows/flow.ts';
+import type { ContainerPort, PolicyPeer } from '../model/kubernetes/kubernetes.ts';
+import { mainInterface } from '../model/addressing/pod-ip.ts';
+import { type PodSetFacts, peerSet } from '../model/policies/pod-sets.ts';
+import { byAge } from '../model/precedence.ts';
+import { selects } from '../model/kubernetes/selector.ts';
+import { parseAddress } from '../net/address.ts';
+import { contains } from '../net/cidr.ts';
+import { parseLooseCidr } from '../net/loose.ts';
+import type { Direction, TrafficPort } from '../northbound/policy-view.ts';
+import type { Derivation, World } from '../store/store.ts';
+
+type Labels = Readonly<Record<string, string>>;
+
+/** A pod as policies see it. */
+export interface PartyPod {
+  readonly namespace: string;
+  readonly labels: Labels;
+  /** Absent: not known. */
+  readonly ports?: readonly ContainerPort[];
+  /** The interface with the address, and the labels of its IP. */
+  readonly interface?: string | undefined;
+  readonly ipLabels?: Labels | undefined;
+}
+
+/** One end of a connection. */
+export interface Party {
+  readonly address: string;
+  readonly pod?: PartyPod;
+  /** The node that has the address. */
+  readonly node?: string | undefined;
+  readonly domainName?: string | undefined;
+  /** It is a pod or a Service of which nothing else is known. */
+  readonly isHidden?: boolean;
+}
+
+/** A new connection. */
+export interface Attempt {
+  readonly from: Party;
+  readonly to: Party;
+  readonly protocol: Flow['protocol'];
+  readonly port: number | undefined;
+}
+
+/** What the policies of one end say. */
+export interface PolicyVerdict {
+  readonly isAllowed: boolean;
+  /** The policy whose rule decided, as `NetworkPolicy shop/db`, or all that isolate the pod. Empty: none is about the connection. */
+  readonly policies: readonly string[];
+  readonly byRule: boolean;
+  /** A rule asked for something that is not known, and might have decided otherwise. */
+  readonly isUnsure: boolean;
+}
+
+/** The verdict at the sender (`egress`) or at the receiver. */
+export const policyVerdict = (world: World<Inputs>, direction: Direction, attempt: Attempt): PolicyVerdict =>
+  new Question(world, direction, attempt).answer();
+
+const clusterPoliciesInOrder: Derivation<Inputs, readonly ClusterNetworkPolicyFacts[]> = {
+  name: 'clusterPoliciesInOrder',
+  compute: (world) =>
+    world
+      .all('ClusterNetworkPolicy')
+      .map((name) => world.get('ClusterNetworkPolicy', name)!)
+      .filter(({ withoutTiers }) => !withoutTiers)
+      .sort((a, b) => a.priority - b.priority || byAge(a, b)),
+};
+
+const keysInNamespace: Derivation<Inputs, readonly string[], [kind: string, namespace: string]> = {
+  name: 'policyKeysInNamespace',
+  compute: (world, kind, namespace) =>
+    world
+      .all(kind as 'NetworkPolicy' | 'SecurityGroup')
+      .filter((key) => key.startsWith(`${namespace}/`))
+      .sort(),
+};
+
+/** Whether a condition holds; `undefined`: not known. */
+type Maybe = boolean | undefined;
+type Decided = Omit<PolicyVerdict, 'isUnsure'>;
+
+const any = (answers: readonly Maybe[]): Maybe =>
+  answers.includes(true) ? true : answers.includes(undefined) ? undefined : false;
+
+/** An empty list of peers or ports means all. */
+const anyOrAll = <T>(list: readonly T[], test: (each: T) => Maybe): Maybe => list.length === 0 || any(list.map(test));
+
+function isIn(cidr: string, text: string): boolean {
+  const [range, address] = [parseLooseCidr(cidr), parseAddress(text)];
+  return range !== undefined && address !== undefined && contains(range, address);
+}
+
+class Question {
+  readonly #world: World<Inputs>;
+  readonly #direction: Direction;
+  readonly #attempt: Attempt;
+  readonly #own: Party;
+  readonly #other: Party;
+  /** What the rules that could not be judged would have said. */
+  readonly #doubts = new Set<string>();
+
+  constructor(world: World<Inputs>, direction: Direction, attempt: Attempt) {
+    this.#world = world;
+    this.#direction = direction;
+    this.#attempt = attempt;
+    [this.#own, this.#other] = direction === 'egress' ? [attempt.from, attempt.to] : [attempt.to, attempt.from];
+  }
+
+  answer(): PolicyVerdict {
+    const { pod } = this.#own;
+    const decided = pod && (this.#ofTier('Admin') ?? this.#ofNamespace(pod) ?? this.#ofTier('Baseline'));
+    const verdict = decided ?? { isAllowed: true, policies: [], byRule: false };
+    return {
+      ...verdict,
+      isUnsure: this.#doubts.has('Pass') || this.#doubts.has(verdict.isAllowed ? 'Deny' : 'Accept'),
+    };
+  }
+
+  #ofTier(tier: ClusterPolicyTier): Decided | undefined {
+    for (const policy of this.#world.derive(clusterPoliciesInOrder, '')) {
+      if (policy.tier !== tier || !policy.subject || !this.#isMember(policy.subject, this.#own)) continue;
+      for (const { action, peers, ports } of policy[this.#direction].flatMap((rule) => inForce(rule) ?? [])) {
+        const isPeer = anyOrAll(peers, (peer) => this.#isClusterPeer(peer));
+        if (!this.#matches(action, isPeer, ports)) continue;
+        if (action === 'Pass') return undefined;
+        return { isAllowed: action === 'Accept', policies: [`ClusterNetworkPolicy ${policy.meta.name}`], byRule: true };
+      }
+    }
+    return undefined;
+  }
+
+  #ofNamespace({ namespace, labels }: PartyPod): Decided | undefined {
+    const [world, direction] = [this.#world, this.#direction];
+    const said = new Map<string, boolean>();
+    for (const key of world.derive(keysInNamespace, 'NetworkPolicy', namespace)) {
+      const { podSelector, [direction]: rules } = world.get('NetworkPolicy', key)!;
+      if (!rules || !selects(podSelector, labels)) continue;
+      const allows = rules.some(({ peers, ports }) => {
+        const isPeer = anyOrAll(peers, (peer) => this.#isPeer(namespace, peer));
+        return this.#matches('Accept', isPeer, ports);
+      });
+      said.set(`NetworkPolicy ${key}`, allows);
+    }
+    for (const key of world.derive(keysInNamespace, 'SecurityGroup', namespace)) {
+      const { ingress = [], egress } = world.get('SecurityGroup', key)!.spec;
+      const rules = direction === 'ingress' ? ingress : egress;
+      if (!rules || !this.#isInGroup(key, this.#own)) continue;
+      const allows = rules.some((rule) => this.#groupAllows(namespace, rule));
+      said.set(`SecurityGroup ${key}`, allows);
+    }
+    if (said.size === 0) return undefined;
+    const allowing = [...said.keys()].filter((name) => said.get(name));
+    const isAllowed = allowing.length > 0;
+    return { isAllowed, policies: isAllowed ? allowing : [...said.keys()], byRule: isAllowed };
+  }
+
+  #groupAllows(own: string, { peers = [], ports = [] }: SecurityGroupRule): boolean {
+    const isPeer = anyOrAll(peers, ({ group, namespace = own, cidr = '' }) =>
+      group === undefined ? this.#isInRange(cidr) : this.#isInGroup(`${namespace}/${group}`, this.#other),
+    );
+    return this.#matches('Accept', isPeer, ports);
+  }
+
+  #matches(action: string, isPeer: Maybe, ports: readonly TrafficPort[]): boolean {
+    const isPort = anyOrAll(ports, (port) => this.#isPort(port));
+    if (isPeer === false || isPort === false) return false;
+    if (isPeer && isPort) return true;
+    this.#doubts.add(action);
+    return false;
+  }
+
+  #isPort({ protocol, port, endPort }: TrafficPort): Maybe {
+    const { to, port: used = -1 } = this.#attempt;
+    if (protocol !== this.#attempt.protocol) return false;
+    if (typeof port !== 'string') return port === undefined || (port <= used && used <= (endPort ?? port));
+    if (!to.pod && !to.isHidden) return false;
+    return to.pod?.ports?.some((each) => each.name === port && each.protocol === protocol && each.port === used);
+  }
+
+  #isPeer(namespace: string, peer: PolicyPeer): Maybe {
+    const set = peerSet(namespace, peer);
+    return set ? this.#isMember(set, this.#other) : this.#isInRange(peer.ipBlock?.cidr ?? '', peer.ipBlock?.except);
+  }
+
+  #isClusterPeer(peer: ClusterPolicyPeer): Maybe {
+    const { node, domainName, pod, isHidden } = this.#other;
+    if ('pods' in peer) return this.#isMember(peer.pods, this.#other);
+    if ('networks' in peer) return peer.networks.some((cidr) => this.#isInRange(cidr));
+    if ('nodes' in peer) return node !== undefined && selects(peer.nodes, this.#world.get('Node', node)?.labels ?? {});
+    if (pod || isHidden || node !== undefined) return false;
+    // Nodes read the answers of DNS only for the names that policies had during the watch.
+    if (domainName === undefined) return undefined;
+    // Of a wildcard, the flow does not say which name was asked for.
+    return any(peer.domainNames.map((name) => isMeant(domainName, name) || (isMeant(name, domainName) && undefined)));
+  }
+
+  /** A range with a node's InternalIP admits that node, although it comes from its address in the join network. */
+  #isInRange(cidr: string, except: readonly string[] = []): boolean {
+    const { address, node } = this.#other;
+    const known = this.#direction === 'ingress' && node !== undefined ? this.#world.get('Node', node) : undefined;
+    const isExcepted = (each: string) => except.some((range) => isIn(range, each));
+    const family = parseAddress(address)?.family;
+    const all = [address, ...(known?.internalAddresses ?? []).filter((each) => parseAddress(each)?.family === family)];
+    return !isExcepted(address) && all.some((each) => isIn(cidr, each) && !isExcepted(each));
+  }
+
+  #isMember({ namespace, namespaceSelector, podSelector }: PodSetFacts, { pod, isHidden }: Party): Maybe {
+    // A hidden pod is never in the namespace of the one that the reader knows.
+    if (!pod) return isHidden && namespace === undefined ? undefined : false;
+    const labels = { ...this.#world.get('Namespace', pod.namespace)?.labels, [namespaceLabel]: pod.namespace };
+    const isThere = namespace === undefined ? selects(namespaceSelector, labels) : namespace === pod.namespace;
+    return isThere && selects(podSelector, pod.labels);
+  }
+
+  #isInGroup(key: string, { pod, isHidden }: Party): Maybe {
+    const group = this.#world.get('SecurityGroup', key);
+    if (!pod) return isHidden && !key.startsWith(`${this.#own.pod?.namespace}/`) ? undefined : false;
+    if (group?.meta.namespace !== pod.namespace) return false;
+    const { podSelector, ipSelector, interfaces = [mainInterface] } = group.spec;
+    const isOn = interfaces.includes(pod.interface ?? mainInterface);
+    return (isOn && selects(podSelector, pod.labels)) || selects(ipSelector, pod.ipLabels ?? {});
+  }
+}
+
+/** The label that the API server gives each namespace. */
+export const namespaceLabel = 'kubernetes.io/metadata.name';
