@@ -11,7 +11,7 @@ import { type Cost, costOf } from './runner.ts';
 /** ovn-northd rests if it does not run for so many milliseconds. */
 const restMs = 150;
 
-/** The version that docs/scale.md names for large clusters, as long as Debian has it. */
+/** The version that docs/operate/scale.md names for large clusters, as long as Debian has it. */
 export async function largeClusterOvn(): Promise<OvnVersion> {
   try {
     await Promise.all([ovnRoot('26.03'), ovnPackages('26.03')]);

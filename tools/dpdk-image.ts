@@ -13,7 +13,7 @@ const abi = '25';
 /** Debian's package of one of DPDK's libraries. */
 export const dpdkPackage = (name: string): string => `librte-${name}${/\d$/.test(name) ? '-' : ''}${abi}`;
 
-/** docs/dpdk.md lists them. */
+/** docs/guides/dpdk.md lists them. */
 const nicDrivers = ['af-packet', 'bnxt', 'e1000', 'ena', 'i40e', 'iavf', 'ice', 'ixgbe', 'mlx5', 'virtio', 'vmxnet3'];
 
 const daemon = 'usr/lib/openvswitch-switch-dpdk/ovs-vswitchd-dpdk';

@@ -1,4 +1,4 @@
-# Runs the tests on the runner's kernel datapath. A tag vVERSION also publishes a release: docs/releasing.md.
+# Runs the tests on the runner's kernel datapath. A tag vVERSION also publishes a release: docs/contribute/releasing.md.
 name: ci
 
 on:

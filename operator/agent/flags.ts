@@ -1,4 +1,4 @@
-/** The agent's flags. docs/flags.md has the same table; test/unit/operator/process/flags.test.ts compares them. */
+/** The agent's flags. docs/reference/flags.md has the same table; test/unit/operator/process/flags.test.ts compares them. */
 import { commonFlags, type Flags, nodeFlags } from '../process/index.ts';
 
 /** What `agent --help` shows and `main.ts` reads. */

@@ -1,4 +1,4 @@
-/** The controller's flags. docs/flags.md has the same table; test/unit/operator/process/flags.test.ts compares them. */
+/** The controller's flags. docs/reference/flags.md has the same table; test/unit/operator/process/flags.test.ts compares them. */
 import { commonFlags, databaseFlags, type Flags } from '../process/index.ts';
 
 /** What `controller --help` shows and `main.ts` reads. */

@@ -1,7 +1,7 @@
 /** Reads and explains the flags of a program. After an unknown flag, the program prints its help and exits. */
 import { parseArgs } from 'node:util';
 
-/** An option of `parseArgs` with its description, which `--help` and docs/flags.md show. */
+/** An option of `parseArgs` with its description, which `--help` and docs/reference/flags.md show. */
 export type Flag = { readonly meaning: string } & (
   | { readonly type: 'boolean'; readonly default?: false }
   | {

@@ -1098,7 +1098,7 @@ export const reasonEntries = [
     endedBy: 'person',
     meaning:
       "The node's own firewall denies tunnels, the southbound database or traffic of pods, or the agent cannot read it.",
-    cure: 'Add the rule that the message names. docs/requirements.md lists all ports.',
+    cure: 'Add the rule that the message names. docs/install/requirements.md lists all ports.',
   },
   {
     reason: 'NodeNotConfigured',

@@ -1,4 +1,4 @@
-// docs/conformance.md, from the results of the parts.
+// docs/reference/conformance.md, from the results of the parts.
 import type { Outcome } from './suite.ts';
 import { failureList, groupTable, skipList } from './table.ts';
 

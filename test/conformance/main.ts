@@ -7,7 +7,7 @@
 // MINUTES         time limit, 360 when absent; a spec without a result by then is reported so, and fails the run
 // KUBERNETES_E2E  path of an e2e.test binary; without it one is built from the pinned Kubernetes module
 // KEEP=1          leaves the beds for a look
-// DOCS=write      writes docs/conformance.md from the last run of each part that had no FOCUS
+// DOCS=write      writes docs/reference/conformance.md from the last run of each part that had no FOCUS
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -146,7 +146,7 @@ async function writeDocument(): Promise<void> {
     });
     return JSON.parse(text) as PartResult;
   });
-  const document = join(root, 'docs/conformance.md');
+  const document = join(root, 'docs/reference/conformance.md');
   await writeFile(document, page(await readFile(document, 'utf8'), await Promise.all(last)));
   log(`written: ${document}`);
 }

@@ -18,7 +18,7 @@ interface Resource {
 
 const examples = await allExamples();
 const repository = fileURLToPath(new URL('../../', import.meta.url));
-const manual = ['README.md', 'docs/tour.md', 'docs/concepts.md', 'docs/egress.md'].map((page) =>
+const manual = ['README.md', 'docs/start/tour.md', 'docs/concepts/concepts.md', 'docs/guides/egress.md'].map((page) =>
   join(repository, page),
 );
 const pages = [...manual, ...examples.map(({ yaml }) => join(dirname(yaml), 'README.md'))];

@@ -23,7 +23,7 @@ const log = (line: string): void => console.log(`      ${line}`);
 const uplink = `printf '[NetDev]\\nName=eth1\\nKind=dummy\\n' >/etc/systemd/network/20-uplink.netdev
   networkctl reload`;
 
-/** The ports of docs/requirements.md, without that of the tunnels. */
+/** The ports of docs/install/requirements.md, without that of the tunnels. */
 const firewalls: Readonly<Record<string, string>> = {
   n1: `ufw allow 10250,6641:6645/tcp
     ufw allow 51880:51881/udp

@@ -1,5 +1,5 @@
 // Two machines with their own kernel, systemd, DHCP, a default-deny firewall and strict rp_filter, whose kubelet and containerd
-// have their default settings. Subnetes is installed as docs/install.md says, and then lives through what happens to such machines.
+// have their default settings. Subnetes is installed as docs/install/install.md says, and then lives through what happens to such machines.
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { run } from '../../tools/command.ts';
@@ -20,7 +20,7 @@ const nodes = '172.30.0.0/24';
 const richRule = (port: string, protocol: string): string =>
   `firewall-cmd --permanent --add-rich-rule='rule family=ipv4 source address=${nodes} port port=${port} protocol=${protocol} accept'`;
 
-/** What the admin types on each server: the kubelet's port, and what docs/requirements.md says. */
+/** What the admin types on each server: the kubelet's port, and what docs/install/requirements.md says. */
 const firewalls: Readonly<Record<string, Readonly<Record<'on' | 'reload' | 'off', string>>>> = {
   n1: {
     on: `ufw allow 10250/tcp

@@ -171,7 +171,7 @@ describe('ip, tc and nft', () => {
     assert.deepEqual(
       starters.filter((file) => !isDriver(file) && !exceptions.some((each) => file.startsWith(each))),
       [],
-      'return kernel objects from a feature instead (docs/development.md)',
+      'return kernel objects from a feature instead (docs/contribute/development.md)',
     );
     assert.deepEqual(
       exceptions.filter((each) => !starters.some((file) => file.startsWith(each))),

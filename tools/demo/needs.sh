@@ -18,7 +18,7 @@ at_least() {
 }
 
 if [ "$(uname -sm)" != 'Linux x86_64' ] || ! has apt-get; then
-  lacks 'It needs Debian or Ubuntu on x86-64. On other systems, use "make kind": docs/kind.md.'
+  lacks 'It needs Debian or Ubuntu on x86-64. On other systems, use "make kind": docs/start/kind.md.'
   exit 1
 fi
 at_least "$(node --version 2>/dev/null)" 20 19 && has npm ||

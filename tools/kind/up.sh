@@ -3,7 +3,7 @@
 set -eu
 cd "$(dirname "$0")/../.."
 for program in docker kind node npm; do
-  command -v $program >/dev/null || { echo "make kind needs $program in the search path: docs/kind.md" >&2 && exit 1; }
+  command -v $program >/dev/null || { echo "make kind needs $program in the search path: docs/start/kind.md" >&2 && exit 1; }
 done
 step() {
   echo "\$ $*"

@@ -12,6 +12,6 @@ const manyAddresses = 5000;
 export function ovnAdvice(schema: string | undefined, addresses: number, { ovn }: InstallSettings): string | undefined {
   if (addresses < manyAddresses || !schema || schema.localeCompare(slowSchema, 'en', { numeric: true }) > 0)
     return undefined;
-  const cure = isBundled(ovn) ? 'see "The version of OVN" in docs/scale.md' : 'upgrade your OVN';
+  const cure = isBundled(ovn) ? 'see "The version of OVN" in docs/operate/scale.md' : 'upgrade your OVN';
   return `with ${addresses} IPs, each change of a policy holds up new pods in this OVN, but not in ${largeClusterOvnVersion}: ${cure}`;
 }

@@ -50,7 +50,7 @@ async function trouble(): Promise<string | undefined> {
   if (state === undefined) return 'ovn-controller does not answer';
   const chassis = (await setting('Open_vSwitch', '.', 'external_ids:system-id')).replaceAll('"', '');
   if (chassis !== '' && chassis !== process.env.NODE_NAME)
-    return `this node's chassis is named ${chassis}, and its certificate is good only for one with the node's name: see "A chassis with another name" in docs/operations.md`;
+    return `this node's chassis is named ${chassis}, and its certificate is good only for one with the node's name: see "A chassis with another name" in docs/operate/operations.md`;
   if (await hasInstalledFlows()) return undefined;
   if ((await setting('Open_vSwitch', '.', '_uuid')) === '') return 'the database of Open vSwitch does not answer';
   if (!(await isConfigured())) return undefined;

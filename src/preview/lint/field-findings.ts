@@ -19,7 +19,7 @@ export type Severity = 'error' | 'warning';
 /** One mistake. */
 export interface LintFinding {
   readonly severity: Severity;
-  /** Stable: one of docs/preview.md, or the reason that the object's condition would have. */
+  /** Stable: one of docs/operate/preview.md, or the reason that the object's condition would have. */
   readonly code: string;
   /** `Kind/name`, `Kind/namespace/name`; absent when the text holds no object. */
   readonly object?: string;

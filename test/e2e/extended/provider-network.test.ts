@@ -551,7 +551,7 @@ describe('a ProviderNetwork', function () {
       for (const to of ['192.0.2.101', 'fd02::101'])
         await assertReaches(cluster.fromNode(node), to, `${to} from ${node}`);
     }
-    // Not on the kernel's datapath: see docs/troubleshooting.md.
+    // Not on the kernel's datapath: see docs/operate/troubleshooting.md.
     if (!kernelDatapath) await assertReaches(one.from, '192.0.2.102', 'the other Gateway');
     const echo = await Capture.start(host.netns, 'arp');
     await host.from('ping', ['-c', '3', '-i', '0.2', '-W', '1', '192.0.2.77']).catch(() => {});

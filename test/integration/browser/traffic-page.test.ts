@@ -1,4 +1,4 @@
-// The page's map of who talks to whom, in a real browser. PICTURES=FOLDER keeps screenshots; docs/traffic.png is one of them.
+// The page's map of who talks to whom, in a real browser. PICTURES=FOLDER keeps screenshots; docs/pictures/traffic.png is one of them.
 import assert from 'node:assert/strict';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -43,7 +43,7 @@ export const testpmd = (devices: readonly string[], options: readonly string[]):
   ...['--', '--total-num-mbufs=8192', '--stats-period=60', ...options],
 ];
 
-/** The device for the socket of an interface, as docs/devices.md has it. */
+/** The device for the socket of an interface, as docs/guides/devices.md has it. */
 export const socketDevice = (ifname: string, more = ''): string =>
   `virtio_user_${ifname},path=/sockets/${ifname}.sock,server=1${more}`;
 

@@ -33,7 +33,7 @@ export async function startControllerManager({ bed }: Cluster): Promise<void> {
   });
 }
 
-/** Starts CoreDNS as docs/cluster-services.md sets it up. Returns a function that asks it for the IPv4 addresses of a name, sorted. */
+/** Starts CoreDNS as docs/guides/cluster-services.md sets it up. Returns a function that asks it for the IPv4 addresses of a name, sorted. */
 export async function startClusterSetDns(cluster: Cluster): Promise<(name: string) => Promise<readonly string[]>> {
   const { manifest, underlay, kube } = cluster.bed;
   const rbac = 'rbac.authorization.k8s.io';

@@ -128,7 +128,7 @@ export interface Feature {
   readonly objects?: (namespace: string, index: number, place: Place) => readonly string[];
   /** The paths that it changes, given what the features before it made of them. Of two features that change one path, the later one wins. */
   readonly changes?: (place: Place, before: Outcomes) => Outcomes;
-  /** It isolates the pod, and allows this. docs/security-groups.md: "Groups and NetworkPolicies add up". */
+  /** It isolates the pod, and allows this. docs/guides/security-groups.md: "Groups and NetworkPolicies add up". */
   readonly allows?: { readonly ingress?: Rule; readonly egress?: Rule; readonly onlyEth0?: true };
   /** "ClusterNetworkPolicies come first", in this order. */
   readonly admin?: { readonly accepts: Rule; readonly denies: Rule };
@@ -141,7 +141,7 @@ const leaves = (outcome: Outcome): Outcomes => ({
   'to the metadata address': outcome,
 });
 
-/** docs/services-and-policies.md: the node hides a client from outside if the pod's answers would leave another way. */
+/** docs/guides/services-and-policies.md: the node hides a client from outside if the pod's answers would leave another way. */
 const hidesClients: Outcomes = {
   'from outside to its NodePort': 'pod as join',
   'from outside to its hostPort': 'pod as join',
@@ -149,17 +149,17 @@ const hidesClients: Outcomes = {
 };
 const hidesClientsIn = (place: Place): Outcomes => (place === 'tenant' ? {} : hidesClients);
 
-/** docs/ways-in.md: "pods that leave through a Gateway" reach the addresses of other Vpcs. The annex has no route to the campus. */
+/** docs/guides/ways-in.md: "pods that leave through a Gateway" reach the addresses of other Vpcs. The annex has no route to the campus. */
 const publicPodFrom = (place: Place, outcome: Outcome): Outcomes =>
   place === 'tenant' ? { 'to a Service on a Gateway': outcome, 'to a floating address': outcome } : {};
 
-/** docs/egress.md: "A Subnet with egress None wins", and pods on a physical network leave through its router. */
+/** docs/guides/egress.md: "A Subnet with egress None wins", and pods on a physical network leave through its router. */
 const usesGateways = (place: Place): boolean => place !== 'closed' && place !== 'office';
 
 const floating = (namespace: string, name: string, subnet: string): string =>
   `IP ${namespace}/${name} {subnet: ${subnet}, floating: true, target: {kind: Pod, name: p}}`;
 
-/** docs/private-vpcs.md: its pods reach the Services in `clusterServices` and peered Vpcs, and probes reach them. */
+/** docs/guides/private-vpcs.md: its pods reach the Services in `clusterServices` and peered Vpcs, and probes reach them. */
 const separate: Outcomes = {
   ...Object.fromEntries(Object.keys(plain).map((path) => [path, 'dropped'])),
   'to its own ClusterIP': 'pod',
@@ -197,7 +197,7 @@ export const features: Readonly<Record<string, Feature>> = {
       ...leaves('office as pod'),
       ...hidesClients,
       'to another node': 'other node as node',
-      // docs/clusters.md: pods on physical networks take no part.
+      // docs/guides/clusters.md: pods on physical networks take no part.
       'to a pod of another cluster': 'office as pod',
       'to an imported Service': 'dropped',
       'from a pod of another cluster': 'dropped',
@@ -252,7 +252,7 @@ export const features: Readonly<Record<string, Feature>> = {
         ? {}
         : {
             ...hidesClientsIn(place),
-            // docs/ways-in.md: a pod answers through one Gateway, and that of its floating address goes first.
+            // docs/guides/ways-in.md: a pod answers through one Gateway, and that of its floating address goes first.
             'from outside to its Service on a Gateway': before['from outside to its distributed address']
               ? 'dropped'
               : 'pod as campus',
@@ -270,7 +270,7 @@ export const features: Readonly<Record<string, Feature>> = {
       'from a pod of the storage Vpc': 'pod as store',
     }),
   },
-  // docs/interfaces.md: Services, nodes and the Subnets that the Vpc of eth0 reaches stay with eth0, and so do answers.
+  // docs/guides/interfaces.md: Services, nodes and the Subnets that the Vpc of eth0 reaches stay with eth0, and so do answers.
   'an additional interface with the default route': {
     label: 'wire',
     fromStart: true,
@@ -282,7 +282,7 @@ export const features: Readonly<Record<string, Feature>> = {
       'to a multicast group': undefined,
     }),
   },
-  // docs/devices.md: the pod's kernel has no such interface, so every path of eth0 stays.
+  // docs/guides/devices.md: the pod's kernel has no such interface, so every path of eth0 stays.
   'a vhost-user socket': {
     fromStart: true,
     traceOnly: true,
@@ -313,7 +313,7 @@ export const features: Readonly<Record<string, Feature>> = {
     objects: (namespace) => [`NetworkPolicy ${namespace}/out {podSelector: {}, policyTypes: [Egress]}`],
     allows: { egress: [] },
   },
-  // docs/services-and-policies.md: "A range with a node's InternalIP admits that node", with the clients that it hides.
+  // docs/guides/services-and-policies.md: "A range with a node's InternalIP admits that node", with the clients that it hides.
   'a policy that allows pods and a node': {
     objects: (namespace) => [
       `NetworkPolicy ${namespace}/some {podSelector: {}, policyTypes: [Ingress, Egress],
@@ -416,7 +416,7 @@ export function expected(names: readonly string[]): ReadonlyMap<Path, Outcome> {
   for (const [path, outcome] of Object.entries(routed) as [Path, Outcome | undefined][])
     if (outcome !== undefined) outcomes.set(path, isAllowed(own, path, outcome) ? outcome : 'dropped');
   if (outcomes.get('to the cluster DNS') === 'dropped') outcomes.set('to a domain name', 'dropped');
-  // docs/virtual-ips.md: policies and Egresses take it for the pod. A floating address is for the pod's own addresses.
+  // docs/guides/virtual-ips.md: policies and Egresses take it for the pod. A floating address is for the pod's own addresses.
   if (names.includes('a virtual IP') && placeOf(names) !== 'office') {
     const rest = names.filter((name) => name !== 'a virtual IP' && features[name]!.group !== 'floating');
     outcomes.set('to the outside from its virtual IP', expected(rest).get('to the outside')!);
@@ -427,7 +427,7 @@ export function expected(names: readonly string[]): ReadonlyMap<Path, Outcome> {
 }
 
 /**
- * The further paths with a hybrid overlay, which changes no other. docs/hybrid-overlay.md: policies select a foreign pod like one of ours, the
+ * The further paths with a hybrid overlay, which changes no other. docs/guides/hybrid-overlay.md: policies select a foreign pod like one of ours, the
  * pod's own node sends to it whichever way the pod leaves otherwise, and it reaches only the shared Subnet.
  */
 export function withForeignPod(names: readonly string[]): ReadonlyMap<Path, Outcome> {

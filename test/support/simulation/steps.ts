@@ -126,7 +126,7 @@ const crashes = [
   ]),
 ];
 
-/** What Velero does unless it is told otherwise, and what docs/operations.md asks for. */
+/** What Velero does unless it is told otherwise, and what docs/operate/operations.md asks for. */
 const podsBeforeIPs = [
   'Pod',
   'Gateway',

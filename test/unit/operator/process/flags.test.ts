@@ -69,8 +69,8 @@ Example: agent --node=n1`;
 
 for (const [program, flags] of Object.entries<Flags>({ Controller: controllerFlags, Agent: agentFlags }))
   describe(`the flags of the ${program.toLowerCase()}`, () => {
-    it('are in docs/flags.md as --help explains them', async () => {
-      const page = await readFile(new URL('../../../../docs/flags.md', import.meta.url), 'utf8');
+    it('are in docs/reference/flags.md as --help explains them', async () => {
+      const page = await readFile(new URL('../../../../docs/reference/flags.md', import.meta.url), 'utf8');
       const section = page.split(/^## /m).find((text) => text.startsWith(`${program}\n`)) ?? '';
       assert.deepEqual(
         section.split('\n').filter((line) => line.startsWith('| `--')),
