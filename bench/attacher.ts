@@ -4,10 +4,10 @@ import { mkdir, readFile, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { AddTimes } from '../operator/agent/pods/sandboxes.ts';
-import { run } from '../tools/command.ts';
 import type { Bed } from '../test/support/bed/bed.ts';
 import { awaitNetwork, type CniAttachment, type CniNetwork, callCni } from '../test/support/bed/cni-call.ts';
 import type { Program } from '../test/support/bed/program.ts';
+import { run } from '../tools/command.ts';
 
 const scriptFile = fileURLToPath(new URL('add.sh', import.meta.url));
 

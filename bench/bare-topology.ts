@@ -1,9 +1,9 @@
 // The baseline of item economy: switches with ports at one router, and nothing else.
 import { silentLog } from '../src/log.ts';
 import { type Operation, OvsdbClient } from '../src/ovsdb/index.ts';
-import type { OvnVersion } from '../tools/ovn-root.ts';
 import { Northd } from '../test/support/bed/northd.ts';
 import { OvsdbBed } from '../test/support/bed/ovsdb-server.ts';
+import type { OvnVersion } from '../tools/ovn-root.ts';
 import { addressesOf } from './economy-world.ts';
 import { bundledNorthd, NorthdMeter } from './northd-meter.ts';
 import { hex, portId, portRow } from './ports.ts';

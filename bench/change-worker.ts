@@ -2,7 +2,17 @@
 
 import { processorSeconds } from '../test/support/expect/cpu-time.ts';
 import { ControllerLine } from '../test/support/laws/controller-line.ts';
-import { type AnyObject, config, madeIp, namespace, node, object, pod, subnet, vpc } from '../test/support/laws/objects.ts';
+import {
+  type AnyObject,
+  config,
+  madeIp,
+  namespace,
+  node,
+  object,
+  pod,
+  subnet,
+  vpc,
+} from '../test/support/laws/objects.ts';
 import { NorthboundBed } from '../test/support/laws/server.ts';
 import { type ChangeCost, type ChangeCosts, changes } from './change-kinds.ts';
 import { collectGarbage, serve } from './worker.ts';

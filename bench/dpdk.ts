@@ -1,7 +1,6 @@
 // Item `dpdk`: small packets between two interfaces of one node, through vhost-user sockets and through virtual Ethernet pairs. The same
 // dpdk-testpmd sends each packet back on both, so none is lost. Open vSwitch has one CPU and testpmd another. There are no huge pages.
 import { setTimeout as delay } from 'node:timers/promises';
-import { run } from '../tools/command.ts';
 import { Cluster } from '../test/support/bed/cluster.ts';
 import {
   attachment,
@@ -15,6 +14,7 @@ import {
 } from '../test/support/bed/dpdk.ts';
 import { subnet } from '../test/support/expect/objects.ts';
 import { eventually } from '../test/support/packets/traffic.ts';
+import { run } from '../tools/command.ts';
 import { type Finding, paired } from './measurement.ts';
 import { size } from './runner.ts';
 import { ovsdbVersions } from './versions.ts';

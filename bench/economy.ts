@@ -2,13 +2,13 @@
 // release 08fcdc4 with the OVN that it bundled. The goals are judged with the OVN for large clusters; the default one is measured too.
 import { join } from 'node:path';
 import { defaultOvnVersion } from '../operator/install/ovn-versions.ts';
-import type { OvnVersion } from '../tools/ovn-root.ts';
 import { Northd } from '../test/support/bed/northd.ts';
 import { OvsdbBed } from '../test/support/bed/ovsdb-server.ts';
 import { builtRelease } from '../test/support/bed/release.ts';
 import { ControllerLine } from '../test/support/laws/controller-line.ts';
 import { type AnyObject, config, vpc } from '../test/support/laws/objects.ts';
 import { NorthboundBed } from '../test/support/laws/server.ts';
+import type { OvnVersion } from '../tools/ovn-root.ts';
 import { bareTopology } from './bare-topology.ts';
 import {
   allNamespaces,

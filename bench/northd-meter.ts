@@ -3,9 +3,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { allocator, allocatorSettings } from '../operator/ovn/databases/northd.ts';
+import type { Northd } from '../test/support/bed/northd.ts';
 import { ovnPackages } from '../tools/ovn-image.ts';
 import { OvnUnavailableError, type OvnVersion, ovnRoot } from '../tools/ovn-root.ts';
-import type { Northd } from '../test/support/bed/northd.ts';
 import { type Cost, costOf } from './runner.ts';
 
 /** ovn-northd rests if it does not run for so many milliseconds. */

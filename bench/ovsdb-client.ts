@@ -4,8 +4,8 @@
 import { fileURLToPath } from 'node:url';
 import { silentLog } from '../src/log.ts';
 import { type Operation, OvsdbClient } from '../src/ovsdb/index.ts';
-import { run } from '../tools/command.ts';
 import { OvsdbBed, type OvsdbServer } from '../test/support/bed/ovsdb-server.ts';
+import { run } from '../tools/command.ts';
 import type { Finding } from './measurement.ts';
 import { batchSize, switchOfPorts } from './ports.ts';
 import { type Cost, type Costs, interleave, size, sizeList } from './runner.ts';

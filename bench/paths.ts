@@ -2,13 +2,13 @@
 // Ceiling, in turns: two plain network namespaces at the same Open vSwitch, in a bridge that only learns addresses.
 import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
-import { run } from '../tools/command.ts';
 import type { BedNode } from '../test/support/bed/bed-node.ts';
 import { Cluster, type RunningPod } from '../test/support/bed/cluster.ts';
 import { datapathType, kernelDatapath } from '../test/support/bed/datapath.ts';
 import { endpointSlices, service } from '../test/support/expect/objects.ts';
 import { inForce, networkPolicy } from '../test/support/expect/policies.ts';
 import { eventually } from '../test/support/packets/traffic.ts';
+import { run } from '../tools/command.ts';
 import { size } from './runner.ts';
 
 const port = 5201;

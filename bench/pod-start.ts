@@ -3,11 +3,11 @@
 import { copyFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { DebianPrograms, ownArchitecture } from '../tools/debian-programs.ts';
 import { Cluster } from '../test/support/bed/cluster.ts';
 import type { KubeObject } from '../test/support/bed/kube-api.ts';
 import { cpuTimes, cpuUsed } from '../test/support/expect/cpu-time.ts';
 import { eventually } from '../test/support/packets/traffic.ts';
+import { DebianPrograms, ownArchitecture } from '../tools/debian-programs.ts';
 import { type Finding, paired } from './measurement.ts';
 import { interleave, size, step } from './runner.ts';
 import { kubernetesVersions, ovsdbVersions } from './versions.ts';

@@ -1,7 +1,8 @@
 // Items 3 and 5. So many pods in place: a controller starts until it has served the first new pod, against a program that only lists the
 // same objects and loads the same rows; how long a standby needs for that; what it writes meanwhile; and what it needs of memory.
-import { run } from '../tools/command.ts';
+
 import { processorSeconds, residentBytes } from '../test/support/expect/cpu-time.ts';
+import { run } from '../tools/command.ts';
 import { bytesOf, type Part, partsOfController, timesOf } from './attribution.ts';
 import { type BenchCluster, benchCluster, nodeCount, removeBenchCluster, statusesWritten } from './cluster.ts';
 import { BenchController } from './controller.ts';

@@ -1,6 +1,6 @@
 // Item `ways`: what one more floating address, public Service and Egress costs ovn-northd beside many ports and floating addresses. Ceiling:
 // the same rows of the product's own translation in a topology that has nothing else.
-import { chosenOvnVersion } from '../tools/ovn-root.ts';
+
 import { Northd } from '../test/support/bed/northd.ts';
 import { OvsdbBed } from '../test/support/bed/ovsdb-server.ts';
 import { ControllerLine } from '../test/support/laws/controller-line.ts';
@@ -19,6 +19,7 @@ import {
   vpc,
 } from '../test/support/laws/objects.ts';
 import { NorthboundBed } from '../test/support/laws/server.ts';
+import { chosenOvnVersion } from '../tools/ovn-root.ts';
 import { activateGateway, externalIp, gatewayObjects } from './gateway-objects.ts';
 import { type Finding, median } from './measurement.ts';
 import { bundledNorthd, NorthdMeter } from './northd-meter.ts';

@@ -10,7 +10,10 @@ import { apiVersion } from '../src/api/group.ts';
 import { Bed } from '../test/support/bed/bed.ts';
 import { Cluster } from '../test/support/bed/cluster.ts';
 import { clusterDns } from '../test/support/bed/cluster-dns.ts';
-import { clusterNetworkPolicyCrd, clusterNetworkPolicyCrdName } from '../test/support/bed/cluster-network-policy-crd.ts';
+import {
+  clusterNetworkPolicyCrd,
+  clusterNetworkPolicyCrdName,
+} from '../test/support/bed/cluster-network-policy-crd.ts';
 import { assertReaches } from '../test/support/packets/traffic.ts';
 import { dist } from '../tools/bundles.ts';
 import { demoImages } from '../tools/demo/images.ts';

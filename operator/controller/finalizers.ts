@@ -12,8 +12,8 @@ import {
 import { apiVersion, defaultName, inUseFinalizer, labels } from '../../src/api/index.ts';
 import { KubeError, type KubeObject } from '../../src/kube/index.ts';
 import type { Inputs } from '../../src/model/facts.ts';
-import { sources } from '../../src/model/sources.ts';
 import { ownerReferenceOf } from '../../src/model/kubernetes/stateful-sets.ts';
+import { sources } from '../../src/model/sources.ts';
 import type { World } from '../../src/store/store.ts';
 import { newOwner } from '../../src/topology/addressing/ownerless-ips.ts';
 import { patchAt, Stage, type StageContext } from './stage.ts';

@@ -4,9 +4,9 @@
  */
 import type { SubnetStatus } from '../api/index.ts';
 import { systemNamespace } from '../api/index.ts';
+import { mainInterface } from '../model/addressing/pod-ip.ts';
 import type { Inputs, IPFacts } from '../model/facts.ts';
 import { claimedAddresses } from '../model/indexes.ts';
-import { mainInterface } from '../model/addressing/pod-ip.ts';
 import { type Address, formatAddress } from '../net/address.ts';
 import type { Store } from '../store/store.ts';
 import { addressesOf } from '../topology/addressing/ip.ts';

@@ -2,11 +2,11 @@
 import { createHash } from 'node:crypto';
 import { apiVersion, inUseFinalizer, labels, systemNamespace } from '../api/index.ts';
 import type { KubeObject } from '../kube/index.ts';
+import { mainInterface } from '../model/addressing/pod-ip.ts';
 import type { Inputs, IPFacts } from '../model/facts.ts';
 import { ipsByMac } from '../model/indexes.ts';
-import { nameHash } from '../model/name-hash.ts';
-import { mainInterface } from '../model/addressing/pod-ip.ts';
 import { type Keeper, ownerReferenceOf } from '../model/kubernetes/stateful-sets.ts';
+import { nameHash } from '../model/name-hash.ts';
 import { type Address, type Family, formatAddress } from '../net/address.ts';
 import { macOf } from '../net/mac.ts';
 import type { World } from '../store/store.ts';

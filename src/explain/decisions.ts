@@ -1,7 +1,8 @@
 /** The policies behind the numbers that samples of their decisions have. */
-import { inForce } from '../model/policies/cluster-network-policies.ts';
+
 import type { Inputs } from '../model/facts.ts';
 import { policiesBySubject } from '../model/indexes.ts';
+import { inForce } from '../model/policies/cluster-network-policies.ts';
 import { type Decision, decisionNumber } from '../model/policies/policy-decisions.ts';
 import { compare } from '../model/precedence.ts';
 import type { World } from '../store/store.ts';

@@ -1,20 +1,20 @@
 /** Why an object is not Ready: the chain of objects that it depends on, down to the first cause. */
 
 import { type Condition, findCondition, kinds, reasonEntries, withoutConditions } from '../api/index.ts';
-import { ipsByTarget, podsOfNamespace, targetKey } from '../model/indexes.ts';
-import { isForeign } from '../model/hybrid/own-nodes.ts';
+import { idOf, type StoredObject } from '../manifests/complete.ts';
 import { importOfService } from '../model/clusters/service-exports.ts';
+import { isForeign } from '../model/hybrid/own-nodes.ts';
+import { ipsByTarget, podsOfNamespace, targetKey } from '../model/indexes.ts';
+import { announcersOf, type PeerEntry } from '../preview/bgp.ts';
+import { disconnection } from '../preview/hybrid.ts';
+import { type PodNetwork, podNetwork } from '../preview/pod-network.ts';
+import type { Simulation } from '../preview/simulation.ts';
 import { candidates, notServed } from '../topology/addressing/subnet-selection.ts';
 import { additionalIpsOfPod } from '../topology/attachments/attachments.ts';
 import { remoteEndpoints } from '../topology/services/remote-endpoints.ts';
 import { endpointsOfService, routesTo } from '../topology/services/services.ts';
-import { announcersOf, type PeerEntry } from '../preview/bgp.ts';
 import { type ClusterEntry, clusterBehind } from './clusters.ts';
-import { idOf, type StoredObject } from '../manifests/complete.ts';
-import { disconnection } from '../preview/hybrid.ts';
-import { type PodNetwork, podNetwork } from '../preview/pod-network.ts';
 import { serviceMistake } from './service-mistakes.ts';
-import type { Simulation } from '../preview/simulation.ts';
 
 /** One object of the chain. */
 export interface Cause {

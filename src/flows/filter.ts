@@ -1,10 +1,10 @@
 /** What one reader gets of a flow: nothing, or the flow with the names that the reader may know. */
 import { type LabelSelector, systemNamespace } from '../api/index.ts';
+import { Names } from '../explain/trace/names.ts';
 import type { Inputs } from '../model/facts.ts';
 import type { Flow, FlowEnd, FlowFilter } from '../model/flows/flow.ts';
 import { selects } from '../model/kubernetes/selector.ts';
 import type { World } from '../store/store.ts';
-import { Names } from '../explain/trace/names.ts';
 
 /** How to write a selector. */
 export const selectorAdvice = 'write it as for kubectl -l: app=web,tier!=db or "app in (web,db)"';

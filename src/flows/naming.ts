@@ -1,8 +1,11 @@
 /** Gives names to what a node saw: the ends of the connection, the Service that was called, and who decided. */
+
+import { joinAddresses, podAcross, podAt, serviceAt } from '../explain/trace/ends.ts';
 import type { Inputs } from '../model/facts.ts';
 import type { Flow, FlowDecider, FlowEnd } from '../model/flows/flow.ts';
 import { digestOf, type Mark, readMark, type Sighting } from '../model/flows/sightings.ts';
 import { hairpinAddresses, linkEnds } from '../net/internal-ranges.ts';
+import { foreignPodAt } from '../preview/hybrid.ts';
 import { splitOwner } from '../reconcile/output.ts';
 import { getOrCreate } from '../store/get-or-create.ts';
 import type { World } from '../store/store.ts';
@@ -10,8 +13,6 @@ import { presentPodKey } from '../topology/addressing/ip.ts';
 import { domainNames, learnedAddresses } from '../topology/names/learned-addresses.ts';
 import { ipIsolatedBy } from '../topology/policies/pod-set-members.ts';
 import { addressesOfService } from '../topology/services/services.ts';
-import { foreignPodAt } from '../preview/hybrid.ts';
-import { joinAddresses, podAcross, podAt, serviceAt } from '../explain/trace/ends.ts';
 
 /** A connection as one of its ends saw it. */
 export interface Half {

@@ -1,7 +1,8 @@
 /** Flows in words. */
+
+import { unnamed } from '../explain/trace/names.ts';
 import type { Flow, FlowDecider, FlowEnd } from '../model/flows/flow.ts';
 import { hostPort } from '../net/text.ts';
-import { unnamed } from '../explain/trace/names.ts';
 
 /** `shop/db-0`, `Service shop/db`, `node n1`, a domain name or an address. */
 export function endName({ kind, namespace, name, address, domainName }: FlowEnd): string {

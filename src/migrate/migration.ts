@@ -1,8 +1,8 @@
 /** A migration under way: the objects that it reads, and those that it writes. */
 import { apiVersion, type KindName } from '../api/index.ts';
+import type { ManifestObject } from '../manifests/documents.ts';
 import { equal } from '../store/equal.ts';
 import { getOrCreate } from '../store/get-or-create.ts';
-import type { ManifestObject } from '../manifests/documents.ts';
 import { type Field, type Fields, Source } from './field.ts';
 import { nameLabel, numbered, written } from './values.ts';
 

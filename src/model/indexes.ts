@@ -1,9 +1,9 @@
 /** The indexes of the store: how translations find what concerns them without looking at everything. */
 import { type Index, indexName, indexValue } from '../store/store.ts';
 import type { Inputs, IPFacts, NodeNetworkFacts } from './facts.ts';
+import { requiredLabel } from './kubernetes/selector.ts';
 import { mirrorClaim } from './mirror-sinks.ts';
 import { podSetKey, subjectOf } from './policies/pod-sets.ts';
-import { requiredLabel } from './kubernetes/selector.ts';
 
 /** Subnets by the Vpc that they name. */
 export const subnetsOfVpc = indexName('Subnet by Vpc');

@@ -2,8 +2,9 @@
  * The switch that the pods of a Subnet are connected to. An External Subnet has one for pods alone, beside that of its
  * Gateways: on a switch with both, the load balancers of the Vpc would also translate the traffic of Gateways.
  */
-import type { Inputs } from '../model/facts.ts';
+
 import { isPhysical } from '../model/addressing/physical.ts';
+import type { Inputs } from '../model/facts.ts';
 import type { Uuid } from '../ovsdb/index.ts';
 import type { World } from '../store/store.ts';
 import { physicalRouterPort } from '../topology/addressing/physical-subnets.ts';

@@ -1,13 +1,13 @@
 /** The EndpointSlices that Kubernetes would write for Services with selectors. Pods of manifests count as ready. */
 import { isDeepStrictEqual } from 'node:util';
+import { complete, idOf, isPlanned, type StoredObject } from '../manifests/complete.ts';
+import { familyIn, type ServiceSpec } from '../manifests/server/service.ts';
 import { keyOf } from '../model/facts.ts';
 import { ipsByTarget, targetKey } from '../model/indexes.ts';
 import { selects } from '../model/kubernetes/selector.ts';
 import { formatAddress } from '../net/address.ts';
 import { addressesOf } from '../topology/addressing/ip.ts';
 import { subnetNetwork } from '../topology/addressing/subnets.ts';
-import { complete, idOf, isPlanned, type StoredObject } from '../manifests/complete.ts';
-import { familyIn, type ServiceSpec } from '../manifests/server/service.ts';
 import type { Simulation } from './simulation.ts';
 
 const serviceName = 'kubernetes.io/service-name';

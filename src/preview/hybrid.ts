@@ -1,12 +1,12 @@
 /** The hybrid overlay for people: who is on the other side, and how a pod reaches it. */
 import { defaultName, type HybridOverlayOmission, type NetworkConfig } from '../api/index.ts';
+import type { StoredObject } from '../manifests/complete.ts';
 import type { Inputs } from '../model/facts.ts';
 import { describePeer, hybridState, hybridVpc, peerAt } from '../model/hybrid/hybrid-overlay.ts';
-import { addressedPodsOfNode } from '../model/indexes.ts';
 import { isForeign } from '../model/hybrid/own-nodes.ts';
+import { addressedPodsOfNode } from '../model/indexes.ts';
 import { isInRanges, parseCidr } from '../net/cidr.ts';
 import type { World } from '../store/store.ts';
-import type { StoredObject } from '../manifests/complete.ts';
 
 /** The pod of a connected foreign node that has an address in a Vpc, as `namespace/name`. */
 export function foreignPodAt(world: World<Inputs>, vpc: string, address: string): string | undefined {

@@ -1,13 +1,13 @@
 /** What the controller writes for Services that are reached from outside their Vpc: addresses of pools and Gateways, and numbers of service links. */
 import { newServiceIP } from '../allocation/new-ip.ts';
 import type { Condition } from '../api/index.ts';
+import { complete, idOf, type StoredObject } from '../manifests/complete.ts';
+import type { ManifestObject } from '../manifests/documents.ts';
 import { pooledCondition } from '../model/kubernetes/kubernetes.ts';
 import { equal } from '../store/equal.ts';
 import { nodeNumbers, storedNodeNumber } from '../topology/addressing/service-links.ts';
 import { gatewayServing, portsToRecord } from '../topology/services/gateway-services.ts';
 import { poolDecisions } from '../topology/services/load-balancer-pools.ts';
-import { complete, idOf, type StoredObject } from '../manifests/complete.ts';
-import type { ManifestObject } from '../manifests/documents.ts';
 import type { Simulation } from './simulation.ts';
 
 /** The objects that it would create or change next. */

@@ -1,10 +1,11 @@
 /** What the network is for one pod, in terms that people compare: where it is, whom it reaches, how it leaves, what limits it. */
-import type { ClusterPolicyTier } from '../model/policies/cluster-network-policies.ts';
+
+import { isPhysical } from '../model/addressing/physical.ts';
 import { type Inputs, keyOf } from '../model/facts.ts';
 import { clusterPoliciesBySubject, floatingByTarget, ipsByTarget, targetKey } from '../model/indexes.ts';
-import { isPhysical } from '../model/addressing/physical.ts';
-import { compare } from '../model/precedence.ts';
 import { selects } from '../model/kubernetes/selector.ts';
+import type { ClusterPolicyTier } from '../model/policies/cluster-network-policies.ts';
+import { compare } from '../model/precedence.ts';
 import { formatAddress } from '../net/address.ts';
 import { formatCidr } from '../net/cidr.ts';
 import type { World } from '../store/store.ts';

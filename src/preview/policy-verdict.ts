@@ -3,6 +3,11 @@
  * src/northbound/priorities.ts. It asks selectors and not sets, so it also judges pods that no longer exist.
  */
 import type { SecurityGroupRule } from '../api/index.ts';
+import { mainInterface } from '../model/addressing/pod-ip.ts';
+import type { Inputs } from '../model/facts.ts';
+import type { Flow } from '../model/flows/flow.ts';
+import type { ContainerPort, PolicyPeer } from '../model/kubernetes/kubernetes.ts';
+import { selects } from '../model/kubernetes/selector.ts';
 import {
   type ClusterNetworkPolicyFacts,
   type ClusterPolicyPeer,
@@ -10,13 +15,8 @@ import {
   inForce,
 } from '../model/policies/cluster-network-policies.ts';
 import { isMeant } from '../model/policies/domain-names.ts';
-import type { Inputs } from '../model/facts.ts';
-import type { Flow } from '../model/flows/flow.ts';
-import type { ContainerPort, PolicyPeer } from '../model/kubernetes/kubernetes.ts';
-import { mainInterface } from '../model/addressing/pod-ip.ts';
 import { type PodSetFacts, peerSet } from '../model/policies/pod-sets.ts';
 import { byAge } from '../model/precedence.ts';
-import { selects } from '../model/kubernetes/selector.ts';
 import { parseAddress } from '../net/address.ts';
 import { contains } from '../net/cidr.ts';
 import { parseLooseCidr } from '../net/loose.ts';

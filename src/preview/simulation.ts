@@ -24,9 +24,12 @@ import {
   systemNamespace,
 } from '../api/index.ts';
 import { allKinds, translatedKinds } from '../kinds/index.ts';
+import { anyNode, complete, idOf, isPlanned, isSource, podsOf, type StoredObject } from '../manifests/complete.ts';
+import type { ManifestObject } from '../manifests/documents.ts';
+import { paced, type Tick } from '../manifests/tick.ts';
+import { mainInterface } from '../model/addressing/pod-ip.ts';
 import { type Inputs, keyOf } from '../model/facts.ts';
 import { indexes, ipsByAddress } from '../model/indexes.ts';
-import { mainInterface } from '../model/addressing/pod-ip.ts';
 import { type SourceKind, sources } from '../model/sources.ts';
 import { formatAddress } from '../net/address.ts';
 import type { Atom, Uuid, Value } from '../ovsdb/index.ts';
@@ -38,9 +41,6 @@ import { needsRouterIp, routerIp } from '../topology/addressing/physical-subnets
 import { subnetNetwork } from '../topology/addressing/subnets.ts';
 import { hasStanding } from '../topology/addressing/winner.ts';
 import { implications } from '../topology/policies/implications.ts';
-import { anyNode, complete, idOf, isPlanned, isSource, podsOf, type StoredObject } from '../manifests/complete.ts';
-import type { ManifestObject } from '../manifests/documents.ts';
-import { paced, type Tick } from '../manifests/tick.ts';
 
 /** A row as it would stand in the database. */
 export interface SimulatedRow {

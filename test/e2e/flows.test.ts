@@ -1,7 +1,7 @@
 // `subnetes flows` and the counters of drops, with real packets.
 import assert from 'node:assert/strict';
-import type { Flow } from '../../src/model/flows/flow.ts';
 import { flowLine } from '../../src/flows/text.ts';
+import type { Flow } from '../../src/model/flows/flow.ts';
 import { chosenOvnVersion } from '../../tools/ovn-root.ts';
 import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
 import { FlowWatch } from '../support/bed/flow-watch.ts';

@@ -4,7 +4,15 @@ import assert from 'node:assert/strict';
 import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
 import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
 import { namespaceNamed, subnet, vpc } from '../support/expect/objects.ts';
-import { assertReaches, assertSilent, Capture, eventually, fetchTcp, ping, serveTcp } from '../support/packets/traffic.ts';
+import {
+  assertReaches,
+  assertSilent,
+  Capture,
+  eventually,
+  fetchTcp,
+  ping,
+  serveTcp,
+} from '../support/packets/traffic.ts';
 
 /** Addresses of networks that no Subnet has; each node has them on its loopback interface, so who answers is who was asked. */
 const behind = { ipv4: '198.51.100.1', ipv6: '2001:db8:100::1' } as const;

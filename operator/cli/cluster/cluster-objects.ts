@@ -1,7 +1,7 @@
 /** Reads from a cluster everything that its network follows from, as far as the caller may read it. */
 import { KubeError, type ResourceType } from '../../../src/kube/index.ts';
-import { previewedKinds, type SourceKind, sources } from '../../../src/model/sources.ts';
 import type { ManifestObject } from '../../../src/manifests/documents.ts';
+import { previewedKinds, type SourceKind, sources } from '../../../src/model/sources.ts';
 import { progress } from '../report.ts';
 import type { Api } from './api.ts';
 import { readKinds } from './reading.ts';

@@ -1,7 +1,7 @@
 /** Reads what the caller may read of a cluster, in one namespace where no more is allowed. */
 import type { ResourceType } from '../../../src/kube/index.ts';
-import { previewedKinds, type SourceKind, sources } from '../../../src/model/sources.ts';
 import type { ManifestObject } from '../../../src/manifests/documents.ts';
+import { previewedKinds, type SourceKind, sources } from '../../../src/model/sources.ts';
 import { progress } from '../report.ts';
 import { type Api, unlessForbidden } from './api.ts';
 import { readKinds } from './reading.ts';

@@ -1,8 +1,8 @@
 /** What `subnetes status` and `subnetes why` say about other clusters, and about exported and imported Services. */
 import type { Condition } from '../../../src/api/index.ts';
-import { sources } from '../../../src/model/sources.ts';
 import type { ClusterEntry } from '../../../src/explain/clusters.ts';
 import type { Explanation } from '../../../src/explain/why.ts';
+import { sources } from '../../../src/model/sources.ts';
 import { type Api, unlessForbidden } from '../cluster/api.ts';
 import { UsageError } from '../errors.ts';
 import { marked } from '../report.ts';

@@ -1,6 +1,7 @@
 /** `subnetes decisions`: the policies behind the numbers that a FlowExport of PolicyDecisions sends. */
-import type { SourceKind } from '../../../src/model/sources.ts';
+
 import { type NamedDecision, namedDecisions } from '../../../src/explain/decisions.ts';
+import type { SourceKind } from '../../../src/model/sources.ts';
 import { observe } from '../../../src/preview/simulation.ts';
 import { Api } from '../cluster/api.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';

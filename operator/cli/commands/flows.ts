@@ -1,9 +1,9 @@
 /** `subnetes flows`: connections as they begin, with names on both ends and the policy that decided. */
 import { anySignal } from '../../../src/any-signal.ts';
-import type { FlowEvent, FlowFilter } from '../../../src/model/flows/flow.ts';
 import { readSelector, selectorAdvice } from '../../../src/flows/filter.ts';
 import { Summary, summaryText } from '../../../src/flows/summary.ts';
 import { flowLine } from '../../../src/flows/text.ts';
+import type { FlowEvent, FlowFilter } from '../../../src/model/flows/flow.ts';
 import { Api } from '../cluster/api.ts';
 import { type FlowRequest, watchFlows } from '../cluster/flow-stream.ts';
 import { OnlyForAdmins } from '../cluster/inspection.ts';

@@ -1,7 +1,7 @@
 /** `subnetes ipam`: use of the Subnets' ranges and pools, who has an address, duplicates and leaks. */
 
-import { canonicalAddress } from '../../../src/net/loose.ts';
 import { type AddressReport, addressReport, type Holder, type RangeUse } from '../../../src/explain/address-report.ts';
+import { canonicalAddress } from '../../../src/net/loose.ts';
 import { observe } from '../../../src/preview/simulation.ts';
 import { Api } from '../cluster/api.ts';
 import { clusterObjects } from '../cluster/cluster-objects.ts';

@@ -15,8 +15,8 @@ import {
   type VpcPeering,
   withoutConditions,
 } from '../../../src/api/index.ts';
-import { type KubeList, type KubeObject, type Lease, leases, type ResourceType } from '../../../src/kube/index.ts';
 import { type ClusterEntry, clusterEntry } from '../../../src/explain/clusters.ts';
+import { type KubeList, type KubeObject, type Lease, leases, type ResourceType } from '../../../src/kube/index.ts';
 import type { DatabaseLag } from '../../controller/databases/database-lag.ts';
 import { removalName } from '../../install/removal.ts';
 import { type InstallSettings, isBundled } from '../../install/settings.ts';

@@ -1,9 +1,9 @@
 /** `subnetes why`: the first cause why an object is not Ready, or how the network of a running pod is made up. */
 
+import { type Explanation, why } from '../../../src/explain/why.ts';
 import { hybridWays } from '../../../src/preview/hybrid.ts';
 import type { PodNetwork } from '../../../src/preview/pod-network.ts';
 import { observe } from '../../../src/preview/simulation.ts';
-import { type Explanation, why } from '../../../src/explain/why.ts';
 import { Api } from '../cluster/api.ts';
 import { type ClusterFlags, connectionOf, namespaceOf } from '../cluster/kubeconfig.ts';
 import { readableObjects, tell } from '../cluster/readable-objects.ts';

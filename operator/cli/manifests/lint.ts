@@ -2,8 +2,8 @@
 import { writeFile } from 'node:fs/promises';
 import { nameOf } from '../../../src/manifests/complete.ts';
 import { corrected, corrections } from '../../../src/manifests/fix.ts';
-import { type LintFinding, lint } from '../../../src/preview/lint/lint.ts';
 import { knownKind } from '../../../src/manifests/server/kinds.ts';
+import { type LintFinding, lint } from '../../../src/preview/lint/lint.ts';
 import { doing, marked, progress, result } from '../report.ts';
 import { type NamedManifest, readManifests } from './manifest-files.ts';
 import { sarif } from './sarif.ts';

@@ -4,9 +4,9 @@ import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ownKind } from '../../../src/manifests/complete.ts';
 import { type ManifestFile, type ManifestObject, readManifest } from '../../../src/manifests/documents.ts';
-import { fieldFindings, type LintFinding, textFindings } from '../../../src/preview/lint/lint.ts';
 import { knownKind } from '../../../src/manifests/server/kinds.ts';
 import { paced } from '../../../src/manifests/tick.ts';
+import { fieldFindings, type LintFinding, textFindings } from '../../../src/preview/lint/lint.ts';
 import { UsageError } from '../errors.ts';
 import { doing } from '../report.ts';
 

@@ -1,8 +1,8 @@
 /** What a plan compares: the manifests as kubectl would send them, and the cluster as they would find it. */
 import { idOf, isSource, placed } from '../../../src/manifests/complete.ts';
 import type { ManifestFile, ManifestObject } from '../../../src/manifests/documents.ts';
-import type { PlanOptions } from '../../../src/preview/plan/plan.ts';
 import { type KnownKind, knownKind } from '../../../src/manifests/server/kinds.ts';
+import type { PlanOptions } from '../../../src/preview/plan/plan.ts';
 import { asCluster } from '../../../src/preview/surroundings.ts';
 import { type Api, unlessForbidden, unlessMissing } from '../cluster/api.ts';
 import { UsageError } from '../errors.ts';

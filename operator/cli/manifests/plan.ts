@@ -1,9 +1,11 @@
 /** `subnetes plan`: what `kubectl apply` of some manifests would do. Ends with 2 when it would change anything. */
 
-import type { FlowFilter } from '../../../src/model/flows/flow.ts';
-import { prefixSentences } from '../../../src/preview/bgp.ts';
+import { type FlowChanges, flowChanges, flowChangeText } from '../../../src/flows/traffic/flow-changes.ts';
+import { coverageText, gapsOf } from '../../../src/flows/traffic/observation.ts';
 import { placed } from '../../../src/manifests/complete.ts';
 import type { ManifestFile, ManifestObject } from '../../../src/manifests/documents.ts';
+import type { FlowFilter } from '../../../src/model/flows/flow.ts';
+import { prefixSentences } from '../../../src/preview/bgp.ts';
 import {
   compare,
   type ObjectChange,
@@ -12,8 +14,6 @@ import {
   planOf,
   type RowChange,
 } from '../../../src/preview/plan/plan.ts';
-import { type FlowChanges, flowChanges, flowChangeText } from '../../../src/flows/traffic/flow-changes.ts';
-import { coverageText, gapsOf } from '../../../src/flows/traffic/observation.ts';
 import { Api } from '../cluster/api.ts';
 import { type ClusterFlags, connectionOf, NoKubeconfig, namespaceOf } from '../cluster/kubeconfig.ts';
 import { readableObjects, tell } from '../cluster/readable-objects.ts';

@@ -2,8 +2,8 @@
 import { setMaxListeners } from 'node:events';
 import { Reflector } from '../../../src/kube/index.ts';
 import type { KubeObject, ResourceType } from '../../../src/kube/resource.ts';
-import { isOptional, previewedKinds, type SourceKind, sources } from '../../../src/model/sources.ts';
 import type { ManifestObject } from '../../../src/manifests/documents.ts';
+import { isOptional, previewedKinds, type SourceKind, sources } from '../../../src/model/sources.ts';
 import { type Api, unlessForbidden, unlessMissing } from '../cluster/api.ts';
 import { mayList } from '../cluster/cluster-objects.ts';
 import { readKinds } from '../cluster/reading.ts';

@@ -1,12 +1,12 @@
 /** The names of `clusterset.local` as ends of a traced packet. */
 
-import type { EndpointSliceObject } from '../../../src/model/kubernetes/kubernetes-objects.ts';
 import {
   derivedName,
   importLabel,
   serviceImportFacts,
   sourceClusterLabel,
 } from '../../../src/model/clusters/service-exports.ts';
+import type { EndpointSliceObject } from '../../../src/model/kubernetes/kubernetes-objects.ts';
 import { sources } from '../../../src/model/sources.ts';
 import type { Api } from '../cluster/api.ts';
 import { UsageError } from '../errors.ts';

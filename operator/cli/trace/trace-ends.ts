@@ -2,13 +2,13 @@
 
 import { lookup } from 'node:dns/promises';
 import { type IP, kinds, type NodeNames } from '../../../src/api/index.ts';
+import { type SelectingService, serviceMistake } from '../../../src/explain/service-mistakes.ts';
 import { KubeError, type KubeObject } from '../../../src/kube/index.ts';
-import { canonicalName, isMeant } from '../../../src/model/policies/domain-names.ts';
 import type { NodeReach } from '../../../src/model/kubernetes/kubernetes.ts';
+import { canonicalName, isMeant } from '../../../src/model/policies/domain-names.ts';
 import { sources } from '../../../src/model/sources.ts';
 import { familyOf } from '../../../src/net/address.ts';
 import { canonicalAddress } from '../../../src/net/loose.ts';
-import { type SelectingService, serviceMistake } from '../../../src/explain/service-mistakes.ts';
 import { type Api, unlessForbidden } from '../cluster/api.ts';
 import { isWorkload, podsOfWorkload } from '../cluster/workloads.ts';
 import { UsageError } from '../errors.ts';

@@ -1,9 +1,9 @@
 /** Where observed connections come from: files of `subnetes flows -o json`, or a watch of the cluster. */
 import { createReadStream } from 'node:fs';
 import { createInterface } from 'node:readline';
-import type { FlowEvent, FlowFilter } from '../../../src/model/flows/flow.ts';
 import { readFlowLine } from '../../../src/flows/traffic/flow-lines.ts';
 import { Observation } from '../../../src/flows/traffic/observation.ts';
+import type { FlowEvent, FlowFilter } from '../../../src/model/flows/flow.ts';
 import type { Api } from '../cluster/api.ts';
 import { watchFlows } from '../cluster/flow-stream.ts';
 import { OnlyForAdmins } from '../cluster/inspection.ts';

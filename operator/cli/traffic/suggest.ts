@@ -1,10 +1,11 @@
 /** `subnetes suggest`: NetworkPolicies that allow what was observed. Exits with 1 if there is none to write. */
-import type { SourceKind } from '../../../src/model/sources.ts';
-import type { ManifestObject } from '../../../src/manifests/documents.ts';
-import { checkOutput, manifestOf } from '../../../src/migrate/index.ts';
-import { observe } from '../../../src/preview/simulation.ts';
+
 import { counted, coverageText, type Observation } from '../../../src/flows/traffic/observation.ts';
 import { suggest } from '../../../src/flows/traffic/suggest.ts';
+import type { ManifestObject } from '../../../src/manifests/documents.ts';
+import { checkOutput, manifestOf } from '../../../src/migrate/index.ts';
+import type { SourceKind } from '../../../src/model/sources.ts';
+import { observe } from '../../../src/preview/simulation.ts';
 import { Api } from '../cluster/api.ts';
 import { type ClusterFlags, connectionOf, NoKubeconfig, namespaceOf } from '../cluster/kubeconfig.ts';
 import { readableObjects } from '../cluster/readable-objects.ts';

@@ -6,8 +6,8 @@
  * The read begins when a pod is first seen. Usually it ends before the pod has a node or its turn in a burst.
  */
 import { type PodNeed, podNeed } from '../../../src/allocation/need.ts';
-import type { Inputs, IPFacts } from '../../../src/model/facts.ts';
 import { ipOfPod, mainInterface } from '../../../src/model/addressing/pod-ip.ts';
+import type { Inputs, IPFacts } from '../../../src/model/facts.ts';
 import type { StageContext } from '../stage.ts';
 import { UncachedRead } from './uncached-read.ts';
 

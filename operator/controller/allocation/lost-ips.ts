@@ -6,8 +6,8 @@
 import { podNeed } from '../../../src/allocation/need.ts';
 import { apiVersion, type IPAttachment, labels } from '../../../src/api/index.ts';
 import type { KubeObject } from '../../../src/kube/index.ts';
-import type { Inputs, IPFacts } from '../../../src/model/facts.ts';
 import { mainInterface } from '../../../src/model/addressing/pod-ip.ts';
+import type { Inputs, IPFacts } from '../../../src/model/facts.ts';
 import { sources } from '../../../src/model/sources.ts';
 import { formatAddress, parseAddress } from '../../../src/net/address.ts';
 import { contains } from '../../../src/net/cidr.ts';

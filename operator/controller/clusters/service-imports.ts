@@ -1,10 +1,10 @@
 /** Writes the conditions of ServiceExports, and the objects of imports: ServiceImports, derived Services and their EndpointSlices. */
 import type { Condition } from '../../../src/api/index.ts';
 import { KubeError, type KubeObject } from '../../../src/kube/index.ts';
+import type { ImportSpec, StandardCondition } from '../../../src/model/clusters/service-exports.ts';
 import type { Inputs } from '../../../src/model/facts.ts';
 import { slicesOfImport } from '../../../src/model/indexes.ts';
 import { keyOf } from '../../../src/model/meta.ts';
-import type { ImportSpec, StandardCondition } from '../../../src/model/clusters/service-exports.ts';
 import { equal } from '../../../src/store/equal.ts';
 import type { World } from '../../../src/store/store.ts';
 import { isWritten, type OwnSlice } from '../../../src/topology/attachments/endpoint-slices.ts';

@@ -14,8 +14,8 @@ import { encryptedPairs, type Pairs } from '../../../src/topology/encryption/pai
 import { nextState, type Situation } from '../../../src/topology/encryption/phases.ts';
 import { type KeyWrite, keyWrites } from '../../../src/topology/encryption/published-keys.ts';
 import { earlierMtus, encryptionSituation, roomUnderEncryption } from '../../../src/topology/encryption/situation.ts';
-import { encryptionMetrics } from './encryption-metrics.ts';
 import { patchAt, Stage, type StageContext } from '../stage.ts';
+import { encryptionMetrics } from './encryption-metrics.ts';
 
 /** Least milliseconds between two writes of the status. Every agent receives each. */
 const INTERVAL_MS = 1_000;

@@ -6,12 +6,12 @@
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { type Inspection, type NodeFlows, systemNamespace } from '../../../src/api/index.ts';
-import type { Flow } from '../../../src/model/flows/flow.ts';
-import { isSighting, unpack } from '../../../src/model/flows/sightings.ts';
-import type { Finding } from '../../../src/model/verdict.ts';
 import { readSelector, selectorAdvice } from '../../../src/flows/filter.ts';
 import { Joining } from '../../../src/flows/joining.ts';
 import { Naming } from '../../../src/flows/naming.ts';
+import type { Flow } from '../../../src/model/flows/flow.ts';
+import { isSighting, unpack } from '../../../src/model/flows/sightings.ts';
+import type { Finding } from '../../../src/model/verdict.ts';
 import { configOf } from '../../../src/topology/addressing/join-network.ts';
 import { historyMinutes, reporting } from '../../../src/topology/flows/observation.ts';
 import type { Databases } from '../inspections/inspections.ts';

@@ -1,10 +1,10 @@
 /** One Inspection that asks for flows: writes them into its status batch by batch, and deletes it when nobody reads any more. */
 import { type Inspection, type InspectionFlowsStatus, kinds } from '../../../src/api/index.ts';
+import { viewOf } from '../../../src/flows/filter.ts';
 import { KubeError } from '../../../src/kube/index.ts';
 import { type Flow, readerLifetimeMs, renewalAnnotation } from '../../../src/model/flows/flow.ts';
 import { mostInBatch, pack } from '../../../src/model/flows/sightings.ts';
 import type { Finding } from '../../../src/model/verdict.ts';
-import { viewOf } from '../../../src/flows/filter.ts';
 import { answeredStatus } from '../inspections/inspections.ts';
 import type { StageContext } from '../stage.ts';
 import { mostInHistory } from './history.ts';

@@ -9,13 +9,13 @@ import {
   kinds,
   systemNamespace,
 } from '../../../src/api/index.ts';
+import { answerOf } from '../../../src/explain/trace/answer.ts';
+import { readOvnTrace } from '../../../src/explain/trace/ovn-trace.ts';
+import { packetOf } from '../../../src/explain/trace/packet.ts';
 import type { KubeObject } from '../../../src/kube/index.ts';
 import { sources } from '../../../src/model/sources.ts';
 import type { Finding } from '../../../src/model/verdict.ts';
 import type { OvsdbClient } from '../../../src/ovsdb/index.ts';
-import { answerOf } from '../../../src/explain/trace/answer.ts';
-import { readOvnTrace } from '../../../src/explain/trace/ovn-trace.ts';
-import { packetOf } from '../../../src/explain/trace/packet.ts';
 import { patchAt, Stage, type StageContext } from '../stage.ts';
 import { nodesBehind } from './node-lag.ts';
 import { OvnTraceError, ovnTrace, type Southbound } from './ovn-trace.ts';

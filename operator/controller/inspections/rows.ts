@@ -1,9 +1,9 @@
 /** What answers show of the rows of OVN_Northbound, read from the controller's replica. */
 import type { InspectionRow } from '../../../src/api/index.ts';
+import type { AclRow, Rows } from '../../../src/explain/trace/rows.ts';
 import { northbound } from '../../../src/northbound/ownership.ts';
 import { variablesOf } from '../../../src/northbound/rows.ts';
 import type { OvsdbClient, Row, Value } from '../../../src/ovsdb/index.ts';
-import type { AclRow, Rows } from '../../../src/explain/trace/rows.ts';
 import { splitOwner } from '../../../src/reconcile/output.ts';
 import { readStamp, stampIndex, stampKeys, stampOf } from '../../../src/reconcile/ownership.ts';
 

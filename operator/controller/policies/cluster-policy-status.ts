@@ -1,7 +1,10 @@
 /** Writes `status.conditions` of ClusterNetworkPolicies: whether they are in force, and what of them is not. */
 import type { Condition } from '../../../src/api/index.ts';
 import type { KubeObject } from '../../../src/kube/index.ts';
-import { type ClusterPolicyVerdict, clusterPolicyVerdict } from '../../../src/topology/policies/cluster-policy-verdict.ts';
+import {
+  type ClusterPolicyVerdict,
+  clusterPolicyVerdict,
+} from '../../../src/topology/policies/cluster-policy-verdict.ts';
 import { patchAt, Stage, type StageContext } from '../stage.ts';
 
 /** The stage. */

@@ -11,8 +11,8 @@ import { lostAnswers } from '../../../src/topology/services/large-answers.ts';
 import { type PoolDecision, poolDecision } from '../../../src/topology/services/load-balancer-pools.ts';
 import { omittedEndpoints } from '../../../src/topology/services/omitted-endpoints.ts';
 import { externalPortsOf } from '../../../src/topology/services/outer-ports.ts';
-import { ServiceAddresses } from './service-addresses.ts';
 import { patchAt, Stage, type StageContext } from '../stage.ts';
+import { ServiceAddresses } from './service-addresses.ts';
 
 /** What there is to do for a Service. */
 interface Task {

@@ -15,13 +15,18 @@ import {
   type VpcPeering,
 } from '../../api/index.ts';
 import { allKinds } from '../../kinds/index.ts';
+import type { StoredObject } from '../../manifests/complete.ts';
+import { ipOfPod } from '../../model/addressing/pod-ip.ts';
 import { type Inputs, keyOf } from '../../model/facts.ts';
 import { hybridState } from '../../model/hybrid/hybrid-overlay.ts';
-import { ipsByTarget, targetKey } from '../../model/indexes.ts';
 import { isForeign } from '../../model/hybrid/own-nodes.ts';
-import { ipOfPod } from '../../model/addressing/pod-ip.ts';
+import { ipsByTarget, targetKey } from '../../model/indexes.ts';
 import { formatAddress } from '../../net/address.ts';
 import { formatCidr, parseCidr } from '../../net/cidr.ts';
+import { peerEntry, prefixSentences } from '../../preview/bgp.ts';
+import { mayBeElsewhere } from '../../preview/lint/lint.ts';
+import type { Plan, PodChange } from '../../preview/plan/plan.ts';
+import type { Simulation } from '../../preview/simulation.ts';
 import { addressesOf, missingFamilies } from '../../topology/addressing/ip.ts';
 import { subnetNetwork } from '../../topology/addressing/subnets.ts';
 import { decidedAnnouncements } from '../../topology/bgp/announcements.ts';
@@ -32,12 +37,7 @@ import { providerNodes } from '../../topology/egress/provider-networks.ts';
 import { peering, peersOf } from '../../topology/peerings/peerings.ts';
 import { agreedPeering } from '../../topology/services/remote-peerings.ts';
 import { addressReport } from '../address-report.ts';
-import { peerEntry, prefixSentences } from '../../preview/bgp.ts';
 import { clusterBehind } from '../clusters.ts';
-import type { StoredObject } from '../../manifests/complete.ts';
-import { mayBeElsewhere } from '../../preview/lint/lint.ts';
-import type { Plan, PodChange } from '../../preview/plan/plan.ts';
-import type { Simulation } from '../../preview/simulation.ts';
 import type {
   BGPPeerEntry,
   EgressEntry,

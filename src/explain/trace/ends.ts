@@ -3,13 +3,13 @@
 import type { Inputs } from '../../model/facts.ts';
 import { ipsByAddress, subnetsOfVpc } from '../../model/indexes.ts';
 import { familyOf } from '../../net/address.ts';
+import { foreignPodAt } from '../../preview/hybrid.ts';
 import type { World } from '../../store/store.ts';
 import { holderOf } from '../../topology/addressing/virtual-ips.ts';
 import { peersOf, reachesPeer } from '../../topology/peerings/peerings.ts';
 import { clusterServices } from '../../topology/services/cluster-services.ts';
 import { serviceInVpcs } from '../../topology/services/service-vpcs.ts';
 import { addressesOfService } from '../../topology/services/services.ts';
-import { foreignPodAt } from '../../preview/hybrid.ts';
 
 /** Something that sends or receives: an object of the cluster, or only an address. */
 export interface End {

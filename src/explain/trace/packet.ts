@@ -4,11 +4,11 @@
  */
 
 import { type InspectionPacket, systemNamespace } from '../../api/index.ts';
+import { isPhysical } from '../../model/addressing/physical.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { hybridVpc } from '../../model/hybrid/hybrid-overlay.ts';
-import { ipsByTarget, targetKey } from '../../model/indexes.ts';
 import { isForeign } from '../../model/hybrid/own-nodes.ts';
-import { isPhysical } from '../../model/addressing/physical.ts';
+import { ipsByTarget, targetKey } from '../../model/indexes.ts';
 import { borderName, nodePortName, physicalPodsPortName, serviceLinkPortName } from '../../model/port-names.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { formatAddress, parseAddress } from '../../net/address.ts';
@@ -16,6 +16,7 @@ import { contains, parseCidr } from '../../net/cidr.ts';
 import { borderAddress } from '../../net/cluster-link.ts';
 import { macOf } from '../../net/mac.ts';
 import { isIPv6Text } from '../../net/text.ts';
+import { disconnection } from '../../preview/hybrid.ts';
 import type { World } from '../../store/store.ts';
 import { addressesOf, macOfIp, portOf } from '../../topology/addressing/ip.ts';
 import { joinNetworkOf } from '../../topology/addressing/join-network.ts';
@@ -26,7 +27,6 @@ import { nodesThroughVpc, rangesIntoVpc } from '../../topology/egress/ranges-int
 import { clusterName } from '../../topology/peerings/remote.ts';
 import { offeredServices } from '../../topology/services/offered-services.ts';
 import { type AgreedPeering, peeringTowards } from '../../topology/services/remote-peerings.ts';
-import { disconnection } from '../../preview/hybrid.ts';
 import { type End, endAt, joinAddresses, nodeAt, podAt, sameFamily } from './ends.ts';
 import { floatingEntry } from './floating.ts';
 

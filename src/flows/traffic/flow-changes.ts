@@ -1,9 +1,9 @@
 /** Which observed connections a change would cut, and which dropped ones it would let through. */
 import { isDeepStrictEqual } from 'node:util';
+import { paced, type Tick } from '../../manifests/tick.ts';
 import type { Flow } from '../../model/flows/flow.ts';
 import { compare } from '../../model/precedence.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
-import { paced, type Tick } from '../../manifests/tick.ts';
 import { type Coverage, counted, type Observation, portText } from './observation.ts';
 import { type Obstacle, Obstacles } from './obstacles.ts';
 import { type Known, partyName } from './workloads.ts';

@@ -1,10 +1,10 @@
 /** Sums observed connections up by workload, for the page. */
 import { stringify } from 'yaml';
+import type { Talk, Talker, TalkPort, TrafficMap } from '../../explain/page/map-data.ts';
+import type { ManifestObject } from '../../manifests/documents.ts';
 import type { DropCause, Flow, FlowDecider, FlowEnd } from '../../model/flows/flow.ts';
 import { compare } from '../../model/precedence.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
-import type { ManifestObject } from '../../manifests/documents.ts';
-import type { Talk, Talker, TalkPort, TrafficMap } from '../../explain/page/map-data.ts';
 import { coverageText, gapsOf, isOwnNode, type Observation, portText } from './observation.ts';
 
 /** Ports of one talk that the page gets: a scan has thousands. */

@@ -1,10 +1,13 @@
 /** What would stop an observed connection in one world: policies, a private Subnet, a missing route, Service or receiver. */
+
+import { ownerOf } from '../../explain/page/topology.ts';
 import { allowedSources } from '../../kinds/subnet/isolation.ts';
+import { mainInterface } from '../../model/addressing/pod-ip.ts';
 import type { Flow, FlowEnd } from '../../model/flows/flow.ts';
 import { ipsByTarget, podsOfNamespace, targetKey } from '../../model/indexes.ts';
-import { mainInterface } from '../../model/addressing/pod-ip.ts';
 import { type Address, familyOf, formatAddress } from '../../net/address.ts';
 import { contains } from '../../net/cidr.ts';
+import { type Party, type PolicyVerdict, policyVerdict } from '../../preview/policy-verdict.ts';
 import { equal } from '../../store/equal.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import { addressesOf } from '../../topology/addressing/ip.ts';
@@ -15,9 +18,7 @@ import { reachesPeer } from '../../topology/peerings/peerings.ts';
 import { clusterServices } from '../../topology/services/cluster-services.ts';
 import { peeringTowards } from '../../topology/services/remote-peerings.ts';
 import { type Backend, serviceRoutes } from '../../topology/services/services.ts';
-import { ownerOf } from '../../explain/page/topology.ts';
 import { isItself, isOwnNode } from './observation.ts';
-import { type Party, type PolicyVerdict, policyVerdict } from '../../preview/policy-verdict.ts';
 import { type Known, lastingLabels } from './workloads.ts';
 
 /** One thing in the way. */

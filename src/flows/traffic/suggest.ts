@@ -1,18 +1,18 @@
 /** NetworkPolicies that allow what was observed in one namespace: one for each workload, by labels. */
 import type { LabelSelector } from '../../api/index.ts';
+import type { ManifestObject } from '../../manifests/documents.ts';
+import { isPhysical } from '../../model/addressing/physical.ts';
 import type { Flow, FlowEnd } from '../../model/flows/flow.ts';
 import type { PolicyPeer, Protocol } from '../../model/kubernetes/kubernetes.ts';
-import { isPhysical } from '../../model/addressing/physical.ts';
 import { compare } from '../../model/precedence.ts';
 import { isInRanges, parseCidr, type Range } from '../../net/cidr.ts';
 import type { Direction } from '../../northbound/policy-view.ts';
+import { namespaceLabel } from '../../preview/policy-verdict.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import { dnsService } from '../../topology/services/dns-service.ts';
 import { serviceRoutes } from '../../topology/services/services.ts';
-import type { ManifestObject } from '../../manifests/documents.ts';
 import { type Coverage, gapsOf, isItself, isOwnNode, type Observation, portText, some } from './observation.ts';
 import { backendsOf } from './obstacles.ts';
-import { namespaceLabel } from '../../preview/policy-verdict.ts';
 import { mostPublicAddresses, Rules } from './rules.ts';
 import { type Selected, Selectors } from './selectors.ts';
 import { type Known, type Labels, partyName, podEnd } from './workloads.ts';

@@ -1,6 +1,7 @@
 /** Why a floating address, or that of one family, leads nowhere: in the words of its condition. */
-import type { Inputs, IPFacts } from '../../model/facts.ts';
+
 import { ipOfPod } from '../../model/addressing/pod-ip.ts';
+import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { type Address, familyName, formatAddress } from '../../net/address.ts';
 import type { World } from '../../store/store.ts';
 import { addressesOf } from '../../topology/addressing/ip.ts';

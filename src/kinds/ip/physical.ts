@@ -1,6 +1,7 @@
 /** The place of a pod among those of its External Subnet: the Vpc's router keeps traffic to them inside. */
-import type { Inputs } from '../../model/facts.ts';
+
 import { isPhysical } from '../../model/addressing/physical.ts';
+import type { Inputs } from '../../model/facts.ts';
 import { physicalPodsOf } from '../../northbound/pod-switch.ts';
 import { type Northbound, uuidOf } from '../../northbound/rows.ts';
 import type { Contribution } from '../../reconcile/output.ts';

@@ -1,8 +1,8 @@
 /** What `kubectl get vatt` shows: how many of the selected pods have the interface, and why others have not. */
 
 import type { Verdict } from '../../api/index.ts';
-import type { Inputs } from '../../model/facts.ts';
 import { mainInterface } from '../../model/addressing/pod-ip.ts';
+import type { Inputs } from '../../model/facts.ts';
 import { verdict } from '../../model/verdict.ts';
 import type { World } from '../../store/store.ts';
 import { ipFinding, ipReferences, subnetRefusal } from '../../topology/addressing/ip-findings.ts';

@@ -1,6 +1,7 @@
 /** How a Subnet gets more addresses: its ranges grow, or a second one takes the pods that it has no room for. */
-import type { Inputs, UsageFacts } from '../../model/facts.ts';
+
 import type { SubnetUsage } from '../../model/addressing/usage.ts';
+import type { Inputs, UsageFacts } from '../../model/facts.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { formatAddress } from '../../net/address.ts';
 import { formatCidr, parseCidr } from '../../net/cidr.ts';

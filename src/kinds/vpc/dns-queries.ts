@@ -3,8 +3,8 @@
  * the selected pods as early as their ACLs, so a pod's first query takes the right path.
  */
 
-import { everyDomainName } from '../../model/policies/cluster-network-policies.ts';
 import type { Inputs } from '../../model/facts.ts';
+import { everyDomainName } from '../../model/policies/cluster-network-policies.ts';
 import { podSetKey } from '../../model/policies/pod-sets.ts';
 import { linkPortName } from '../../model/port-names.ts';
 import { familyOf } from '../../net/address.ts';

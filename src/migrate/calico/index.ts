@@ -2,8 +2,6 @@
 import { parseCidr } from '../../net/cidr.ts';
 import { canonicalAddress } from '../../net/loose.ts';
 import { isIPv6Text } from '../../net/text.ts';
-import { migrateCalicoPolicies } from './policies.ts';
-import { podsInNamespaces } from './selectors.ts';
 import type { Field, Source } from '../field.ts';
 import type { Migration, Plugin } from '../migration.ts';
 import {
@@ -17,6 +15,8 @@ import {
 } from '../pools.ts';
 import { anyOverlap, isIn, networkOf, noBgp, rangesOf, selectorFrom } from '../values.ts';
 import { migrateLimits, needsName, targetsOf, Workloads } from '../workloads.ts';
+import { migrateCalicoPolicies } from './policies.ts';
+import { podsInNamespaces } from './selectors.ts';
 
 const settings = 'Write the settings that you need into the NetworkConfig, for example the MTU and spec.encryption.';
 const staged = 'Calico does not enforce it. subnetes plan shows what a policy would change.';

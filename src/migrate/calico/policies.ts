@@ -2,7 +2,6 @@
 import { selects } from '../../model/kubernetes/selector.ts';
 import { parseCidr } from '../../net/cidr.ts';
 import { isIPv6Text } from '../../net/text.ts';
-import { parseSelector, podsInNamespaces, podsSelected } from './selectors.ts';
 import { type Direction, directions, isPortName, leaveRule, type Port } from '../cluster-policies.ts';
 import type { Field, Source } from '../field.ts';
 import type { Migration } from '../migration.ts';
@@ -19,6 +18,7 @@ import {
   writePolicies,
 } from '../policies.ts';
 import { everywhere, nameLabel, networkOf, selectorFrom } from '../values.ts';
+import { parseSelector, podsInNamespaces, podsSelected } from './selectors.ts';
 
 /** Where Calico puts the NetworkPolicies of Kubernetes among its own. */
 const orderOfKubernetes = 1000;

@@ -2,7 +2,6 @@
 import type { LabelSelector } from '../../api/index.ts';
 import { parseCidr, parseRange, type Range } from '../../net/cidr.ts';
 import { canonicalAddress } from '../../net/loose.ts';
-import { migrateCiliumPolicies } from './policies.ts';
 import type { Field, Source } from '../field.ts';
 import { coreGroup, type Migration, type Plugin } from '../migration.ts';
 import {
@@ -16,6 +15,7 @@ import {
 } from '../pools.ts';
 import { nameLabel, networkOf, noBgp, type Requirement, requirementsOf, selectorFrom } from '../values.ts';
 import { migrateLimits, Workloads } from '../workloads.ts';
+import { migrateCiliumPolicies } from './policies.ts';
 
 const choosePool = 'No Subnet selects these pods. Add the CiliumPodIPPool to these files, or write the selectors.';
 const noSpec = 'It has neither spec nor specs.';

@@ -2,9 +2,9 @@
 import { canonicalAddress } from '../../net/loose.ts';
 import { holdAdvice, holdSecondsOf, oneSession, storePassword } from '../bgp.ts';
 import { type Field, type Fields, labelsIn, type Source, wordsOf } from '../field.ts';
-import { type Networks, prefix } from './networks.ts';
 import type { Migration } from '../migration.ts';
 import { withoutDots, written } from '../values.ts';
+import { type Networks, prefix } from './networks.ts';
 
 /** Flags without which nothing is lost. */
 const unneeded = /^(graceful-restart.*|grpc-.*|pprof-port|enable-metrics|router-id|node-name|kubeconfig|.*log.*|v)$/;

@@ -3,9 +3,9 @@ import { parseCidr } from '../../net/cidr.ts';
 import { canonicalAddress } from '../../net/loose.ts';
 import { isIPv6Text } from '../../net/text.ts';
 import type { Field, Fields, Source } from '../field.ts';
-import { cidrsOfSubnet, type Networks, vpcNamed, vpcOf } from './networks.ts';
 import type { Migration } from '../migration.ts';
 import { addressesOf, anyOverlap, isCovered, peekCidrs, routeGateways, withoutDots, written } from '../values.ts';
+import { cidrsOfSubnet, type Networks, vpcNamed, vpcOf } from './networks.ts';
 
 /** A rule that lets pods leave through a Gateway. */
 export interface Way {

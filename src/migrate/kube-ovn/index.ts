@@ -2,6 +2,9 @@
 
 import { defaultRoute, definitionsOf, migrateAttachments } from '../additional-networks.ts';
 import { migrateAdminPolicies } from '../admin-network-policies.ts';
+import type { Migration, Plugin } from '../migration.ts';
+import { routeGateways, writeEvpn } from '../values.ts';
+import { migrateLimits, Workloads } from '../workloads.ts';
 import { migrateSpeakers } from './bgp.ts';
 import { migrateGateways } from './gateways.ts';
 import { definitionOf, Networks, prefix } from './networks.ts';
@@ -9,9 +12,6 @@ import { migratePods } from './pods.ts';
 import { migrateSecurityGroups } from './security-groups.ts';
 import { migrateProviderNetwork, migrateSubnets } from './subnets.ts';
 import { migrateVpcs } from './vpcs.ts';
-import type { Migration, Plugin } from '../migration.ts';
-import { routeGateways, writeEvpn } from '../values.ts';
-import { migrateLimits, Workloads } from '../workloads.ts';
 
 const noPorts = 'Single ports are not forwarded. Use a Service of type LoadBalancer with a LoadBalancerIPPool.';
 const noGatewayPods = 'Gateways need no pods, no image and no switch.';

@@ -5,6 +5,9 @@ import { isIPv6Text } from '../../net/text.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import { networksOf } from '../additional-networks.ts';
 import { type Field, type Source, wordsOf } from '../field.ts';
+import type { Migration } from '../migration.ts';
+import { addressesOf, isAddress, isIn } from '../values.ts';
+import { needsName, ownerOf, targetsOf, type Workload, type Workloads } from '../workloads.ts';
 import { addressesOfEip, usualExternal } from './gateways.ts';
 import {
   cidrsOfSubnet,
@@ -16,9 +19,6 @@ import {
   vpcNamed,
   vpcOf,
 } from './networks.ts';
-import type { Migration } from '../migration.ts';
-import { addressesOf, isAddress, isIn } from '../values.ts';
-import { needsName, ownerOf, targetsOf, type Workload, type Workloads } from '../workloads.ts';
 
 /** A workload that names a Subnet in which its pods would not start otherwise, and that has no IPs which take them there. */
 export interface Choice {

@@ -2,10 +2,10 @@
 import { parseRange, type Range } from '../../net/cidr.ts';
 import { canonicalAddress } from '../../net/loose.ts';
 import type { Fields, Source } from '../field.ts';
-import { cidrsOfSubnet, prefix } from './networks.ts';
 import type { Migration } from '../migration.ts';
 import { namespacesNamed, networkOf, partsWithin, withoutDots, written } from '../values.ts';
 import type { Workloads } from '../workloads.ts';
+import { cidrsOfSubnet, prefix } from './networks.ts';
 
 /** `10.0.0.1..10.0.0.9`, `10.0.0.0/28` or one address. */
 export const rangeOf = (text: string): Range | undefined =>

@@ -6,10 +6,10 @@ import { isIPv6Text } from '../../net/text.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import { type Direction, directions, leaveRule } from '../cluster-policies.ts';
 import type { Field, Fields, Source } from '../field.ts';
-import { cidrsOfSubnet, prefix } from './networks.ts';
 import type { Migration } from '../migration.ts';
 import { anyOverlap, cidrsOf, partsOf, peekCidrs, withoutDots, written } from '../values.ts';
 import type { Workload, Workloads } from '../workloads.ts';
+import { cidrsOfSubnet, prefix } from './networks.ts';
 
 const annotation = `${prefix}security_groups`;
 /** What a SecurityGroup can have: rules in one direction, and peers of a rule. */

@@ -3,19 +3,6 @@ import { defaultName, type LabelSelector } from '../../api/index.ts';
 import { parseCidr } from '../../net/cidr.ts';
 import { isIPv6Text } from '../../net/text.ts';
 import type { Fields, Source } from '../field.ts';
-import type { Gateways } from './gateways.ts';
-import {
-  cidrsOfSubnet,
-  definitionOf,
-  isPrimary,
-  joinSubnet,
-  type Networks,
-  ownSubnet,
-  prefix,
-  vpcNamed,
-} from './networks.ts';
-import { type Choice, otherPlugin } from './pods.ts';
-import { poolsOf, rangeOf } from './pools.ts';
 import type { Migration } from '../migration.ts';
 import {
   addressesOf,
@@ -31,6 +18,19 @@ import {
   written,
 } from '../values.ts';
 import { needsLabel, type Workloads } from '../workloads.ts';
+import type { Gateways } from './gateways.ts';
+import {
+  cidrsOfSubnet,
+  definitionOf,
+  isPrimary,
+  joinSubnet,
+  type Networks,
+  ownSubnet,
+  prefix,
+  vpcNamed,
+} from './networks.ts';
+import { type Choice, otherPlugin } from './pods.ts';
+import { poolsOf, rangeOf } from './pools.ts';
 
 /** What a Subnet needs to know of other objects. */
 export interface Around {

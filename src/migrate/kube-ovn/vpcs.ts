@@ -3,9 +3,9 @@ import { defaultName } from '../../api/index.ts';
 import { canonicalAddress } from '../../net/loose.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import type { Field, Fields, Source } from '../field.ts';
-import { vpcNamed, vpcOf } from './networks.ts';
 import type { Migration } from '../migration.ts';
 import { everywhere, isIn, networkOf, peekCidrs } from '../values.ts';
+import { vpcNamed, vpcOf } from './networks.ts';
 
 export function migrateVpcs(migration: Migration): void {
   for (const vpc of migration.of('Vpc')) migrateVpc(migration, vpc);

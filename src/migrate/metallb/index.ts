@@ -4,10 +4,10 @@ import type { LabelSelector } from '../../api/index.ts';
 import { gaps, parseRange, type Range } from '../../net/cidr.ts';
 import { canonicalAddress } from '../../net/loose.ts';
 import type { Field, Source } from '../field.ts';
-import { migratePeers } from './bgp.ts';
 import type { Migration, Plugin } from '../migration.ts';
 import { announce, askForAddress, listClasses, poolLabel, shareAddress, writeServicePool } from '../pools.ts';
 import { namespacesNamed, networkOf, noBgp } from '../values.ts';
+import { migratePeers } from './bgp.ts';
 
 const choosePool = `Pools select Services: give the pool a serviceSelector, and the Service a label such as ${poolLabel}.`;
 const oldConfig =

@@ -5,9 +5,9 @@ import { migrateAdminPolicies } from '../admin-network-policies.ts';
 import { type ClusterPolicy, type ClusterRule, leaveRule } from '../cluster-policies.ts';
 import type { Field, Fields, Source } from '../field.ts';
 import type { Migration, Plugin } from '../migration.ts';
-import { migrateNetworks } from './networks.ts';
 import { cidrsOf, everywhere, namespacesNamed, noBgp, numbered } from '../values.ts';
 import { migrateLimits, Workloads } from '../workloads.ts';
+import { migrateNetworks } from './networks.ts';
 
 const externalRoute = 'Create a Gateway with these external.nextHops, and an Egress that selects the pods.';
 

@@ -1,7 +1,7 @@
 // What translations may read of an IP. A controller keeps one of these for each pod, so their shape decides its memory.
 import { findCondition, type IP, type IPAttachment, type IPSpec, labels } from '../../api/index.ts';
-import { type ResourceFacts, resourceFacts } from '../resource-facts.ts';
 import { type Keeper, keeperOf } from '../kubernetes/stateful-sets.ts';
+import { type ResourceFacts, resourceFacts } from '../resource-facts.ts';
 
 /** An IP, with what the controller decided about it. */
 export interface IPFacts extends ResourceFacts<IPSpec> {

@@ -6,7 +6,9 @@
 import { balancedLabel } from '../../api/group.ts';
 import type { LabelSelector } from '../../api/index.ts';
 import { canonicalAddress, canonicalCidr, parseLooseAddress } from '../../net/loose.ts';
+import { importLabel, importsManager } from '../clusters/service-exports.ts';
 import { type Annotations, hybridAnnotationsOf } from '../hybrid/hybrid-annotations.ts';
+import { type Meta, metaOf } from '../meta.ts';
 import {
   type Container,
   type CoreObject,
@@ -23,8 +25,6 @@ import {
   type ServiceObject,
   type ServiceType,
 } from './kubernetes-objects.ts';
-import { type Meta, metaOf } from '../meta.ts';
-import { importLabel, importsManager } from '../clusters/service-exports.ts';
 import { type StatefulSetReference, statefulSetOf } from './stateful-sets.ts';
 import { type VirtualMachineReference, virtualMachineOf } from './virtual-machines.ts';
 import { type Workload, workloadOf } from './workload.ts';

@@ -4,9 +4,9 @@
  */
 import type { LabelSelector, ObjectMeta } from '../../api/index.ts';
 import { parseCidr } from '../../net/cidr.ts';
-import { canonicalName } from './domain-names.ts';
 import type { PolicyPort, Protocol } from '../kubernetes/kubernetes.ts';
 import { type Meta, metaOf } from '../meta.ts';
+import { canonicalName } from './domain-names.ts';
 
 /** `spec.tier`. */
 export type ClusterPolicyTier = 'Admin' | 'Baseline';

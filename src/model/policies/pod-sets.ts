@@ -4,9 +4,9 @@
  */
 import { createHash } from 'node:crypto';
 import type { LabelSelector, SecurityGroupSpec } from '../../api/index.ts';
-import type { ClusterPolicyPeer } from './cluster-network-policies.ts';
 import type { NetworkPolicyFacts, PolicyPeer, Protocol } from '../kubernetes/kubernetes.ts';
 import type { Meta } from '../meta.ts';
+import type { ClusterPolicyPeer } from './cluster-network-policies.ts';
 
 /** A port by the name that containers give it. */
 export interface PortName {

@@ -1,10 +1,10 @@
 /** A node's ports in Vpcs: the interfaces, addresses and routes that its kernel must have for them. */
 
 import { defaultName, type NodeNetworkHostNetwork } from '../../api/index.ts';
-import type { Inputs } from '../../model/facts.ts';
 import type { HostNetwork } from '../../model/addressing/host-networks.ts';
-import { subnetsOfVpc } from '../../model/indexes.ts';
 import { isPhysical } from '../../model/addressing/physical.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { subnetsOfVpc } from '../../model/indexes.ts';
 import { formatAddress, parseAddress } from '../../net/address.ts';
 import { contains, formatCidr, overlaps, parseCidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';

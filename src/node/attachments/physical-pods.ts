@@ -2,9 +2,10 @@
  * Pods on physical networks that a node reaches through their Vpc: its own, which it probes, and endpoints of Services. To
  * all other hosts on these networks it has the way that it had before.
  */
+
+import { isPhysical } from '../../model/addressing/physical.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { claimedAddresses, ipsOfSubnet, subnetsOfVpc } from '../../model/indexes.ts';
-import { isPhysical } from '../../model/addressing/physical.ts';
 import { compare } from '../../model/precedence.ts';
 import { bitsOf, formatAddress, parseAddress } from '../../net/address.ts';
 import { contains, parseCidr } from '../../net/cidr.ts';

@@ -1,7 +1,7 @@
 /** Which nodes an agent probes through the overlay, and what it concludes from the answers. */
 import { type Condition, findCondition, type NodeNetwork } from '../../api/index.ts';
-import { nameHash } from '../../model/name-hash.ts';
 import { ownNodes } from '../../model/hybrid/own-nodes.ts';
+import { nameHash } from '../../model/name-hash.ts';
 import { compare } from '../../model/precedence.ts';
 import { familyOf } from '../../net/address.ts';
 import type { World } from '../../store/store.ts';

@@ -1,9 +1,9 @@
 /** What a node does with the traffic of Vpcs that leaves through it: which sources it hides behind its own address, and what it never lets pass. */
 
+import { isPhysical } from '../../model/addressing/physical.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { hybridState, peerRanges } from '../../model/hybrid/hybrid-overlay.ts';
 import { subnetsOfVpc } from '../../model/indexes.ts';
-import { isPhysical } from '../../model/addressing/physical.ts';
 import { compare } from '../../model/precedence.ts';
 import { type Family, formatAddress } from '../../net/address.ts';
 import { type Cidr, formatCidr, outermost, parseCidr } from '../../net/cidr.ts';

@@ -3,10 +3,10 @@
  * route through the Vpc's router for Services, for the other Subnets and for nodes.
  */
 
-import type { Inputs, IPFacts } from '../../model/facts.ts';
-import { subnetsOfVpc } from '../../model/indexes.ts';
 import { isPhysical } from '../../model/addressing/physical.ts';
 import { ipOfPod, mainInterface } from '../../model/addressing/pod-ip.ts';
+import type { Inputs, IPFacts } from '../../model/facts.ts';
+import { subnetsOfVpc } from '../../model/indexes.ts';
 import { compare } from '../../model/precedence.ts';
 import { familyOf, formatAddress, parseAddress } from '../../net/address.ts';
 import { contains, formatCidr, networkOfOne, outermost, overlaps, parseCidr } from '../../net/cidr.ts';

@@ -1,8 +1,8 @@
 /** What a node does for the Gateways that it carries, beside OVN: it ends translations of released addresses, and announces addresses. */
 import type { Gateway } from '../../api/index.ts';
+import { isPhysical } from '../../model/addressing/physical.ts';
 import type { IPFacts } from '../../model/facts.ts';
 import { ipsByGateway, subnetsOfVpc } from '../../model/indexes.ts';
-import { isPhysical } from '../../model/addressing/physical.ts';
 import { familyOf, parseAddress } from '../../net/address.ts';
 import { macOf } from '../../net/mac.ts';
 import type { Derivation, World } from '../../store/store.ts';

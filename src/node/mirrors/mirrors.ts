@@ -9,8 +9,8 @@
  */
 
 import type { NodeNetworkMirror } from '../../api/index.ts';
-import { mirrorName } from '../../model/mirror-sinks.ts';
 import { selects } from '../../model/kubernetes/selector.ts';
+import { mirrorName } from '../../model/mirror-sinks.ts';
 import { isIPv6Text } from '../../net/text.ts';
 import { relayUdpPort } from '../../net/tunnel.ts';
 import type { Owner } from '../../reconcile/output.ts';

@@ -9,9 +9,9 @@
  */
 
 import { linkDevicePrefixes } from '../../kernel/marks.ts';
+import { ipOfPod } from '../../model/addressing/pod-ip.ts';
 import { subnetsOfVpc } from '../../model/indexes.ts';
 import type { Protocol } from '../../model/kubernetes/kubernetes.ts';
-import { ipOfPod } from '../../model/addressing/pod-ip.ts';
 import { linkPortName, serviceLinkPortName } from '../../model/port-names.ts';
 import { compare } from '../../model/precedence.ts';
 import { formatAddress } from '../../net/address.ts';

@@ -3,9 +3,9 @@
  * connections to the node link of the pod's Vpc, at a port that stands for the pod's address and port.
  */
 import { createHash } from 'node:crypto';
+import { ipOfPod } from '../../model/addressing/pod-ip.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { claimedAddresses } from '../../model/indexes.ts';
-import { ipOfPod } from '../../model/addressing/pod-ip.ts';
 import type { Derivation } from '../../store/store.ts';
 import { apiServerAddresses } from '../../topology/addressing/host-networks.ts';
 import { hasNodePorts } from '../../topology/addressing/join-network.ts';

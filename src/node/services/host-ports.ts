@@ -1,7 +1,8 @@
 /** Ports of a node that lead to its own pods (`hostPort` of a container). */
+
+import { ipOfPod } from '../../model/addressing/pod-ip.ts';
 import type { Inputs } from '../../model/facts.ts';
 import type { PodFacts } from '../../model/kubernetes/kubernetes.ts';
-import { ipOfPod } from '../../model/addressing/pod-ip.ts';
 import { type Family, familyOf, formatAddress, parseAddress } from '../../net/address.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { nodeAttachments } from '../attachments/node-attachments.ts';

@@ -1,13 +1,13 @@
 /** What a node does for one Service: where its addresses and ports lead from this node. */
 
 import { defaultName } from '../../api/index.ts';
+import { importOfService } from '../../model/clusters/service-exports.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { peerAt } from '../../model/hybrid/hybrid-overlay.ts';
 import { slicesOfService } from '../../model/indexes.ts';
 import type { ServiceFacts } from '../../model/kubernetes/kubernetes.ts';
 import { keyOf } from '../../model/meta.ts';
 import { compare } from '../../model/precedence.ts';
-import { importOfService } from '../../model/clusters/service-exports.ts';
 import { parseAddress } from '../../net/address.ts';
 import { contains, formatCidr, isInRanges, outermost, parseCidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';

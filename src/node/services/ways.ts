@@ -1,9 +1,9 @@
 /** Where a node leads connections to: the types, and what decides whether the client's address is kept. */
 
+import { isPhysical } from '../../model/addressing/physical.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { balancedServices, ipsByAddress, subnetsOfVpc } from '../../model/indexes.ts';
 import type { Protocol } from '../../model/kubernetes/kubernetes.ts';
-import { isPhysical } from '../../model/addressing/physical.ts';
 import { type Family, formatAddress, parseAddress } from '../../net/address.ts';
 import { contains, parseCidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';

@@ -1,5 +1,7 @@
 /** Mistakes in ClusterNetworkPolicies: domain names that the API server refuses or that can never work, and rules that fail closed. */
 
+import type { ManifestObject } from '../../manifests/documents.ts';
+import { domainName as allowed } from '../../manifests/server/cluster-policy.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { podSetKey } from '../../model/policies/pod-sets.ts';
 import { formatCidr } from '../../net/cidr.ts';
@@ -11,8 +13,6 @@ import { withoutDns } from '../../topology/policies/names-verdict.ts';
 import { vpcsOfSet } from '../../topology/policies/pod-set-members.ts';
 import { listedServices } from '../../topology/services/cluster-services.ts';
 import { dnsService, isAroundDns } from '../../topology/services/dns-service.ts';
-import type { ManifestObject } from '../../manifests/documents.ts';
-import { domainName as allowed } from '../../manifests/server/cluster-policy.ts';
 import { shadowedRules } from './shadowed-rules.ts';
 
 /** A mistake at a field. */

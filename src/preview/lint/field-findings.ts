@@ -1,8 +1,6 @@
 /** Mistakes in one object alone: what the API server would refuse, and what it accepts although it is a slip. */
 import { ruleTrees } from '../../api/generated/rules.ts';
 import { emptyFields } from '../../api/rules.ts';
-import { sources } from '../../model/sources.ts';
-import { domainNameFindings } from './cluster-policy-findings.ts';
 import { complete, nameOf, ownKind, sourceKind } from '../../manifests/complete.ts';
 import type { ManifestDocument, ManifestObject, Place } from '../../manifests/documents.ts';
 import { corrections } from '../../manifests/fix.ts';
@@ -12,6 +10,8 @@ import { kubernetesRelease } from '../../manifests/server/generated/kubernetes.t
 import { knownKind } from '../../manifests/server/kinds.ts';
 import { refusals } from '../../manifests/server/refusals.ts';
 import type { Misfit } from '../../manifests/server/shape.ts';
+import { sources } from '../../model/sources.ts';
+import { domainNameFindings } from './cluster-policy-findings.ts';
 
 /** How bad a finding is: an `error` does not work; a `warning` depends on the cluster, or is about something without effect. */
 export type Severity = 'error' | 'warning';

@@ -1,18 +1,18 @@
 /** Finds mistakes in manifests before anything is applied: in single objects, and between the objects of all files. */
 import { type Condition, type ReasonEntry, reasonEntries } from '../../api/index.ts';
 import { mostWrong, nearest } from '../../api/nearest.ts';
-import { equal } from '../../store/equal.ts';
-import { policyFindings } from './cluster-policy-findings.ts';
 import { groupOf, nameOf, ownKind, sourceKind } from '../../manifests/complete.ts';
 import type { ManifestDocument, ManifestFile, ManifestObject } from '../../manifests/documents.ts';
+import { paced, type Tick } from '../../manifests/tick.ts';
+import { equal } from '../../store/equal.ts';
+import { simulate } from '../simulation.ts';
+import { isAboutAny, missesSurroundings, surroundings } from '../surroundings.ts';
+import { policyFindings } from './cluster-policy-findings.ts';
 import { fieldFindings, type LintFinding } from './field-findings.ts';
 import { nearMisses } from './near-misses.ts';
 import { policySlips } from './policy-slips.ts';
 import { serviceRangeFindings } from './service-range-findings.ts';
 import { servingFindings } from './serving.ts';
-import { simulate } from '../simulation.ts';
-import { isAboutAny, missesSurroundings, surroundings } from '../surroundings.ts';
-import { paced, type Tick } from '../../manifests/tick.ts';
 
 export { fieldFindings, type LintFinding };
 

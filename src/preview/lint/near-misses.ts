@@ -1,9 +1,9 @@
 /** What the objects of some files say about each other: a namespace with a letter too many, labels in another spelling, an address twice. */
 import type { IPSpec, LabelSelector } from '../../api/index.ts';
 import { mostWrong, nearest } from '../../api/nearest.ts';
-import { labelOf, selects } from '../../model/kubernetes/selector.ts';
 import { groupOf, ownKind, podsOf, sourceKind } from '../../manifests/complete.ts';
 import type { ManifestObject } from '../../manifests/documents.ts';
+import { labelOf, selects } from '../../model/kubernetes/selector.ts';
 
 /** One mistake, at a field of the object. */
 export interface NearMiss {

@@ -1,12 +1,12 @@
 /** Rules of policies that the API server accepts and that never match: those of a type that is not listed, and misspelt names of ports. */
 import { mostWrong, nearest } from '../../api/nearest.ts';
+import { nameOf, sourceKind } from '../../manifests/complete.ts';
+import type { ManifestObject } from '../../manifests/documents.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { podsOfNamespace } from '../../model/indexes.ts';
 import type { PolicyPort } from '../../model/kubernetes/kubernetes.ts';
 import { selects } from '../../model/kubernetes/selector.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { nameOf, sourceKind } from '../../manifests/complete.ts';
-import type { ManifestObject } from '../../manifests/documents.ts';
 import type { ServingFinding } from './serving.ts';
 
 const directions = ['ingress', 'egress'] as const;

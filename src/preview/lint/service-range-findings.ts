@@ -1,4 +1,7 @@
 /** Egress rules that name addresses of Services, in all three kinds of policies. */
+
+import { nameOf, sourceKind } from '../../manifests/complete.ts';
+import type { ManifestObject } from '../../manifests/documents.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { overlaps, parseCidr } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
@@ -10,8 +13,6 @@ import {
   serviceRangeCure,
   serviceRangeMessage,
 } from '../../topology/policies/service-ranges.ts';
-import { nameOf, sourceKind } from '../../manifests/complete.ts';
-import type { ManifestObject } from '../../manifests/documents.ts';
 import type { ServingFinding } from './serving.ts';
 
 /** The ranges of Services by default: of kubeadm, kind, k0s and Talos, and of k3s and RKE2. */

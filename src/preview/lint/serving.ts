@@ -1,16 +1,16 @@
 /** Mistakes that no condition tells: a Subnet or a pool that serves no pods, a Gateway without nodes, and workloads whose pods get no address. */
 import type { LabelSelector, Subnet } from '../../api/index.ts';
+import { anyNode, complete, idOf, podsOf, sourceKind } from '../../manifests/complete.ts';
+import type { ManifestObject } from '../../manifests/documents.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { selects } from '../../model/kubernetes/selector.ts';
 import type { World } from '../../store/store.ts';
 import { capacity } from '../../topology/addressing/subnet-ranges.ts';
 import { servedNamespaces } from '../../topology/addressing/subnet-selection.ts';
 import { subnetNetwork } from '../../topology/addressing/subnets.ts';
-import { anyNode, complete, idOf, podsOf, sourceKind } from '../../manifests/complete.ts';
-import type { ManifestObject } from '../../manifests/documents.ts';
+import type { Simulation } from '../simulation.ts';
 import { misspeltLabel } from './near-misses.ts';
 import { shadowedRoutes } from './shadowed-rules.ts';
-import type { Simulation } from '../simulation.ts';
 
 /** One mistake, at a field of the object. */
 export interface ServingFinding {

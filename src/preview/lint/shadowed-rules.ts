@@ -1,14 +1,14 @@
 /** Rules of ClusterNetworkPolicies, and policy routes of Vpcs, that never apply, because an earlier one decides about all their traffic in another way. */
 
 import type { LabelSelector, VpcSpec } from '../../api/index.ts';
+import type { Inputs } from '../../model/facts.ts';
+import type { PolicyPort } from '../../model/kubernetes/kubernetes.ts';
 import type {
   ClusterNetworkPolicyFacts,
   ClusterPolicyPeer,
   ClusterPolicyRule,
   NamespacedPods,
 } from '../../model/policies/cluster-network-policies.ts';
-import type { Inputs } from '../../model/facts.ts';
-import type { PolicyPort } from '../../model/kubernetes/kubernetes.ts';
 import { contains, parseCidr } from '../../net/cidr.ts';
 import { isIPv6Text } from '../../net/text.ts';
 import type { World } from '../../store/store.ts';

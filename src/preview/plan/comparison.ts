@@ -1,20 +1,20 @@
 /** The world before and after `kubectl apply` or `kubectl delete` of some manifests, once all controllers have followed. */
 import { ipStep } from '../../allocation/lifecycle.ts';
 import { type Condition, defaultName, findCondition, kinds, type Violation } from '../../api/index.ts';
+import { applied, created, type Manner } from '../../manifests/apply.ts';
+import { complete, idOf, isPlanned, isSource, nameOf, placed, type StoredObject } from '../../manifests/complete.ts';
+import { isWorkload, knownKind, type ManifestObject } from '../../manifests/server/kinds.ts';
+import { ServiceAddresses } from '../../manifests/server/service-addresses.ts';
+import { paced, type Tick } from '../../manifests/tick.ts';
 import { keyOf } from '../../model/facts.ts';
 import { equal } from '../../store/equal.ts';
 import { isOfGateway } from '../../topology/addressing/ip.ts';
 import { candidates } from '../../topology/addressing/subnet-selection.ts';
 import { gatewayNeeds } from '../../topology/egress/gateways.ts';
-import { applied, created, type Manner } from '../../manifests/apply.ts';
-import { complete, idOf, isPlanned, isSource, nameOf, placed, type StoredObject } from '../../manifests/complete.ts';
 import { slicesOf, withSlices } from '../endpoint-slices.ts';
 import { outerAddresses } from '../outer-addresses.ts';
-import { Rollouts } from './rollouts.ts';
-import { isWorkload, knownKind, type ManifestObject } from '../../manifests/server/kinds.ts';
-import { ServiceAddresses } from '../../manifests/server/service-addresses.ts';
 import { type Simulation, simulate } from '../simulation.ts';
-import { paced, type Tick } from '../../manifests/tick.ts';
+import { Rollouts } from './rollouts.ts';
 
 export type Action = 'create' | 'change' | 'delete';
 

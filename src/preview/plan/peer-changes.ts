@@ -1,6 +1,7 @@
 /** What changes for a pod when its labels, or those of its namespace, make it a peer of a rule or end that. */
-import { inForce } from '../../model/policies/cluster-network-policies.ts';
+
 import type { Inputs } from '../../model/facts.ts';
+import { inForce } from '../../model/policies/cluster-network-policies.ts';
 import { clusterPeerSet, groupNamed, type PodSetFacts, peerSet, podSetKey } from '../../model/policies/pod-sets.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import type { Derivation, World } from '../../store/store.ts';

@@ -1,6 +1,9 @@
 /** What applying some manifests would do: to objects, to rows of OVN_Northbound, and to the network of running pods. */
 
 import type { HybridOverlayOmission } from '../../api/index.ts';
+import { anyNode } from '../../manifests/complete.ts';
+import type { ManifestObject } from '../../manifests/documents.ts';
+import { paced, type Tick } from '../../manifests/tick.ts';
 import { isForeign } from '../../model/hybrid/own-nodes.ts';
 import { isWithin } from '../../net/cidr.ts';
 import type { Uuid } from '../../ovsdb/index.ts';
@@ -8,16 +11,13 @@ import { equal } from '../../store/equal.ts';
 import { candidates } from '../../topology/addressing/subnet-selection.ts';
 import { hybridPeers } from '../../topology/hybrid/peers.ts';
 import { type PrefixChange, prefixChanges } from '../bgp.ts';
+import { type ClusterPolicy, type PodNetwork, podNetwork } from '../pod-network.ts';
+import type { SimulatedRow, Simulation } from '../simulation.ts';
 import { type Action, type Comparison, compare, type PlanOptions, ready } from './comparison.ts';
-import { anyNode } from '../../manifests/complete.ts';
-import type { ManifestObject } from '../../manifests/documents.ts';
 import { dpdkChanges, dpdkNotes } from './dpdk.ts';
 import { interfaceChanges } from './interface-changes.ts';
 import { peerChanges } from './peer-changes.ts';
-import { type ClusterPolicy, type PodNetwork, podNetwork } from '../pod-network.ts';
 import { ruleChanges } from './rule-changes.ts';
-import type { SimulatedRow, Simulation } from '../simulation.ts';
-import { paced, type Tick } from '../../manifests/tick.ts';
 import { unknownNodeNotes } from './unknown-nodes.ts';
 
 export { type Action, compare, type PlanOptions };

@@ -4,8 +4,13 @@
  */
 import { isIP } from 'node:net';
 import { defaultName, type NodeNetworkHostNetwork } from '../../api/index.ts';
+import {
+  describeHostNetwork,
+  type HostNetwork,
+  parseHostNetworks,
+  wouldCut,
+} from '../../model/addressing/host-networks.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { describeHostNetwork, type HostNetwork, parseHostNetworks, wouldCut } from '../../model/addressing/host-networks.ts';
 import { slicesOfService } from '../../model/indexes.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { bitsOf, formatAddress, parseAddress } from '../../net/address.ts';

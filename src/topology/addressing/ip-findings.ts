@@ -1,5 +1,7 @@
 /** Why an IP is not accepted: missing references, invalid addresses, conflicts with other IPs, and the limit of its namespace. */
 
+import { isPhysical, isRouterIP } from '../../model/addressing/physical.ts';
+import { mainInterface } from '../../model/addressing/pod-ip.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import {
   claimedAddresses,
@@ -10,10 +12,8 @@ import {
   ipsOfShare,
   targetOf,
 } from '../../model/indexes.ts';
-import { isPhysical, isRouterIP } from '../../model/addressing/physical.ts';
-import { mainInterface } from '../../model/addressing/pod-ip.ts';
-import { precedes } from '../../model/precedence.ts';
 import { selects } from '../../model/kubernetes/selector.ts';
+import { precedes } from '../../model/precedence.ts';
 import { type Finding, noNetworkConfig } from '../../model/verdict.ts';
 import { formatAddress, parseAddress } from '../../net/address.ts';
 import { contains } from '../../net/cidr.ts';

@@ -4,8 +4,8 @@
  */
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { ipsByAddress } from '../../model/indexes.ts';
-import { keyOf } from '../../model/meta.ts';
 import type { Keeper } from '../../model/kubernetes/stateful-sets.ts';
+import { keyOf } from '../../model/meta.ts';
 import { parseAddress } from '../../net/address.ts';
 import type { World } from '../../store/store.ts';
 import { familyFor, subnetNetwork } from './subnets.ts';

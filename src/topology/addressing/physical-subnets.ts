@@ -4,10 +4,10 @@
  * holds the addresses of this port.
  */
 import { systemNamespace } from '../../api/index.ts';
+import { isPhysical } from '../../model/addressing/physical.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { claimedAddresses, ipsByAddress, ipsByTarget, targetKey } from '../../model/indexes.ts';
 import { nameHash } from '../../model/name-hash.ts';
-import { isPhysical } from '../../model/addressing/physical.ts';
 import { type Address, familyOf, parseAddress } from '../../net/address.ts';
 import { macOf } from '../../net/mac.ts';
 import type { Derivation, World } from '../../store/store.ts';

@@ -2,8 +2,9 @@
  * Hosts that a probed pod of a private Vpc hides from its kubelet. A node can't tell a probe from another connection of the kubelet's control
  * group to the same address and port, so the pod answers both.
  */
-import type { Inputs } from '../../model/facts.ts';
+
 import { parseHostNetworks } from '../../model/addressing/host-networks.ts';
+import type { Inputs } from '../../model/facts.ts';
 import { parseAddress } from '../../net/address.ts';
 import { contains, parseCidr } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';

@@ -5,8 +5,8 @@
  */
 
 import type { Inputs } from '../../model/facts.ts';
-import { byAge } from '../../model/precedence.ts';
 import { selects } from '../../model/kubernetes/selector.ts';
+import { byAge } from '../../model/precedence.ts';
 import type { Finding } from '../../model/verdict.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { partsFor } from './subnet-pools.ts';

@@ -1,7 +1,8 @@
 /** The addresses of virtual machines: which survive a restart, and which a stopped machine keeps (`Subnet.spec.retain`). */
+
+import { mainInterface } from '../../model/addressing/pod-ip.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { podsOfMachine } from '../../model/indexes.ts';
-import { mainInterface } from '../../model/addressing/pod-ip.ts';
 import type { Keeper } from '../../model/kubernetes/stateful-sets.ts';
 import type { World } from '../../store/store.ts';
 

@@ -3,6 +3,7 @@
  * that it has, whatever becomes of the NetworkAttachments.
  */
 import type { IPAttachment } from '../../api/index.ts';
+import { ipOfPod, mainInterface } from '../../model/addressing/pod-ip.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import {
   attachmentsOfNamespace,
@@ -11,9 +12,8 @@ import {
   podsOfNamespace,
   targetKey,
 } from '../../model/indexes.ts';
-import { ipOfPod, mainInterface } from '../../model/addressing/pod-ip.ts';
-import { precedes } from '../../model/precedence.ts';
 import { selects } from '../../model/kubernetes/selector.ts';
+import { precedes } from '../../model/precedence.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { podKeyOf, portOf } from '../addressing/ip.ts';
 import { ipFinding, ipReferences } from '../addressing/ip-findings.ts';

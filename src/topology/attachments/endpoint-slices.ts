@@ -4,7 +4,12 @@
  */
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { attachmentsOfService, claimedAddresses } from '../../model/indexes.ts';
-import { endpointSliceFacts, ownSliceLabels, type PodFacts, type ServiceFacts } from '../../model/kubernetes/kubernetes.ts';
+import {
+  endpointSliceFacts,
+  ownSliceLabels,
+  type PodFacts,
+  type ServiceFacts,
+} from '../../model/kubernetes/kubernetes.ts';
 import type { EndpointSliceObject } from '../../model/kubernetes/kubernetes-objects.ts';
 import { nameHash } from '../../model/name-hash.ts';
 import type { Finding } from '../../model/verdict.ts';

@@ -5,8 +5,8 @@
 import type { BGPRouter, NodeNetworkBGP } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { hasForeignLabels } from '../../model/hybrid/foreign-nodes.ts';
-import { precedes } from '../../model/precedence.ts';
 import { selects } from '../../model/kubernetes/selector.ts';
+import { precedes } from '../../model/precedence.ts';
 import type { Finding } from '../../model/verdict.ts';
 import type { Derivation } from '../../store/store.ts';
 

@@ -4,9 +4,9 @@
  */
 
 import { defaultName } from '../../api/index.ts';
+import { isPhysical } from '../../model/addressing/physical.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { gatewaysOfVpc, subnetsOfVpc } from '../../model/indexes.ts';
-import { isPhysical } from '../../model/addressing/physical.ts';
 import { incumbency } from '../../model/precedence.ts';
 import { routedSubnets } from '../../model/routed.ts';
 import { parseRange } from '../../net/cidr.ts';

@@ -2,9 +2,10 @@
  * What Vpcs reach through VpcPeerings according to their status: a new range must leave it alone, and some pods need routes there. Reads facts
  * only, because peerings depend on Subnets.
  */
+
+import { isPhysical } from '../../model/addressing/physical.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { subnetsOfVpc } from '../../model/indexes.ts';
-import { isPhysical } from '../../model/addressing/physical.ts';
 import { overlaps, parseCidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 

@@ -1,7 +1,7 @@
 /** The nodes that carry the links to another cluster. They keep their place, because the other cluster must hear of each new one. */
 import type { Inputs } from '../../model/facts.ts';
-import { compare } from '../../model/precedence.ts';
 import { selects } from '../../model/kubernetes/selector.ts';
+import { compare } from '../../model/precedence.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { familyOf } from '../../net/address.ts';
 import { canonicalAddress } from '../../net/loose.ts';

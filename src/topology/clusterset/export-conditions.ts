@@ -1,6 +1,7 @@
 /** The conditions of a ServiceExport. Their types and reasons are the standard's. */
-import type { Inputs } from '../../model/facts.ts';
+
 import type { StandardCondition } from '../../model/clusters/service-exports.ts';
+import type { Inputs } from '../../model/facts.ts';
 import type { World } from '../../store/store.ts';
 import { mostEntries, mostServices } from '../clusters/heard-services.ts';
 import { clusterName } from '../peerings/remote.ts';

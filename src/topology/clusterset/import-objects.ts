@@ -4,10 +4,6 @@
  */
 import { apiVersion, defaultName, kinds, labels } from '../../api/index.ts';
 import { apiVersionOf } from '../../kube/resource.ts';
-import type { Inputs } from '../../model/facts.ts';
-import type { Endpoint, ServiceFacts } from '../../model/kubernetes/kubernetes.ts';
-import type { Meta } from '../../model/meta.ts';
-import { nameHash } from '../../model/name-hash.ts';
 import {
   derivedName,
   type ImportSpec,
@@ -18,6 +14,10 @@ import {
   serviceImports,
   sourceClusterLabel,
 } from '../../model/clusters/service-exports.ts';
+import type { Inputs } from '../../model/facts.ts';
+import type { Endpoint, ServiceFacts } from '../../model/kubernetes/kubernetes.ts';
+import type { Meta } from '../../model/meta.ts';
+import { nameHash } from '../../model/name-hash.ts';
 import { type Family, familyOf } from '../../net/address.ts';
 import { equal } from '../../store/equal.ts';
 import type { Derivation, World } from '../../store/store.ts';

@@ -2,9 +2,10 @@
  * How an interface reaches the outside now: by its floating address, by Egresses, or as its Subnet does. The nodes, `why`, plans and the
  * topology page all ask here. An agent watches no Gateways, so its answers have their names only.
  */
+
+import { isPhysical } from '../../model/addressing/physical.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { floatingByTarget, targetOf } from '../../model/indexes.ts';
-import { isPhysical } from '../../model/addressing/physical.ts';
 import type { Family } from '../../net/address.ts';
 import { parseCidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';

@@ -1,8 +1,9 @@
 /** Where a floating address leads, and which Gateway translates it. */
+
+import { isPhysical } from '../../model/addressing/physical.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { floatingByTarget, gatewaysOfSubnet, gatewaysOfVpc, ipsByTarget, targetOf } from '../../model/indexes.ts';
 import { nameHash } from '../../model/name-hash.ts';
-import { isPhysical } from '../../model/addressing/physical.ts';
 import { compare } from '../../model/precedence.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { type Family, formatAddress } from '../../net/address.ts';

@@ -1,6 +1,7 @@
 /** Which nodes can connect pods to a physical network. */
-import type { Inputs } from '../../model/facts.ts';
+
 import { isPhysical } from '../../model/addressing/physical.ts';
+import type { Inputs } from '../../model/facts.ts';
 import type { Derivation } from '../../store/store.ts';
 import { uplinksOfNode } from './provider-networks.ts';
 

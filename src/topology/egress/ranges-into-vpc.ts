@@ -2,9 +2,9 @@
  * What pods on a physical network reach through the router of their Vpc. Their default route is the physical router, which knows none of these ranges.
  */
 
+import { isPhysical } from '../../model/addressing/physical.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { subnetsOfVpc } from '../../model/indexes.ts';
-import { isPhysical } from '../../model/addressing/physical.ts';
 import { parseAddress } from '../../net/address.ts';
 import { contains, formatCidr, networkOfOne, parseCidr } from '../../net/cidr.ts';
 import { internalRanges } from '../../net/internal-ranges.ts';

@@ -2,12 +2,13 @@
  * The pods that Egresses select. A pod joins the groups of its Egresses with its port, in one transaction, so its first
  * packet leaves with the right address. Agents ask too, because answers of these pods do not return through their node.
  */
-import type { Inputs } from '../../model/facts.ts';
-import { floatingByTarget, podsOfNamespace, targetOf } from '../../model/indexes.ts';
+
 import { isPhysical } from '../../model/addressing/physical.ts';
 import { ipOfPod } from '../../model/addressing/pod-ip.ts';
-import { byAge } from '../../model/precedence.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { floatingByTarget, podsOfNamespace, targetOf } from '../../model/indexes.ts';
 import { selects } from '../../model/kubernetes/selector.ts';
+import { byAge } from '../../model/precedence.ts';
 import { overlaps, parseCidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { ipPhase, presentPodKey } from '../addressing/ip.ts';

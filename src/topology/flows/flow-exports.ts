@@ -4,8 +4,8 @@
  */
 import type { FlowExportSpec } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { byAge } from '../../model/precedence.ts';
 import { selects } from '../../model/kubernetes/selector.ts';
+import { byAge } from '../../model/precedence.ts';
 import type { Finding } from '../../model/verdict.ts';
 import type { Derivation, World } from '../../store/store.ts';
 

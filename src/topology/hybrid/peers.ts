@@ -2,8 +2,8 @@
 import type { HybridOverlayOmission, HybridOverlayPeer } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { describePeer, endpointName, hybridState } from '../../model/hybrid/hybrid-overlay.ts';
-import { claimedAddresses, ipsByAddress, ipsOfSubnet } from '../../model/indexes.ts';
 import { isForeign, ownNodes } from '../../model/hybrid/own-nodes.ts';
+import { claimedAddresses, ipsByAddress, ipsOfSubnet } from '../../model/indexes.ts';
 import { compare } from '../../model/precedence.ts';
 import { formatAddress } from '../../net/address.ts';
 import { type Cidr, formatCidr, isInRanges, outermost, parseCidr } from '../../net/cidr.ts';

@@ -1,8 +1,8 @@
 /** The addresses for the domain names in policies: those that pods on any node received in DNS answers. */
 
+import type { Inputs } from '../../model/facts.ts';
 import { everyDomainName } from '../../model/policies/cluster-network-policies.ts';
 import { mostAddressesOfName } from '../../model/policies/domain-names.ts';
-import type { Inputs } from '../../model/facts.ts';
 import { compare } from '../../model/precedence.ts';
 import { parseAddress } from '../../net/address.ts';
 import { contains, networkOfOne, outermost, parseCidr, type Range } from '../../net/cidr.ts';

@@ -1,7 +1,8 @@
 /** What the router of a Vpc knows without peerings, and what a Vpc offers to its peers. */
+
+import { isPhysical } from '../../model/addressing/physical.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { gatewaysOfVpc, subnetsOfVpc } from '../../model/indexes.ts';
-import { isPhysical } from '../../model/addressing/physical.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { type Cidr, formatCidr, outermost, overlaps, parseCidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';

@@ -1,6 +1,7 @@
 /** Egress rules that name addresses of Services. They apply after load balancing, where packets have the address of an endpoint. */
-import { inForce } from '../../model/policies/cluster-network-policies.ts';
+
 import type { Inputs } from '../../model/facts.ts';
+import { inForce } from '../../model/policies/cluster-network-policies.ts';
 import { groupNamed, type PodSetFacts, podSetKey, subjectOf } from '../../model/policies/pod-sets.ts';
 import { parseAddress } from '../../net/address.ts';
 import { type Cidr, contains, overlaps, parseCidr } from '../../net/cidr.ts';

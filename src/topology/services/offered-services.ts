@@ -1,8 +1,8 @@
 /** Which Services of private Vpcs the nodes may use (`Vpc.spec.servicesForNodes`), and what the others are told. */
 
+import { importOfService } from '../../model/clusters/service-exports.ts';
 import type { Inputs } from '../../model/facts.ts';
 import type { NodeReach } from '../../model/kubernetes/kubernetes.ts';
-import { importOfService } from '../../model/clusters/service-exports.ts';
 import type { Finding } from '../../model/verdict.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { hasNodePorts } from '../addressing/join-network.ts';

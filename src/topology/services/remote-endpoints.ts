@@ -3,9 +3,9 @@
  * write a slice can't place a Service in another Vpc, and nodes and Gateways never see these endpoints.
  */
 import type { ClusterOfferEndpoint } from '../../api/index.ts';
+import { importOfService } from '../../model/clusters/service-exports.ts';
 import type { Inputs } from '../../model/facts.ts';
 import type { ServiceFacts } from '../../model/kubernetes/kubernetes.ts';
-import { importOfService } from '../../model/clusters/service-exports.ts';
 import { type Family, formatAddress, parseAddress } from '../../net/address.ts';
 import { contains } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';

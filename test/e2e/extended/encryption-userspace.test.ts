@@ -1,9 +1,9 @@
 // The userspace datapath cannot encrypt. The cluster says so, and its traffic goes on. test/kernel has the tests of encryption itself.
 import assert from 'node:assert/strict';
+import { EncryptedCluster } from '../../kernel/encrypted-cluster.ts';
 import { kernelDatapath } from '../../support/bed/datapath.ts';
 import { borrowCluster, returnCluster } from '../../support/bed/shared-cluster.ts';
 import { runSubnetes } from '../../support/bed/subnetes.ts';
-import { EncryptedCluster } from '../../kernel/encrypted-cluster.ts';
 
 describe('encryption on the userspace datapath', function () {
   this.timeout(180_000);

@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { type InspectionDecider, type InspectionStatus, systemNamespace } from '../../../src/api/index.ts';
-import type { Flow, FlowDecider } from '../../../src/model/flows/flow.ts';
 import { flowLine } from '../../../src/flows/text.ts';
+import type { Flow, FlowDecider } from '../../../src/model/flows/flow.ts';
 import { chosenOvnVersion } from '../../../tools/ovn-root.ts';
 import type { Cluster } from '../../support/bed/cluster.ts';
 import { clusterNetworkPolicyCrd, clusterNetworkPolicyCrdName } from '../../support/bed/cluster-network-policy-crd.ts';

@@ -8,7 +8,15 @@ import type { ExternalHost } from '../../support/bed/external.ts';
 import { Daemon } from '../../support/bed/processes.ts';
 import { namespaceNamed, subnet, vpc } from '../../support/expect/objects.ts';
 import { inspect } from '../../support/expect/traces.ts';
-import { assertReaches, eventually, fetchTcp, ping, pingSeries, serveTcp, toldMtu } from '../../support/packets/traffic.ts';
+import {
+  assertReaches,
+  eventually,
+  fetchTcp,
+  ping,
+  pingSeries,
+  serveTcp,
+  toldMtu,
+} from '../../support/packets/traffic.ts';
 import { seenAs, serveWhoAsks } from '../../support/packets/who-asks.ts';
 
 const apiVersion = 'subnetes.io/v1alpha1';

@@ -9,7 +9,14 @@ import { underlayHostAddress } from '../../support/bed/external.ts';
 import { borrowCluster, returnCluster } from '../../support/bed/shared-cluster.ts';
 import { ip, namespaceNamed, subnet, vpc } from '../../support/expect/objects.ts';
 import { Conversation, serveEcho } from '../../support/packets/conversation.ts';
-import { assertReaches, Capture, eventually, fetchTcp, pingSeries, type Runner } from '../../support/packets/traffic.ts';
+import {
+  assertReaches,
+  Capture,
+  eventually,
+  fetchTcp,
+  pingSeries,
+  type Runner,
+} from '../../support/packets/traffic.ts';
 import { seenAs, serveWhoAsks } from '../../support/packets/who-asks.ts';
 
 const apiVersion = 'subnetes.io/v1alpha1';

@@ -3,9 +3,9 @@ import assert from 'node:assert/strict';
 import { setTimeout as delay } from 'node:timers/promises';
 import { agentRules, controllerRules, ownNamespaceRules, type PolicyRule } from '../../../operator/install/rbac.ts';
 import { type KindName, kindNames, kinds } from '../../../src/api/generated/kinds.ts';
+import { apiServer, create, patch, pathOf, remove, testNamespace } from '../../support/api/server.ts';
 import type { ApiServer, ApiUser } from '../../support/bed/api-server.ts';
 import { eventually } from '../../support/packets/traffic.ts';
-import { apiServer, create, patch, pathOf, remove, testNamespace } from '../../support/api/server.ts';
 
 const web = { vpc: 'team-a', cidrs: ['10.1.0.0/24'] };
 const edge = { vpc: 'team-a', external: { subnet: 'ext' } };

@@ -1,8 +1,8 @@
 // What people meet in kubectl: names, columns, explanations, field selectors.
 import assert from 'node:assert/strict';
 import { kindNames, kinds } from '../../../src/api/generated/kinds.ts';
-import type { ApiServer } from '../../support/bed/api-server.ts';
 import { apiServer, create, patch, remove } from '../../support/api/server.ts';
+import type { ApiServer } from '../../support/bed/api-server.ts';
 
 describe('kubectl', function () {
   this.timeout(60_000);

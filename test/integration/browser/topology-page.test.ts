@@ -3,10 +3,10 @@ import assert from 'node:assert/strict';
 import type { TopologySource } from '../../../operator/cli/topology/server.ts';
 import type { ManifestObject } from '../../../src/manifests/documents.ts';
 import { simulate } from '../../../src/preview/simulation.ts';
-import { east } from '../../support/topology/exporting.ts';
-import { campus, History } from '../../support/topology/history.ts';
 import type { Page } from '../../support/browser/browser.ts';
 import { servedPages } from '../../support/browser/served-pages.ts';
+import { east } from '../../support/topology/exporting.ts';
+import { campus, History } from '../../support/topology/history.ts';
 
 const own = (kind: string, name: string, spec: object, more: object = {}): ManifestObject => ({
   apiVersion: 'subnetes.io/v1alpha1',

@@ -4,9 +4,9 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Flow } from '../../../src/model/flows/flow.ts';
 import { asCluster } from '../../../src/preview/surroundings.ts';
-import * as samples from '../../support/flows/samples.ts';
 import type { Page } from '../../support/browser/browser.ts';
 import { servedPages } from '../../support/browser/served-pages.ts';
+import * as samples from '../../support/flows/samples.ts';
 
 const { api, batch, coredns, db, flow, node, outside, pod, web } = samples;
 const times = (count: number, each: Flow): readonly Flow[] => Array.from({ length: count }, () => each);

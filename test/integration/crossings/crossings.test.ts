@@ -2,19 +2,16 @@
 // pod and the node's rules for ports come from the agent's own functions.
 
 import assert from 'node:assert/strict';
-import { borderPortName, gatewayExternalPortName, nodePortName } from '../../../src/model/port-names.ts';
+import { readOvnTrace } from '../../../src/explain/trace/ovn-trace.ts';
 import { derivedName, importLabel } from '../../../src/model/clusters/service-exports.ts';
+import { borderPortName, gatewayExternalPortName, nodePortName } from '../../../src/model/port-names.ts';
 import { parseAddress } from '../../../src/net/address.ts';
 import { contains, parseCidr } from '../../../src/net/cidr.ts';
 import { borderAddress } from '../../../src/net/cluster-link.ts';
 import { routesIntoVpc } from '../../../src/node/egress/pod-routes.ts';
 import { nodeServices } from '../../../src/node/services/node-services.ts';
 import { gatewayTransitPortName, physicalPortName, switchPortName } from '../../../src/northbound/names.ts';
-import { readOvnTrace } from '../../../src/explain/trace/ovn-trace.ts';
 import { routedLinks } from '../../../src/topology/egress/provider-networks.ts';
-import { campus, History } from '../../support/topology/history.ts';
-import { foreignPod, ownNode, windowsNode } from '../../support/topology/hybrid-world.ts';
-import { border, mirror, west } from '../../support/topology/remote-objects.ts';
 import {
   clusterPolicies,
   around as everywhere,
@@ -31,8 +28,20 @@ import {
   waysToOthers,
   waysToPod,
 } from '../../support/crossings/surroundings.ts';
-import { expected, features, type Outcome, type Path, pairs, placeOf, vpcSettings, withForeignPod } from '../../support/crossings/table.ts';
+import {
+  expected,
+  features,
+  type Outcome,
+  type Path,
+  pairs,
+  placeOf,
+  vpcSettings,
+  withForeignPod,
+} from '../../support/crossings/table.ts';
 import { type State, Tracer } from '../../support/crossings/tracer.ts';
+import { campus, History } from '../../support/topology/history.ts';
+import { foreignPod, ownNode, windowsNode } from '../../support/topology/hybrid-world.ts';
+import { border, mirror, west } from '../../support/topology/remote-objects.ts';
 
 /** Addresses around the pods, IPv4 and IPv6. */
 const around = {

@@ -1,7 +1,15 @@
 // The client against a real API server.
 import assert from 'node:assert/strict';
 import { type KubeClient, KubeError } from '../../../src/kube/index.ts';
-import { adminClient, apiServer, type ConfigMap, configMap, configMaps, freshNamespace, namespaces } from '../../support/kube/server.ts';
+import {
+  adminClient,
+  apiServer,
+  type ConfigMap,
+  configMap,
+  configMaps,
+  freshNamespace,
+  namespaces,
+} from '../../support/kube/server.ts';
 
 describe('the client at a real API server', () => {
   let client: KubeClient;

@@ -2,7 +2,17 @@
 import assert from 'node:assert/strict';
 import { labels } from '../../../src/api/index.ts';
 import { ControllerLine } from '../../support/laws/controller-line.ts';
-import { type AnyObject, config, madeIp, namespace, node, object, pod, subnet, vpc } from '../../support/laws/objects.ts';
+import {
+  type AnyObject,
+  config,
+  madeIp,
+  namespace,
+  node,
+  object,
+  pod,
+  subnet,
+  vpc,
+} from '../../support/laws/objects.ts';
 import { NorthboundBed } from '../../support/laws/server.ts';
 
 const counted = ['Logical_Router_Policy', 'Logical_Router_Static_Route', 'Port_Group', 'Address_Set', 'NAT'];

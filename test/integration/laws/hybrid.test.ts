@@ -9,9 +9,9 @@ import { type SourceKind, sources } from '../../../src/model/sources.ts';
 import { isInRanges, overlaps, parseCidr } from '../../../src/net/cidr.ts';
 import { setsIn } from '../../../src/northbound/rows.ts';
 import type { Store } from '../../../src/store/store.ts';
-import { flannelSays } from '../../support/topology/hybrid-world.ts';
 import { idOf, storeOf, translate } from '../../support/laws/controller-line.ts';
 import { type AnyObject, config, madeIp, namespace, object, subnet, vpc } from '../../support/laws/objects.ts';
+import { flannelSays } from '../../support/topology/hybrid-world.ts';
 import '../../support/fuzz/seed.ts';
 
 const ranges = fc.constantFrom('10.1.1.0/24', '10.1.2.0/24', '10.1.2.0/25', '10.1.3.0/24', '10.9.0.0/24');

@@ -18,7 +18,18 @@ import { recall, stamped } from '../../../src/reconcile/recall.ts';
 import type { Store } from '../../../src/store/store.ts';
 import { kindsThatReadTheirState } from '../../../src/topology/addressing/subnets.ts';
 import { ControllerLine, idOf, installation, storeOf, translate } from '../../support/laws/controller-line.ts';
-import { type AnyObject, config, madeIp, object, pod, podEndpoint, service, slice, subnet, vpc } from '../../support/laws/objects.ts';
+import {
+  type AnyObject,
+  config,
+  madeIp,
+  object,
+  pod,
+  podEndpoint,
+  service,
+  slice,
+  subnet,
+  vpc,
+} from '../../support/laws/objects.ts';
 import { batches, beginning, type Change, worlds } from '../../support/laws/random-world.ts';
 import { NorthboundBed } from '../../support/laws/server.ts';
 import '../../support/fuzz/seed.ts';

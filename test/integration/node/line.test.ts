@@ -5,8 +5,8 @@ import type { NodeNetworkFacts } from '../../../src/model/facts.ts';
 import { recallSandbox } from '../../../src/node/pods/sandbox.ts';
 import { hardwareOffload } from '../../../src/node/uplinks/hardware-offload.ts';
 import { OvsdbBed, type OvsdbServer } from '../../support/bed/ovsdb-server.ts';
-import { eventually } from '../../support/packets/traffic.ts';
 import { host, NodeLine, sandbox as sandboxOf } from '../../support/node/node-line.ts';
+import { eventually } from '../../support/packets/traffic.ts';
 
 const never = new AbortController().signal;
 const sandbox = (number: number) =>

@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import type { UplinkFacts, UplinkMemory } from '../../../src/node/facts.ts';
 import { UplinkRows } from '../../../src/node/uplinks/uplink-rows.ts';
 import { OvsdbBed, type OvsdbServer } from '../../support/bed/ovsdb-server.ts';
-import { eventually } from '../../support/packets/traffic.ts';
 import { NodeLine } from '../../support/node/node-line.ts';
+import { eventually } from '../../support/packets/traffic.ts';
 
 const memory: UplinkMemory = {
   interface: 'eth1',

@@ -4,9 +4,9 @@ import { randomUUID } from 'node:crypto';
 import { type OvsdbClient, OvsdbDisconnectedError, type RowChange } from '../../../src/ovsdb/index.ts';
 import { advance, type DatabaseStatus, objection } from '../../../src/ovsdb/server-status.ts';
 import { OvsdbBed, type OvsdbServer } from '../../support/bed/ovsdb-server.ts';
-import { eventually } from '../../support/packets/traffic.ts';
 import { Clients, soon } from '../../support/ovsdb/clients.ts';
 import { everythingDatabase as database, everythingSchema } from '../../support/ovsdb/schema-of-everything.ts';
+import { eventually } from '../../support/packets/traffic.ts';
 
 const tables = { Thing: 'all' } as const;
 const insert = (uuid: string) => ({ op: 'insert', table: 'Thing', uuid, row: { name: uuid } }) as const;

@@ -38,7 +38,9 @@ describe('the npm package', function () {
     assert.ok(archive);
     await writeFile(join(project, 'package.json'), '{"name": "project", "private": true}');
     // From npm's cache where it has them: the package needs little else.
-    await run('npm', ['install', '--prefer-offline', '--no-audit', '--no-fund', `../../package/${archive}`], { cwd: project });
+    await run('npm', ['install', '--prefer-offline', '--no-audit', '--no-fund', `../../package/${archive}`], {
+      cwd: project,
+    });
     const scopes = Object.keys(packageFile.dependencies).map((name) => name.split('/')[0]);
     assert.deepEqual(
       (await readdir(join(project, 'node_modules'))).filter((name) => !name.startsWith('.')).sort(),

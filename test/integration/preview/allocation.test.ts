@@ -1,8 +1,8 @@
 // The preview allocates what the controller allocates: both get the same objects, the controller in a simulated cluster.
 import assert from 'node:assert/strict';
 import { type Condition, findCondition } from '../../../src/api/index.ts';
-import { type SourceKind, sources } from '../../../src/model/sources.ts';
 import type { ManifestObject } from '../../../src/manifests/documents.ts';
+import { type SourceKind, sources } from '../../../src/model/sources.ts';
 import { plan } from '../../../src/preview/plan/plan.ts';
 import { simulate } from '../../../src/preview/simulation.ts';
 import { Cluster } from '../../support/simulation/cluster.ts';

@@ -52,7 +52,10 @@ describe('a release', function () {
       '[New](../../blob/v2.0.0/CHANGELOG.md#new), [page](../../blob/v2.0.0/docs/a.md), [site](https://a.example)\n';
     assert.equal(releaseNotes(changelog, '2.0.0'), expected);
     assert.throws(() => releaseNotes(changelog, '2.0'), /no section "## 2\.0"/);
-    assert.match(releaseNotes(await readFile(new URL('../../../CHANGELOG.md', import.meta.url), 'utf8'), version), /\w/);
+    assert.match(
+      releaseNotes(await readFile(new URL('../../../CHANGELOG.md', import.meta.url), 'utf8'), version),
+      /\w/,
+    );
   });
 
   it('lists the packages whose files an image has, and refuses a program of unknown origin', async () => {

@@ -15,7 +15,10 @@ const nodes = [1, 2, 3].map((number) => {
   const addresses = [`172.30.0.1${number}`, `fd30::1${number}`].map((address) => ({ type: 'InternalIP', address }));
   return { ...rest, status: { ...status, addresses } };
 });
-const example = await readFile(new URL('../../../examples/10-cluster-network-policy/main.yaml', import.meta.url), 'utf8');
+const example = await readFile(
+  new URL('../../../examples/10-cluster-network-policy/main.yaml', import.meta.url),
+  'utf8',
+);
 const policies = parseAllDocuments(example)
   .map((document) => document.toJS() as Sketch)
   .filter(({ kind }) => kind === 'ClusterNetworkPolicy')

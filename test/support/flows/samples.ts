@@ -1,7 +1,8 @@
 // Flows and manifests of a shop with three tiers, for the tests of plans, suggestions and the map.
-import type { Flow, FlowEnd } from '../../../src/model/flows/flow.ts';
-import { type ManifestObject, readManifest } from '../../../src/manifests/documents.ts';
+
 import { Observation } from '../../../src/flows/traffic/observation.ts';
+import { type ManifestObject, readManifest } from '../../../src/manifests/documents.ts';
+import type { Flow, FlowEnd } from '../../../src/model/flows/flow.ts';
 
 /** Objects from YAML texts. */
 export const objects = (...texts: readonly string[]): readonly ManifestObject[] =>

@@ -15,8 +15,8 @@ import { prepare } from './prepare.ts';
 import { recordedTimes, recordTimes } from './recorded-times.ts';
 import { type Job, schedule, type TestFile } from './schedule.ts';
 import { Slowness } from './slowness.ts';
-import { type FinishedJob, nameOf, summary, totals } from './summary.ts';
 import { Stalls } from './stalls.ts';
+import { type FinishedJob, nameOf, summary, totals } from './summary.ts';
 import { isEndToEnd, isInGate, runsOnEveryOvn, tierOf, tiers } from './tiers.ts';
 
 /** Longer than the longest time-out of a single test, and than a process takes on a machine that is three times as busy. */
@@ -125,8 +125,7 @@ function chooseFiles(): readonly TestFile[] {
     console.error(`no test file has ${wanted.join(' or ')} in its path`);
     process.exit(1);
   }
-  return found
-    .map((path) => ({ path, text: readFileSync(path, 'utf8') }));
+  return found.map((path) => ({ path, text: readFileSync(path, 'utf8') }));
 }
 
 /** OVN versions whose packages can be had. Only the chosen version is required. */

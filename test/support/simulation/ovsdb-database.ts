@@ -1,5 +1,10 @@
 // Rows and transactions of a model of ovsdb-server: references, garbage collection and unique indexes as RFC 7047 and ovsdb-server(7) have them.
-import { type ColumnSchema, type DatabaseSchema, implicitColumns, type TableSchema } from '../../../src/ovsdb/schema.ts';
+import {
+  type ColumnSchema,
+  type DatabaseSchema,
+  implicitColumns,
+  type TableSchema,
+} from '../../../src/ovsdb/schema.ts';
 import { type Atom, decodeValue, defaultValue, sameValue, type Value } from '../../../src/ovsdb/value.ts';
 import type { Json } from './json.ts';
 import { whole } from './ovsdb-updates.ts';

@@ -1,7 +1,7 @@
 // A cluster called east for tests of exports and imports: Vpc red is peered with Vpc green of cluster west, and Vpc blue with red alone.
 import type { ClusterOfferService } from '../../../src/api/index.ts';
-import type { Inputs } from '../../../src/model/facts.ts';
 import { derivedName, importLabel } from '../../../src/model/clusters/service-exports.ts';
+import type { Inputs } from '../../../src/model/facts.ts';
 import type { Store } from '../../../src/store/store.ts';
 import { storeOf } from '../laws/controller-line.ts';
 import {

@@ -3,9 +3,13 @@ import assert from 'node:assert/strict';
 import { isDeepStrictEqual } from 'node:util';
 import { parse } from 'yaml';
 import { type Condition, labels } from '../../../src/api/index.ts';
-import { externalPortsCondition, externalPortsMessage, pooledCondition } from '../../../src/model/kubernetes/kubernetes.ts';
 import { complete, idOf, type StoredObject } from '../../../src/manifests/complete.ts';
 import type { ManifestObject } from '../../../src/manifests/documents.ts';
+import {
+  externalPortsCondition,
+  externalPortsMessage,
+  pooledCondition,
+} from '../../../src/model/kubernetes/kubernetes.ts';
 import { type SimulatedRow, type Simulation, simulate } from '../../../src/preview/simulation.ts';
 import { isOfGateway } from '../../../src/topology/addressing/ip.ts';
 import { gatewayNeeds } from '../../../src/topology/egress/gateways.ts';

@@ -7,7 +7,17 @@ import { trimmed } from '../../../src/model/kubernetes/trim.ts';
 import { ipFinding } from '../../../src/topology/addressing/ip-findings.ts';
 import { awaitsOwner, clockOf } from '../../../src/topology/addressing/ownerless-ips.ts';
 import { storeOf } from '../../support/laws/controller-line.ts';
-import { type AnyObject, config, madeIp, namespace, node, object, pod, subnet, vpc } from '../../support/laws/objects.ts';
+import {
+  type AnyObject,
+  config,
+  madeIp,
+  namespace,
+  node,
+  object,
+  pod,
+  subnet,
+  vpc,
+} from '../../support/laws/objects.ts';
 
 const conditions = (...types: readonly string[]) =>
   types.map((type) => ({ type, status: 'True', reason: type, message: '', observedGeneration: 1 }));

@@ -4,7 +4,10 @@ import { across, border, mirror, named, west } from '../../support/topology/remo
 import { agent, type Elsewhere, type Entry, red } from './case.ts';
 
 const linked = [named(), ...red, agent('n1', 'Ready', border())];
-const listener: Elsewhere = { needs: 'another cluster', test: 'integration/operator/controller/remote-clusters.test.ts' };
+const listener: Elsewhere = {
+  needs: 'another cluster',
+  test: 'integration/operator/controller/remote-clusters.test.ts',
+};
 
 export const clusters: Partial<Record<Reason, Entry>> = {
   ClusterNameInvalid: [

@@ -2,14 +2,14 @@
 import assert from 'node:assert/strict';
 import { remoteClusterLines } from '../../../operator/cli/commands/cluster-status.ts';
 import { whyText } from '../../../operator/cli/commands/why.ts';
-import { derivedName } from '../../../src/model/clusters/service-exports.ts';
-import type { ManifestObject } from '../../../src/manifests/documents.ts';
-import { plan } from '../../../src/preview/plan/plan.ts';
-import { observe, simulate } from '../../../src/preview/simulation.ts';
 import { topology } from '../../../src/explain/page/topology.ts';
 import { answerOf } from '../../../src/explain/trace/answer.ts';
 import { packetOf } from '../../../src/explain/trace/packet.ts';
 import { why } from '../../../src/explain/why.ts';
+import type { ManifestObject } from '../../../src/manifests/documents.ts';
+import { derivedName } from '../../../src/model/clusters/service-exports.ts';
+import { plan } from '../../../src/preview/plan/plan.ts';
+import { observe, simulate } from '../../../src/preview/simulation.ts';
 import { type AnyObject, object, pod, vpc } from '../../support/laws/objects.ts';
 import { border, east, imported, offered, west } from '../../support/topology/exporting.ts';
 

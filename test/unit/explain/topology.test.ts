@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { request } from 'node:http';
 import { serveTopology } from '../../../operator/cli/topology/server.ts';
+import { topology } from '../../../src/explain/page/topology.ts';
 import { readManifest } from '../../../src/manifests/documents.ts';
 import { simulate } from '../../../src/preview/simulation.ts';
-import { topology } from '../../../src/explain/page/topology.ts';
 
 const objects = readManifest(
   'test.yaml',

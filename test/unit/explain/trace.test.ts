@@ -1,13 +1,13 @@
 // What an answer makes of ovn-trace's output, on a world of manifests. That the answers agree with packets is in e2e/policy-tables.test.ts.
 import assert from 'node:assert/strict';
-import { parseAddress } from '../../../src/net/address.ts';
-import { macOf } from '../../../src/net/mac.ts';
-import { readManifest } from '../../../src/manifests/documents.ts';
-import { simulate } from '../../../src/preview/simulation.ts';
 import { answerOf } from '../../../src/explain/trace/answer.ts';
 import { readOvnTrace } from '../../../src/explain/trace/ovn-trace.ts';
 import { type Packet, packetOf } from '../../../src/explain/trace/packet.ts';
 import type { Rows } from '../../../src/explain/trace/rows.ts';
+import { readManifest } from '../../../src/manifests/documents.ts';
+import { parseAddress } from '../../../src/net/address.ts';
+import { macOf } from '../../../src/net/mac.ts';
+import { simulate } from '../../../src/preview/simulation.ts';
 
 const read = (yaml: string) => readManifest('test.yaml', yaml).documents.map(({ object }) => object);
 const pod = (namespace: string, name: string) => `

@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { reasonEntries } from '../../../src/api/index.ts';
 import { addressReport } from '../../../src/explain/address-report.ts';
+import { why, withCure } from '../../../src/explain/why.ts';
 import { readManifest } from '../../../src/manifests/documents.ts';
 import { observe, simulate } from '../../../src/preview/simulation.ts';
-import { why, withCure } from '../../../src/explain/why.ts';
 
 const read = (yaml: string) => readManifest('test.yaml', yaml).documents.map(({ object }) => object);
 /** The objects with the conditions that the controller would write. */

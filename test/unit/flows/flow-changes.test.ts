@@ -1,17 +1,17 @@
 // Which observed connections a change cuts. The oracle of the packet tests judges the same connections under random policies.
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import type { Flow } from '../../../src/model/flows/flow.ts';
+import { flowChanges, flowChangeText } from '../../../src/flows/traffic/flow-changes.ts';
 import { podsOf } from '../../../src/manifests/complete.ts';
 import type { ManifestObject } from '../../../src/manifests/documents.ts';
+import type { Flow } from '../../../src/model/flows/flow.ts';
 import { compare, planOf } from '../../../src/preview/plan/plan.ts';
 import { asCluster } from '../../../src/preview/surroundings.ts';
-import { flowChanges, flowChangeText } from '../../../src/flows/traffic/flow-changes.ts';
 import { clusterNetworkPolicy, networkPolicy } from '../../support/expect/policies.ts';
 import { allows } from '../../support/expect/policy-oracle.ts';
 import { clusterPolicies, policies } from '../../support/expect/random-policies.ts';
-import { tableAddresses, tableConnections, tableObjects } from './random-table.ts';
 import * as samples from '../../support/flows/samples.ts';
+import { tableAddresses, tableConnections, tableObjects } from './random-table.ts';
 
 const { api, batch, db, dbOnly, deployment, flow, node, objects, observed, outside, policy, service, shop, web } =
   samples;

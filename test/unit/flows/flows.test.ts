@@ -4,13 +4,13 @@ import { statusReader } from '../../../operator/cli/cluster/flow-stream.ts';
 import { filterOf } from '../../../operator/cli/commands/flows.ts';
 import { History, mostInHistory } from '../../../operator/controller/flows/history.ts';
 import { type InspectionFlowsStatus, type InspectionStatus, systemNamespace } from '../../../src/api/index.ts';
-import type { Flow, FlowFilter } from '../../../src/model/flows/flow.ts';
-import { digestOf, isSighting, type Mark, markText, pack, type Sighting } from '../../../src/model/flows/sightings.ts';
 import { readSelector, viewOf } from '../../../src/flows/filter.ts';
 import { Joining } from '../../../src/flows/joining.ts';
 import { type Half, Naming } from '../../../src/flows/naming.ts';
 import { Summary, summaryText } from '../../../src/flows/summary.ts';
 import { flowLine } from '../../../src/flows/text.ts';
+import type { Flow, FlowFilter } from '../../../src/model/flows/flow.ts';
+import { digestOf, isSighting, type Mark, markText, pack, type Sighting } from '../../../src/model/flows/sightings.ts';
 import { isObserved, reporting } from '../../../src/topology/flows/observation.ts';
 import { storeOf } from '../../support/laws/controller-line.ts';
 import {

@@ -1,6 +1,7 @@
 // The pods that random policies are written for (test/support/expect/random-policies.ts), with all connections among them and with a host outside.
-import type { Flow, FlowEnd } from '../../../src/model/flows/flow.ts';
+
 import type { ManifestObject } from '../../../src/manifests/documents.ts';
+import type { Flow, FlowEnd } from '../../../src/model/flows/flow.ts';
 import type { Connection, End } from '../../support/expect/policy-oracle.ts';
 import { flow } from '../../support/flows/samples.ts';
 

@@ -1,16 +1,16 @@
 // Policies from observed connections: they allow those and no others, select by labels that last, and pass lint.
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import type { Flow, FlowEnd } from '../../../src/model/flows/flow.ts';
+import { type SuggestOptions, suggest } from '../../../src/flows/traffic/suggest.ts';
 import type { ManifestObject } from '../../../src/manifests/documents.ts';
 import { checkOutput, manifestOf } from '../../../src/migrate/index.ts';
+import type { Flow, FlowEnd } from '../../../src/model/flows/flow.ts';
 import { compare } from '../../../src/preview/plan/plan.ts';
 import { observe } from '../../../src/preview/simulation.ts';
 import { asCluster } from '../../../src/preview/surroundings.ts';
-import { type SuggestOptions, suggest } from '../../../src/flows/traffic/suggest.ts';
 import { allows, type Spec } from '../../support/expect/policy-oracle.ts';
-import { tableConnections, tableObjects } from './random-table.ts';
 import * as samples from '../../support/flows/samples.ts';
+import { tableConnections, tableObjects } from './random-table.ts';
 
 const { api, batch, coredns, db, deployment, flow, node, objects, observed, outside, pod, web } = samples;
 

@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { EventEmitter } from 'node:events';
 import fc from 'fast-check';
 import ipaddr from 'ipaddr.js';
-import { parseFlows } from '../../../operator/agent/services/stale-flows.ts';
 import { parseCniRequest } from '../../../operator/agent/pods/cni-request.ts';
+import { parseFlows } from '../../../operator/agent/services/stale-flows.ts';
 import { CniError } from '../../../operator/cni/spec.ts';
 import { batchText } from '../../../src/kernel/batch.ts';
 import { parseList, routesOfAllTables } from '../../../src/kernel/listings.ts';
@@ -20,8 +20,8 @@ import { JsonRpcConnection } from '../../../src/ovsdb/json-rpc.ts';
 import { decodeResults } from '../../../src/ovsdb/operation.ts';
 import { Replica } from '../../../src/ovsdb/replica.ts';
 import { parseSchema } from '../../../src/ovsdb/schema.ts';
-import { everythingSchema } from '../../support/ovsdb/schema-of-everything.ts';
 import { broken, brokenText, refusesWith, settings } from '../../support/fuzz/broken.ts';
+import { everythingSchema } from '../../support/ovsdb/schema-of-everything.ts';
 
 const check = <T>(values: fc.Arbitrary<T>, test: (value: T) => void): void =>
   fc.assert(fc.property(values, test), settings);

@@ -22,7 +22,8 @@ describe('golden cases', () => {
   for (const { name: kind } of translatedKinds) {
     const folder = folderOf(kind);
     if (folder === undefined) {
-      it(`${kind}: has cases`, () => assert.fail('write test/unit/kinds/KIND/cases/CASE.in.yaml, then run make golden'));
+      it(`${kind}: has cases`, () =>
+        assert.fail('write test/unit/kinds/KIND/cases/CASE.in.yaml, then run make golden'));
       continue;
     }
     const cases = fileURLToPath(new URL(`${folder}/cases/`, import.meta.url));

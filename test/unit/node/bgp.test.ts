@@ -1,5 +1,6 @@
 // What a node announces and tells FRR, and what it reports, without any daemon.
 import assert from 'node:assert/strict';
+import { complete } from '../../../src/manifests/complete.ts';
 import { indexes } from '../../../src/model/indexes.ts';
 import { keyOf } from '../../../src/model/meta.ts';
 import { type SourceKind, sources } from '../../../src/model/sources.ts';
@@ -8,7 +9,6 @@ import { bgpdConfig } from '../../../src/node/bgp/frr-config.ts';
 import { bgpStatus, type Seen } from '../../../src/node/bgp/sessions.ts';
 import { nodePrefixes, nodeSpeaker } from '../../../src/node/bgp/speaker.ts';
 import { type AgentInputs, local } from '../../../src/node/facts.ts';
-import { complete } from '../../../src/manifests/complete.ts';
 import { type Index, Store } from '../../../src/store/store.ts';
 import { sketch } from '../../support/topology/history.ts';
 

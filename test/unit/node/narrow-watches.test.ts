@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { WatchChoice } from '../../../operator/agent/watch-choice.ts';
 import { balancedLabel, narrowedMessage } from '../../../src/api/group.ts';
+import { complete } from '../../../src/manifests/complete.ts';
 import { indexes } from '../../../src/model/indexes.ts';
 import { keyOf } from '../../../src/model/meta.ts';
 import { type SourceKind, sources } from '../../../src/model/sources.ts';
@@ -9,7 +10,6 @@ import { type AgentInputs, local } from '../../../src/node/facts.ts';
 import { nodeServices } from '../../../src/node/services/node-services.ts';
 import { udpEndpoints } from '../../../src/node/services/udp-endpoints.ts';
 import { type WatchNeeds, watchNeeds } from '../../../src/node/watch-needs.ts';
-import { complete } from '../../../src/manifests/complete.ts';
 import { type Index, Store, type World } from '../../../src/store/store.ts';
 import { narrowsWatches, needsLabel } from '../../../src/topology/services/balanced-by-ovn.ts';
 import { eventually } from '../../support/packets/traffic.ts';

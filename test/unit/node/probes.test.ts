@@ -4,7 +4,18 @@ import { type AgentInputs, local } from '../../../src/node/facts.ts';
 import { nodeProbes, standInsOf } from '../../../src/node/node-links/probes.ts';
 import type { Store } from '../../../src/store/store.ts';
 import { storeOf } from '../../support/laws/controller-line.ts';
-import { type AnyObject, config, madeIp, namespace, node, object, pod, slice, subnet, vpc } from '../../support/laws/objects.ts';
+import {
+  type AnyObject,
+  config,
+  madeIp,
+  namespace,
+  node,
+  object,
+  pod,
+  slice,
+  subnet,
+  vpc,
+} from '../../support/laws/objects.ts';
 
 const probed = (inNamespace: string, port: object): AnyObject => {
   const plain = pod(inNamespace, 'p');

@@ -1,6 +1,7 @@
 // What a node does for routed Gateways, without a kernel.
 import assert from 'node:assert/strict';
 import { openingsOf } from '../../../src/kernel/firewall/openings.ts';
+import { complete } from '../../../src/manifests/complete.ts';
 import { indexes } from '../../../src/model/indexes.ts';
 import { keyOf } from '../../../src/model/meta.ts';
 import { type SourceKind, sources } from '../../../src/model/sources.ts';
@@ -9,7 +10,6 @@ import { type AgentInputs, type HostRoute, local } from '../../../src/node/facts
 import { routedPrefixes } from '../../../src/node/routed/routes.ts';
 import { routedState, silences } from '../../../src/node/routed/sessions.ts';
 import { routedUplinks } from '../../../src/node/routed/uplinks.ts';
-import { complete } from '../../../src/manifests/complete.ts';
 import { type Index, Store } from '../../../src/store/store.ts';
 import { routedLinks } from '../../../src/topology/egress/provider-networks.ts';
 import { sketch } from '../../support/topology/history.ts';

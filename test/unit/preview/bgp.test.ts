@@ -3,9 +3,9 @@ import assert from 'node:assert/strict';
 import { bgpLines, bgpOf } from '../../../operator/cli/commands/bgp-status.ts';
 import { whyText } from '../../../operator/cli/commands/why.ts';
 import type { BGPPeer } from '../../../src/api/index.ts';
-import { plan } from '../../../src/preview/plan/plan.ts';
 import { planOverlay, topology } from '../../../src/explain/page/topology.ts';
 import { why } from '../../../src/explain/why.ts';
+import { plan } from '../../../src/preview/plan/plan.ts';
 import { routedLinks } from '../../../src/topology/egress/provider-networks.ts';
 import { campus, History, sketch } from '../../support/topology/history.ts';
 

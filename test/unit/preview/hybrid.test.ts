@@ -3,9 +3,9 @@ import assert from 'node:assert/strict';
 import { hybridLines, hybridOf } from '../../../operator/cli/commands/hybrid-status.ts';
 import { whyText } from '../../../operator/cli/commands/why.ts';
 import type { NetworkConfig } from '../../../src/api/index.ts';
-import { plan } from '../../../src/preview/plan/plan.ts';
 import { topology } from '../../../src/explain/page/topology.ts';
 import { why } from '../../../src/explain/why.ts';
+import { plan } from '../../../src/preview/plan/plan.ts';
 import { campus, History, sketch } from '../../support/topology/history.ts';
 import { announced, foreignPod, hybridConfig, ownNode, windowsNode } from '../../support/topology/hybrid-world.ts';
 

@@ -8,9 +8,7 @@ const file = (path: string, text = '') => ({ path: `test/${path}.test.ts`, text 
 
 /** Jobs as "files on version", in their order. */
 const shown = (jobs: Schedule['pool']): readonly string[] =>
-  jobs.map(
-    ({ files, ovn }) => `${files.join('+').replace(/test\/|\.test\.ts/g, '')} ${ovn}`,
-  );
+  jobs.map(({ files, ovn }) => `${files.join('+').replace(/test\/|\.test\.ts/g, '')} ${ovn}`);
 
 const plan = (files: Parameters<typeof schedule>[0], seconds: ScheduleOptions['seconds'] = {}) => {
   const { pool, alone } = schedule(files, { chosen, others, seconds });
@@ -39,7 +37,10 @@ describe('the schedule of test files', () => {
       return [pool, alone].map((jobs) => jobs.map((job) => `${shown([job])}${job.guest ? ' guest' : ''}`));
     };
     assert.deepEqual(places(undefined), [['e2e/a 25.03', 'kernel/b 25.03', 'kernel/c 25.03'], ['servers/d 25.03']]);
-    assert.deepEqual(places('kernel files'), [['e2e/a 25.03'], ['kernel/b 25.03 guest', 'kernel/c 25.03 guest', 'servers/d 25.03']]);
+    assert.deepEqual(places('kernel files'), [
+      ['e2e/a 25.03'],
+      ['kernel/b 25.03 guest', 'kernel/c 25.03 guest', 'servers/d 25.03'],
+    ]);
     assert.deepEqual(places('all'), [
       ['e2e/a 25.03 guest', 'kernel/b 25.03 guest', 'kernel/c 25.03 guest'],
       ['servers/d 25.03'],
@@ -47,13 +48,21 @@ describe('the schedule of test files', () => {
   });
 
   it('keeps files that measure for the end', () => {
-    assert.deepEqual(plan([file('e2e/alone/a'), file('e2e/b')]), { pool: ['e2e/b 25.03'], alone: ['e2e/alone/a 25.03'] });
+    assert.deepEqual(plan([file('e2e/alone/a'), file('e2e/b')]), {
+      pool: ['e2e/b 25.03'],
+      alone: ['e2e/alone/a 25.03'],
+    });
   });
 
   it('joins the files that share a cluster, for each OVN version', () => {
     const sharing = (path: string) => `import { borrowCluster } from '${path}/shared-cluster.ts';`;
     const { pool } = plan([file('e2e/every-ovn/a', sharing('../..')), file('e2e/b', sharing('..')), file('e2e/c')]);
-    assert.deepEqual(pool, ['e2e/every-ovn/a+e2e/b 25.03', 'e2e/c 25.03', 'e2e/every-ovn/a 23.03', 'e2e/every-ovn/a 26.03']);
+    assert.deepEqual(pool, [
+      'e2e/every-ovn/a+e2e/b 25.03',
+      'e2e/c 25.03',
+      'e2e/every-ovn/a 23.03',
+      'e2e/every-ovn/a 26.03',
+    ]);
   });
 
   it('joins the files that share a server, wherever they are', () => {
@@ -66,7 +75,11 @@ describe('the schedule of test files', () => {
     ];
     const seconds = Object.fromEntries(files.map(({ path }) => [path, 180]));
     const { pool } = plan(files, seconds);
-    assert.deepEqual(pool, ['integration/api/a+integration/b 25.03', 'integration/kube/c 25.03', 'integration/kube/d 25.03']);
+    assert.deepEqual(pool, [
+      'integration/api/a+integration/b 25.03',
+      'integration/kube/c 25.03',
+      'integration/kube/d 25.03',
+    ]);
   });
 
   it('puts short unit files together, and loses none', () => {

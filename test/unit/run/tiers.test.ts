@@ -10,13 +10,19 @@ const files = readdirSync(new URL('../..', import.meta.url), { recursive: true, 
 describe('the tiers of tests', () => {
   it('hold every test file, so that some command runs it', () => {
     const isStandalone = (path: string) => standaloneTiers.some((tier) => path.startsWith(`test/${tier}/`));
-    assert.deepEqual(files.filter((path) => tierOf(path) === undefined && !isStandalone(path)), []);
+    assert.deepEqual(
+      files.filter((path) => tierOf(path) === undefined && !isStandalone(path)),
+      [],
+    );
   });
 
   it("keep the kernel's datapath, a Gateway's failover and the stored data in make test", () => {
     const gate = files.filter(isInGate);
     for (const part of ['test/kernel/', '/gateway-failover.', '/upgrade/stored.'])
-      assert.ok(gate.some((path) => path.includes(part)), part);
+      assert.ok(
+        gate.some((path) => path.includes(part)),
+        part,
+      );
   });
 
   it('leave the folders extended and servers to make test-all', () => {

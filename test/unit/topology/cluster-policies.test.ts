@@ -1,8 +1,8 @@
 // ClusterNetworkPolicies: what their status says, and how those of one priority share its places.
 import assert from 'node:assert/strict';
 import { statusOf } from '../../../operator/controller/policies/cluster-policy-status.ts';
-import { mostAddressesOfName } from '../../../src/model/policies/domain-names.ts';
 import { keyOf } from '../../../src/model/facts.ts';
+import { mostAddressesOfName } from '../../../src/model/policies/domain-names.ts';
 import { sources } from '../../../src/model/sources.ts';
 import { clusterPolicyPlace } from '../../../src/northbound/priorities.ts';
 import { firstSlots } from '../../../src/topology/policies/cluster-policy-places.ts';

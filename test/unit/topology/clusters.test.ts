@@ -4,10 +4,10 @@ import type { ClusterOffer, VpcPeeringTunnel } from '../../../src/api/index.ts';
 import { borderAddress, innerAddress, linkKey, linkRoom } from '../../../src/net/cluster-link.ts';
 import { hearingOf } from '../../../src/topology/clusters/heard.ts';
 import { carriers } from '../../../src/topology/clusters/links.ts';
-import { agent, node, red } from '../cures/case.ts';
 import { storeOf } from '../../support/laws/controller-line.ts';
 import { campus, History } from '../../support/topology/history.ts';
 import { across, border, mirror, named, west } from '../../support/topology/remote-objects.ts';
+import { agent, node, red } from '../cures/case.ts';
 
 const key = `${'B'.repeat(42)}A=`;
 const tunnelOf = (history: History) => history.status('VpcPeering/across').tunnel as VpcPeeringTunnel | undefined;

@@ -4,7 +4,13 @@ import fc from 'fast-check';
 import { parseAddress } from '../../../src/net/address.ts';
 import { contains, parseCidr } from '../../../src/net/cidr.ts';
 import type { PortSpan, Traffic } from '../../../src/net/traffic.ts';
-import { type Bucket, decide, type LimitEntry, type LimitRow, unlimited } from '../../../src/topology/qos/first-match.ts';
+import {
+  type Bucket,
+  decide,
+  type LimitEntry,
+  type LimitRow,
+  unlimited,
+} from '../../../src/topology/qos/first-match.ts';
 import '../../support/fuzz/seed.ts';
 
 interface Packet {

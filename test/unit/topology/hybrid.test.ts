@@ -12,7 +12,14 @@ import { serviceInVpcs } from '../../../src/topology/services/service-vpcs.ts';
 import { pod } from '../../support/laws/objects.ts';
 import { east, eastWith, exported } from '../../support/topology/exporting.ts';
 import { campus, History, sketch } from '../../support/topology/history.ts';
-import { announced, flannelSays, foreignPod, hybridConfig, ownNode, windowsNode } from '../../support/topology/hybrid-world.ts';
+import {
+  announced,
+  flannelSays,
+  foreignPod,
+  hybridConfig,
+  ownNode,
+  windowsNode,
+} from '../../support/topology/hybrid-world.ts';
 
 const config = 'NetworkConfig/default';
 const stateOf = (history: History) => history.status(config).hybridOverlay as HybridOverlayStatus | undefined;

@@ -6,12 +6,12 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import fc from 'fast-check';
 import { changeViolations } from '../../../src/api/validate.ts';
+import { complete, idOf, ownKind } from '../../../src/manifests/complete.ts';
 import { serviceLinkName } from '../../../src/model/port-names.ts';
 import { nodeLinks } from '../../../src/node/node-links/node-links.ts';
-import { complete, idOf, ownKind } from '../../../src/manifests/complete.ts';
 import { nodeLinkNumber } from '../../../src/topology/claims/node-link-numbers.ts';
-import { type Claim, edge, floating, type Group, groups, pods } from './claim-groups.ts';
 import { campus, History, sketch } from '../../support/topology/history.ts';
+import { type Claim, edge, floating, type Group, groups, pods } from './claim-groups.ts';
 
 const idOfLine = (line: string): string => idOf(complete(sketch(line)));
 const refusal =

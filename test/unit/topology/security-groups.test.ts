@@ -8,7 +8,17 @@ import { groupName } from '../../../src/northbound/rows.ts';
 import type { Row } from '../../../src/reconcile/output.ts';
 import { setsOfPod } from '../../../src/topology/policies/pod-set-members.ts';
 import { storeOf, translate } from '../../support/laws/controller-line.ts';
-import { type AnyObject, config, madeIp, namespace, node, object, pod, subnet, vpc } from '../../support/laws/objects.ts';
+import {
+  type AnyObject,
+  config,
+  madeIp,
+  namespace,
+  node,
+  object,
+  pod,
+  subnet,
+  vpc,
+} from '../../support/laws/objects.ts';
 
 interface Rule {
   readonly peers?: readonly ({ readonly group: string; readonly namespace: string } | { readonly cidr: string })[];

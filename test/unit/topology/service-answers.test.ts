@@ -3,7 +3,17 @@ import assert from 'node:assert/strict';
 import { egressPriority, natPriority, routerPriority } from '../../../src/topology/egress/priorities.ts';
 import { answersOfVpc, serviceInVpcs } from '../../../src/topology/services/service-vpcs.ts';
 import { storeOf } from '../../support/laws/controller-line.ts';
-import { config, madeIp, namespace, pod, podEndpoint, service, slice, subnet, vpc } from '../../support/laws/objects.ts';
+import {
+  config,
+  madeIp,
+  namespace,
+  pod,
+  podEndpoint,
+  service,
+  slice,
+  subnet,
+  vpc,
+} from '../../support/laws/objects.ts';
 
 describe('endpoints that answer through a Vpc', () => {
   const endpoints = [

@@ -1,8 +1,8 @@
 // Services across clusters, without servers: what is offered, what is imported, and who gets which endpoints.
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { type Inputs, keyOf } from '../../../src/model/facts.ts';
 import { derivedName } from '../../../src/model/clusters/service-exports.ts';
+import { type Inputs, keyOf } from '../../../src/model/facts.ts';
 import { type SourceKind, sources } from '../../../src/model/sources.ts';
 import { nodeServices } from '../../../src/node/services/node-services.ts';
 import type { Store, World } from '../../../src/store/store.ts';

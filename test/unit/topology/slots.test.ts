@@ -3,7 +3,17 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { slotCounts, slotOf } from '../../../src/topology/qos/slots.ts';
 import { storeOf, translate } from '../../support/laws/controller-line.ts';
-import { type AnyObject, config, madeIp, namespace, node, object, pod, subnet, vpc } from '../../support/laws/objects.ts';
+import {
+  type AnyObject,
+  config,
+  madeIp,
+  namespace,
+  node,
+  object,
+  pod,
+  subnet,
+  vpc,
+} from '../../support/laws/objects.ts';
 import '../../support/fuzz/seed.ts';
 
 const policy = object({

@@ -1,6 +1,7 @@
 /** The part of the details that is about BGP. */
-import { isWithin } from '../../../../src/net/cidr.ts';
+
 import type { BGPPeerEntry } from '../../../../src/explain/page/topology-data.ts';
+import { isWithin } from '../../../../src/net/cidr.ts';
 import { esc, mark, soft } from './format.ts';
 import type { Model, Thing } from './model.ts';
 

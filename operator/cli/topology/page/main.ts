@@ -1,6 +1,7 @@
 /** The topology page in the browser: clicks, keys, and new data. */
-import type { Picture } from '../../../../src/explain/page/topology-data.ts';
+
 import type { TrafficMap } from '../../../../src/explain/page/map-data.ts';
+import type { Picture } from '../../../../src/explain/page/topology-data.ts';
 import { drawDetails } from './details.ts';
 import { element, elements } from './format.ts';
 import { drawFilters, drawHeadline } from './headline.ts';

@@ -8,6 +8,10 @@ import { join } from 'node:path';
 import { run } from '../../../../tools/command.ts';
 import { OvnUnavailableError, type OvnVersion } from '../../../../tools/ovn-root.ts';
 import { startTimeOf } from '../../../../tools/process-start-time.ts';
+import { Bed, type BedOptions } from '../../../support/bed/bed.ts';
+import { kernelDatapath } from '../../../support/bed/datapath.ts';
+import { underlayHostAddress } from '../../../support/bed/external.ts';
+import { whyUnavailable } from '../../../support/bed/real-cluster.ts';
 import { assertNothingLeft, startedBy } from '../../../support/expect/bed-residue.ts';
 import {
   assertDropped,
@@ -21,10 +25,6 @@ import {
   pingSeries,
   serveTcp,
 } from '../../../support/packets/traffic.ts';
-import { Bed, type BedOptions } from '../../../support/bed/bed.ts';
-import { kernelDatapath } from '../../../support/bed/datapath.ts';
-import { underlayHostAddress } from '../../../support/bed/external.ts';
-import { whyUnavailable } from '../../../support/bed/real-cluster.ts';
 
 const macs = { a: '0a:00:00:00:00:01', b: '0a:00:00:00:00:02' } as const;
 

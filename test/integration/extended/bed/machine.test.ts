@@ -6,11 +6,11 @@ import { join } from 'node:path';
 import { CommandError, run } from '../../../../tools/command.ts';
 import { patient } from '../../../../tools/patience.ts';
 import { startTimeOf } from '../../../../tools/process-start-time.ts';
-import { eventually } from '../../../support/packets/traffic.ts';
 import { BedLedger } from '../../../support/bed/bed-ledger.ts';
 import { cgroupHierarchies } from '../../../support/bed/cgroups.ts';
 import { Machine } from '../../../support/bed/machine.ts';
 import { Daemon } from '../../../support/bed/processes.ts';
+import { eventually } from '../../../support/packets/traffic.ts';
 
 describe('machine', function () {
   this.timeout(60_000);

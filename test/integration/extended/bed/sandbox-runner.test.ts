@@ -3,11 +3,11 @@ import assert from 'node:assert/strict';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { mkdir, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { eventually, ping } from '../../../support/packets/traffic.ts';
 import { Bed } from '../../../support/bed/bed.ts';
 import { listNetns } from '../../../support/bed/bed-ledger.ts';
 import type { KubeObject } from '../../../support/bed/kube-api.ts';
 import type { SandboxRunner } from '../../../support/bed/sandbox-runner.ts';
+import { eventually, ping } from '../../../support/packets/traffic.ts';
 
 interface Call {
   readonly command: string;

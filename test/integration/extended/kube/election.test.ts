@@ -14,7 +14,15 @@ import {
   Reflector,
 } from '../../../../src/kube/index.ts';
 import { Recording } from '../../../support/kube/recording.ts';
-import { adminClient, apiServer, type ConfigMap, configMap, configMaps, freshNamespace, patience } from '../../../support/kube/server.ts';
+import {
+  adminClient,
+  apiServer,
+  type ConfigMap,
+  configMap,
+  configMaps,
+  freshNamespace,
+  patience,
+} from '../../../support/kube/server.ts';
 
 /** For tests that are not about time: a leader outlasts the stalls of a busy machine. */
 const steady = { name: 'leader', leaseDurationSeconds: 12, renewDeadlineSeconds: 10, retryPeriodSeconds: 0.3 };

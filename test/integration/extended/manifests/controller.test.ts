@@ -7,24 +7,27 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { Api } from '../../../../operator/cli/cluster/api.ts';
 import { connectionOf } from '../../../../operator/cli/cluster/kubeconfig.ts';
 import type { Condition } from '../../../../src/api/index.ts';
+import { idOf, ownKind, placed } from '../../../../src/manifests/complete.ts';
+import { type ManifestObject, readManifest } from '../../../../src/manifests/documents.ts';
 import { sources } from '../../../../src/model/sources.ts';
 import { northbound, northboundTables } from '../../../../src/northbound/ownership.ts';
 import { OvsdbClient } from '../../../../src/ovsdb/index.ts';
-import { type Comparison, compare } from '../../../../src/preview/plan/comparison.ts';
-import { idOf, ownKind, placed } from '../../../../src/manifests/complete.ts';
-import { type ManifestObject, readManifest } from '../../../../src/manifests/documents.ts';
 import { fieldFindings } from '../../../../src/preview/lint/lint.ts';
+import { type Comparison, compare } from '../../../../src/preview/plan/comparison.ts';
 import { kubernetesBinary } from '../../../../tools/kubernetes/build.ts';
 import { patient } from '../../../../tools/patience.ts';
 import { serviceCidrs } from '../../../support/bed/api-server.ts';
-import { clusterNetworkPolicyCrd, clusterNetworkPolicyCrdName } from '../../../support/bed/cluster-network-policy-crd.ts';
+import {
+  clusterNetworkPolicyCrd,
+  clusterNetworkPolicyCrdName,
+} from '../../../support/bed/cluster-network-policy-crd.ts';
 import { Daemon } from '../../../support/bed/processes.ts';
 import { runSubnetes } from '../../../support/bed/subnetes.ts';
 import { settings } from '../../../support/fuzz/broken.ts';
-import { addressesOf, ControllerBed, ownerOf, portOf } from '../../../support/operator/controller/controller-bed.ts';
 import { Editor } from '../../../support/manifests/edits.ts';
 import { kubectlOver } from '../../../support/manifests/kubectl.ts';
 import { kubernetesSamples, ownSamples, read } from '../../../support/manifests/samples.ts';
+import { addressesOf, ControllerBed, ownerOf, portOf } from '../../../support/operator/controller/controller-bed.ts';
 
 const ours = (kind: string, name: string, spec: string) =>
   `{apiVersion: subnetes.io/v1alpha1, kind: ${kind}, metadata: {name: ${name}}, spec: {${spec}}}`;

@@ -21,7 +21,12 @@ describe('a test process', function () {
 
   async function run(sample: string, deadlines = ample): Promise<{ result: JobResult; output: string }> {
     const lines: string[] = [];
-    const job = { files: [`test/support/run/samples/${sample}.ts`], ovn: chosenOvnVersion(), seconds: 1, realNodes: false };
+    const job = {
+      files: [`test/support/run/samples/${sample}.ts`],
+      ovn: chosenOvnVersion(),
+      seconds: 1,
+      realNodes: false,
+    };
     const result = await runJob(job, join(directory, 'events.jsonl'), deadlines, (line) => lines.push(line));
     return { result, output: lines.join('\n') };
   }
@@ -54,7 +59,7 @@ describe('a test process', function () {
       assert.match(result.failures[0]?.error ?? '', new RegExp(`${patient(15)} s; last seen: sample blocks$`));
     });
 
-  it('fails a test that needed another attempt, unless the machine was slow', async () => {
+  it('fails a test that needed another attempt, unless the machine stood still', async () => {
     const caused = 'lost Lease, caused by the test: once (sample stops the API server)';
     const { result } = await run('tolerates');
     assert.deepEqual(result.failures, [{ title: 'sample tries again', error: 'repeated attempt: twice' }]);

@@ -12,7 +12,13 @@ import { hostInterfaceName } from '../../../../operator/agent/host/host-interfac
 import { run } from '../../../../tools/command.ts';
 import { Bed } from '../../../support/bed/bed.ts';
 import type { BedNode } from '../../../support/bed/bed-node.ts';
-import { type CniAttachment, type CniCommand, type CniResult, callCni, readNetwork } from '../../../support/bed/cni-call.ts';
+import {
+  type CniAttachment,
+  type CniCommand,
+  type CniResult,
+  callCni,
+  readNetwork,
+} from '../../../support/bed/cni-call.ts';
 import { kernelDatapath, nodeBridges } from '../../../support/bed/datapath.ts';
 import type { KubeObject } from '../../../support/bed/kube-api.ts';
 import type { Program } from '../../../support/bed/program.ts';

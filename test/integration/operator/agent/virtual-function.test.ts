@@ -5,7 +5,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { runCommand } from '../../../../operator/agent/host/command.ts';
 import { hostInterfaceName } from '../../../../operator/agent/host/host-interface-name.ts';
-import { createPodLink, observePodLink, type PodLink, removePodLink } from '../../../../operator/agent/pods/pod-link.ts';
+import {
+  createPodLink,
+  observePodLink,
+  type PodLink,
+  removePodLink,
+} from '../../../../operator/agent/pods/pod-link.ts';
 import { takeFunctionBack } from '../../../../operator/agent/pods/virtual-function.ts';
 import { run } from '../../../../tools/command.ts';
 import { plugInNic, type StandInFunction } from '../../../support/bed/virtual-functions.ts';

@@ -1,6 +1,13 @@
 // What the first objects of an installation say, conflicts between Subnets, and the counters of a Subnet.
 import assert from 'node:assert/strict';
-import { addressesOf, ControllerBed, keyOf, object, portOf, servedSubnet } from '../../../support/operator/controller/controller-bed.ts';
+import {
+  addressesOf,
+  ControllerBed,
+  keyOf,
+  object,
+  portOf,
+  servedSubnet,
+} from '../../../support/operator/controller/controller-bed.ts';
 
 describe('conditions', function () {
   this.timeout(90_000);

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { pooledCondition } from '../../../../src/model/kubernetes/kubernetes.ts';
 import { service } from '../../../support/expect/objects.ts';
-import { eventually } from '../../../support/packets/traffic.ts';
 import { ControllerBed, object } from '../../../support/operator/controller/controller-bed.ts';
+import { eventually } from '../../../support/packets/traffic.ts';
 
 describe('status of Services of type LoadBalancer', function () {
   this.timeout(60_000);

@@ -1,7 +1,7 @@
 // The controller at a relay of OVN_Southbound, and at a listener that does not let it delete a chassis.
 import assert from 'node:assert/strict';
-import { ChassisSweeper } from '../../../../operator/controller/nodes/chassis-sweeper.ts';
 import { southboundClient } from '../../../../operator/controller/databases/southbound.ts';
+import { ChassisSweeper } from '../../../../operator/controller/nodes/chassis-sweeper.ts';
 import type { FeedListener, Watch } from '../../../../operator/controller/watch.ts';
 import { silentLog } from '../../../../src/log.ts';
 import type { Inputs } from '../../../../src/model/facts.ts';

@@ -10,7 +10,17 @@ import { silentLog } from '../../../../src/log.ts';
 import { type SourceKind, sources } from '../../../../src/model/sources.ts';
 import { kindsThatReadTheirState } from '../../../../src/topology/addressing/subnets.ts';
 import { ControllerLine } from '../../../support/laws/controller-line.ts';
-import { type AnyObject, config, madeIp, namespace, node, pod, service, subnet, vpc } from '../../../support/laws/objects.ts';
+import {
+  type AnyObject,
+  config,
+  madeIp,
+  namespace,
+  node,
+  pod,
+  service,
+  subnet,
+  vpc,
+} from '../../../support/laws/objects.ts';
 import { NorthboundBed } from '../../../support/laws/server.ts';
 import { eventually } from '../../../support/packets/traffic.ts';
 

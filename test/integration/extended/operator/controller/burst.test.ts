@@ -1,7 +1,13 @@
 // Many pods at once, and a controller that is killed in the middle of it: every pod ends with exactly one address, and no row is left over.
 import assert from 'node:assert/strict';
 import type { KubeObject } from '../../../../support/bed/kube-api.ts';
-import { addressesOf, ControllerBed, keyOf, portOf, targetOf } from '../../../../support/operator/controller/controller-bed.ts';
+import {
+  addressesOf,
+  ControllerBed,
+  keyOf,
+  portOf,
+  targetOf,
+} from '../../../../support/operator/controller/controller-bed.ts';
 
 const podCount = 300;
 

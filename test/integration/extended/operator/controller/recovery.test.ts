@@ -4,7 +4,13 @@ import { connect, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import type { KubeObject } from '../../../../support/bed/kube-api.ts';
 import { lostLease, type Program } from '../../../../support/bed/program.ts';
-import { addressesOf, ControllerBed, keyOf, object, portOf } from '../../../../support/operator/controller/controller-bed.ts';
+import {
+  addressesOf,
+  ControllerBed,
+  keyOf,
+  object,
+  portOf,
+} from '../../../../support/operator/controller/controller-bed.ts';
 
 describe('recovery of the controller', function () {
   this.timeout(180_000);

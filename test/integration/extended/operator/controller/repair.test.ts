@@ -4,7 +4,14 @@ import { statSync } from 'node:fs';
 import type { Row } from '../../../../../src/ovsdb/index.ts';
 import { patient } from '../../../../../tools/patience.ts';
 import type { KubeObject } from '../../../../support/bed/kube-api.ts';
-import { ControllerBed, keyOf, object, ownedTables, portOf, servedSubnet } from '../../../../support/operator/controller/controller-bed.ts';
+import {
+  ControllerBed,
+  keyOf,
+  object,
+  ownedTables,
+  portOf,
+  servedSubnet,
+} from '../../../../support/operator/controller/controller-bed.ts';
 
 describe('the controller and what others do', function () {
   this.timeout(90_000);

@@ -3,9 +3,15 @@ import assert from 'node:assert/strict';
 import { sysctl, table, transactionOf, withoutIPv6 } from '../../../../../src/kernel/objects.ts';
 import { nodeLinkObjects } from '../../../../../src/node/node-links/kernel.ts';
 import { linksTableOf, vpcTableOf } from '../../../../../src/node/node-links/link-tables.ts';
-import { eventually } from '../../../../support/packets/traffic.ts';
 import type { Status } from '../../../../support/operator/agent/kernel/reconciler-process.ts';
-import { features, nodeLink, type Owners, ownTable, TestNode } from '../../../../support/operator/agent/kernel/test-node.ts';
+import {
+  features,
+  nodeLink,
+  type Owners,
+  ownTable,
+  TestNode,
+} from '../../../../support/operator/agent/kernel/test-node.ts';
+import { eventually } from '../../../../support/packets/traffic.ts';
 
 describe("the reconciler of a node's kernel", function () {
   this.timeout(120_000);

@@ -4,9 +4,9 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import type { NodePortNeed } from '../../../../../../src/kernel/firewall/findings.ts';
 import { type KernelObject, table } from '../../../../../../src/kernel/objects.ts';
-import { eventually } from '../../../../../support/packets/traffic.ts';
-import type { TestNetns } from '../../../../../support/operator/agent/netns.ts';
 import { addresses, FirewalledNode } from '../../../../../support/operator/agent/kernel/firewalled-node.ts';
+import type { TestNetns } from '../../../../../support/operator/agent/netns.ts';
+import { eventually } from '../../../../../support/packets/traffic.ts';
 
 /** Accepts connections on four ports, in both families. */
 const server = `
