@@ -3,13 +3,14 @@
  * that is deleted is issued again at once, and the authorities' Secret with all that they signed. The kubelet puts a new key and its certificate
  * into the pods in one step, and the daemons of OVN load them without a restart.
  */
+import { X509Certificate } from 'node:crypto';
 import { systemNamespace } from '../../src/api/group.ts';
 import { type KubeClient, KubeError, type KubeObject, Reflector, type ResourceType } from '../../src/kube/index.ts';
 import type { Log } from '../../src/log.ts';
 import type { TlsMaterial } from '../../src/ovsdb/index.ts';
 import { authoritySecret, type IdentityName, identities, trustSecret } from './identities.ts';
-import { type Authorities, createAuthorities, issue } from './issue.ts';
-import { renewalTime } from './lifetime.ts';
+import { type Authorities, backdate, createAuthorities, issue, type KeyPair } from './issue.ts';
+import { isFromFuture, renewalTime } from './lifetime.ts';
 
 /** A Secret as far as it is used here. */
 export interface Secret extends KubeObject {
@@ -22,6 +23,9 @@ const secrets: ResourceType = { group: '', version: 'v1', plural: 'secrets', kin
 
 /** Milliseconds between two looks at the certificates' age. */
 const lookEvery = 60 * 60 * 1000;
+
+/** Milliseconds between two readings of the clock. A timer alone would not notice that the clock was corrected. */
+const CLOCK_CHECK_MS = 1000;
 
 /** How a {@link CertificateKeeper} is set up. */
 export interface CertificateKeeperOptions {
@@ -70,12 +74,18 @@ export class CertificateKeeper {
     try {
       for (;;) {
         const woken = new Promise<void>((resolve, reject) => {
-          const timer = setTimeout(resolve, lookEvery);
+          const lookedAt = Date.now();
+          const timer = setInterval(() => {
+            const elapsed = Date.now() - lookedAt;
+            if (elapsed < 0 || elapsed >= lookEvery) wake();
+          }, CLOCK_CHECK_MS);
+          const onAbort = (): void => reject(signal.reason);
           wake = () => {
-            clearTimeout(timer);
+            clearInterval(timer);
+            signal.removeEventListener('abort', onAbort);
             resolve();
           };
-          signal.addEventListener('abort', () => reject(signal.reason), { once: true });
+          signal.addEventListener('abort', onAbort, { once: true });
         });
         // Ended by the signal while certificates are written: the next wait reports it.
         woken.catch(() => {});
@@ -94,12 +104,18 @@ export class CertificateKeeper {
     for (const name of Object.keys(identities) as IdentityName[]) {
       const present = await this.#read(name, signal);
       const wanted = trusted(authorities, name);
+      const own = { certificate: textOf(present, 'tls.crt') ?? '', key: textOf(present, 'tls.key') ?? '' };
+      const isEarly = isFromFuture(own.certificate);
       const isGood =
+        !isEarly &&
         Object.entries(wanted).every(([file, text]) => textOf(present, file) === text) &&
         textOf(present, 'tls.key') !== undefined &&
         isYoung(textOf(present, 'tls.crt'));
       if (isGood) continue;
-      const { certificate, key } = await issue(authorities, name);
+      const mayBackdate = isEarly && own.key !== '' && isSignedBy(own.certificate, authorities.central);
+      const { certificate, key } = mayBackdate
+        ? await validNow(own, authorities.central)
+        : await issue(authorities, name);
       await this.#write(name, { ...wanted, 'tls.crt': certificate, 'tls.key': key }, present, signal);
     }
     const trust = await this.#read(trustSecret, signal);
@@ -115,8 +131,12 @@ export class CertificateKeeper {
       const [certificate, key] = [textOf(present, `${name}.crt`), textOf(present, `${name}.key`)];
       return isYoung(certificate) && certificate && key ? { certificate, key } : undefined;
     });
-    if (central && nodes) return { central, nodes };
-    const created = await createAuthorities();
+    if (central && nodes && !isFromFuture(central.certificate) && !isFromFuture(nodes.certificate))
+      return { central, nodes };
+    const created =
+      central && nodes
+        ? { central: await validNow(central, central), nodes: await validNow(nodes, nodes) }
+        : await createAuthorities();
     const files = Object.entries(created).flatMap(([name, { certificate, key }]) => [
       [`${name}.crt`, certificate] as const,
       [`${name}.key`, key] as const,
@@ -164,6 +184,14 @@ function trusted({ central, nodes }: Authorities, name: IdentityName): Readonly<
   const servers = { 'ca.crt': central.certificate };
   return name === 'ovn-central' ? { ...servers, 'clients.crt': central.certificate + nodes.certificate } : servers;
 }
+
+/** The same key, with a certificate whose validity has begun. */
+async function validNow({ certificate, key }: KeyPair, issuer: KeyPair): Promise<KeyPair> {
+  return { certificate: await backdate(certificate, issuer.key), key };
+}
+
+const isSignedBy = (certificate: string, issuer: KeyPair): boolean =>
+  new X509Certificate(certificate).verify(new X509Certificate(issuer.certificate).publicKey);
 
 function textOf(secret: Secret | undefined, file: string): string | undefined {
   const value = secret?.data?.[file];

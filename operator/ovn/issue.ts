@@ -15,6 +15,7 @@ import {
   X509CertificateGenerator,
 } from '@peculiar/x509';
 import { type AuthorityName, type IdentityName, identities } from './identities.ts';
+import { clockSkew, lifetime } from './lifetime.ts';
 
 /** A certificate with its key, as PEM texts. */
 export interface KeyPair {
@@ -24,11 +25,6 @@ export interface KeyPair {
 
 /** Both authorities. */
 export type Authorities = Readonly<Record<AuthorityName, KeyPair>>;
-
-const day = 24 * 60 * 60 * 1000;
-const lifetime = { authority: 3650 * day, certificate: 90 * day } as const;
-/** A clock that is slow by less than this takes a new certificate for a valid one. */
-const clockSkew = 60 * 60 * 1000;
 
 const algorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' } as const;
 const usages = ['sign', 'verify'] as const;
@@ -66,6 +62,27 @@ export async function issue({ central }: Authorities, name: IdentityName, now = 
 /** Issues the certificate of a chassis, for clients only. The role `ovn-controller` takes its common name for the chassis's. */
 export const issueChassis = ({ nodes }: Authorities, chassis: string, key: PublicKey, now = Date.now()) =>
   sign(nodes, chassis, key, [ExtendedKeyUsage.clientAuth], now);
+
+/**
+ * Signs a certificate from the future again, so that it is valid from now on. Its key and its end stay: the result is valid whichever clock is
+ * the wrong one, and what an authority has signed remains valid.
+ */
+export async function backdate(certificate: string, issuerKey: string, now = Date.now()): Promise<string> {
+  const { subjectName, issuerName, publicKey, notAfter, extensions } = new X509Certificate(certificate);
+  return pem(
+    await X509CertificateGenerator.create({
+      subject: subjectName,
+      issuer: issuerName,
+      publicKey,
+      signingKey: await importKey(issuerKey),
+      signingAlgorithm: algorithm,
+      notBefore: new Date(now - clockSkew),
+      notAfter,
+      serialNumber: serialNumber(),
+      extensions,
+    }),
+  );
+}
 
 /** A new key, and a request for its certificate (PKCS #10), as PEM texts. */
 export async function createRequest(name: string): Promise<{ readonly request: string; readonly key: string }> {

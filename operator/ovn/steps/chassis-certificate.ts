@@ -5,7 +5,7 @@
 import { X509Certificate } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { setTimeout as delay } from 'node:timers/promises';
-import { renewalTime } from '../lifetime.ts';
+import { isFromFuture, renewalTime } from '../lifetime.ts';
 
 const ownFile = '/var/lib/ovn-chassis/chassis.pem';
 const authorityFile = '/etc/ovn-certificates/nodes.crt';
@@ -22,6 +22,7 @@ export function stateOf(own: string, authority: string, node: string, now = Date
     return 'unusable';
   }
   if (certificate.subject !== `CN=${node}` || Date.parse(certificate.validTo) <= now) return 'unusable';
+  if (isFromFuture(own, now)) return 'unusable';
   // While the authorities are replaced, the databases may still trust the one that signed it.
   return certificate.verify(new X509Certificate(authority).publicKey) && now < renewalTime(own) ? 'good' : 'due';
 }
@@ -35,6 +36,10 @@ async function replaceIf(states: readonly CertificateState[]): Promise<void> {
   const { obtainInPod } = await import('./chassis-request.ts');
   await obtainInPod(node, ownFile);
   console.log(`chassis ${node} has a new certificate`);
+  if (isFromFuture(await readFile(ownFile, 'utf8')))
+    console.error(
+      'the new certificate is not valid yet: correct the clock of this node, or of the node of ovn-certificates',
+    );
 }
 
 const complain = (error: Error): void => console.error(`no certificate for this node's chassis: ${error.message}`);
