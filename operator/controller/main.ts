@@ -1,11 +1,13 @@
 /** The controller program: flags, parts, start, stop. */
+
 import { readFile } from 'node:fs/promises';
 import { hostname } from 'node:os';
-import { areLeaseTimes, loadConnection } from '../../src/kube/index.ts';
+import { areLeaseTimes, KubeClient, loadConnection } from '../../src/kube/index.ts';
 import { createLog, createMetrics, HealthServer, onShutdown, readFlags } from '../process/index.ts';
 import { Controller } from './controller.ts';
 import { controllerFlags } from './flags.ts';
 import { growHeapUntil } from './growing-heap.ts';
+import { OvnMetrics } from './ovn-metrics.ts';
 
 const { values } = readFlags('controller', controllerFlags);
 
@@ -43,16 +45,19 @@ if (!areLeaseTimes(leaseTimes)) {
   process.exit(2);
 }
 
+const connection = await loadConnection({
+  kubeconfig: values.kubeconfig,
+  // Names the replica in the audit log.
+  userAgent: `subnetes-controller (${hostname()}; process ${process.pid})`,
+});
+const tls = await tlsFiles();
+new OvnMetrics(metrics.registry, { client: new KubeClient(connection), tlsFiles: tls, log });
 const controller = new Controller({
-  connection: await loadConnection({
-    kubeconfig: values.kubeconfig,
-    // Names the replica in the audit log.
-    userAgent: `subnetes-controller (${hostname()}; process ${process.pid})`,
-  }),
+  connection,
   database: {
     northbound: list(values.northbound),
     southbound: list(values.southbound),
-    tls: await tlsFiles(),
+    tls,
     insecureTcp: values['insecure-ovsdb-tcp'],
   },
   leaseNamespace: values['lease-namespace'],

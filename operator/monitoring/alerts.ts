@@ -145,6 +145,56 @@ export const alerts: readonly Alert[] = [
       'Open that port between all nodes, and check that the agents of these nodes run.',
     ],
   },
+  {
+    name: 'SubnetesDatabaseMemberLost',
+    severity: 'warning',
+    query: 'max by (database) (subnetes_database_members < subnetes_database_members_wanted)',
+    for: '5m',
+    summary: 'The {{ $labels.database }} database of the bundled OVN lacks a member',
+    effect:
+      'Nothing while two of three members are left. Without a majority, new pods get no network until the database is back or rebuilt.',
+    steps: [
+      '`subnetes status` names the members, and what `ovn-keeper` is waiting for.',
+      'Start the lost node. If it is off for good, delete its Node, and make sure that another node matches `ovn.databaseSelector`.',
+    ],
+  },
+  {
+    name: 'SubnetesOvnDeploymentDown',
+    severity: 'warning',
+    query: 'max by (deployment) (subnetes_ovn_deployment_ready) == 0',
+    for: '15m',
+    summary: '{{ $labels.deployment }} has no ready pod',
+    effect:
+      'Without ovn-keeper, lost members of the databases are neither reported nor replaced. Without ovn-certificates, new nodes get no network, and the certificates of the others begin to end in 30 days.',
+    steps: [
+      '`kubectl -n subnetes-system describe pod -l app.kubernetes.io/component=NAME` shows why it does not run.',
+      'If it is Pending, uncordon a database node, or add the taints of these nodes to the value `ovn.tolerations`.',
+    ],
+  },
+  {
+    name: 'SubnetesCertificateEndsSoon',
+    severity: 'critical',
+    query: 'min by (certificate) (subnetes_certificate_expiration_timestamp_seconds) - time() < 21 * 86400',
+    for: '1h',
+    summary: 'The {{ $labels.certificate }} certificate for the OVN databases ends within 21 days',
+    effect: 'After its end no new connection to a database succeeds, so new pods get no network.',
+    steps: [
+      'The bundled OVN renews certificates 30 days before their end. See the log of `ovn-certificates`, and the clock of its node.',
+      'With your own OVN, renew the Secret that `spec.database.tlsSecret` of the NetworkConfig names.',
+    ],
+  },
+  {
+    name: 'SubnetesNeighbourTableFull',
+    severity: 'critical',
+    query: 'increase(subnetes_neighbour_table_overflows_total[10m]) > 0',
+    for: '1m',
+    summary: 'The {{ $labels.family }} neighbour table of {{ $labels.instance }} overflows',
+    effect: 'The node and all its pods lose packets to new peers.',
+    steps: [
+      'Compare `subnetes_neighbour_entries` with `subnetes_neighbour_entries_limit`.',
+      'Raise the sysctls `net.ipv4.neigh.default.gc_thresh2` and `gc_thresh3`, or those of `ipv6`. For a node that is a container, do so on its host.',
+    ],
+  },
 ];
 
 /** Rule groups as Prometheus reads them, from a file or from a PrometheusRule. */

@@ -128,4 +128,40 @@ spec:
             summary: The keys of encryption were not replaced after 30 days
             description: Traffic stays encrypted with the old keys.
             runbook: operator/monitoring/README.md#subneteskeysnotreplaced
+        - alert: SubnetesDatabaseMemberLost
+          expr: max by (database) (subnetes_database_members < subnetes_database_members_wanted)
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: The {{ "{{" }} $labels.database }} database of the bundled OVN lacks a member
+            description: Nothing while two of three members are left. Without a majority, new pods get no network until the database is back or rebuilt.
+            runbook: operator/monitoring/README.md#subnetesdatabasememberlost
+        - alert: SubnetesOvnDeploymentDown
+          expr: max by (deployment) (subnetes_ovn_deployment_ready) == 0
+          for: 15m
+          labels:
+            severity: warning
+          annotations:
+            summary: "{{ "{{" }} $labels.deployment }} has no ready pod"
+            description: Without ovn-keeper, lost members of the databases are neither reported nor replaced. Without ovn-certificates, new nodes get no network, and the certificates of the others begin to end in 30 days.
+            runbook: operator/monitoring/README.md#subnetesovndeploymentdown
+        - alert: SubnetesCertificateEndsSoon
+          expr: min by (certificate) (subnetes_certificate_expiration_timestamp_seconds) - time() < 21 * 86400
+          for: 1h
+          labels:
+            severity: critical
+          annotations:
+            summary: The {{ "{{" }} $labels.certificate }} certificate for the OVN databases ends within 21 days
+            description: After its end no new connection to a database succeeds, so new pods get no network.
+            runbook: operator/monitoring/README.md#subnetescertificateendssoon
+        - alert: SubnetesNeighbourTableFull
+          expr: increase(subnetes_neighbour_table_overflows_total[10m]) > 0
+          for: 1m
+          labels:
+            severity: critical
+          annotations:
+            summary: The {{ "{{" }} $labels.family }} neighbour table of {{ "{{" }} $labels.instance }} overflows
+            description: The node and all its pods lose packets to new peers.
+            runbook: operator/monitoring/README.md#subnetesneighbourtablefull
 {{- end }}

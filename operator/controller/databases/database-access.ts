@@ -128,7 +128,7 @@ async function renewedSecret(
 }
 
 /** A Secret of type kubernetes.io/tls in our namespace, with the authority beside it. */
-async function tlsSecret(client: KubeClient, name: string, signal: AbortSignal): Promise<TlsMaterial> {
+export async function tlsSecret(client: KubeClient, name: string, signal: AbortSignal): Promise<TlsMaterial> {
   const type = { group: '', version: 'v1', plural: 'secrets', kind: 'Secret', namespaced: true };
   const secret = (await client.get<KubeObject>(
     type,

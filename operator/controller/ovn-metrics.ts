@@ -1,0 +1,142 @@
+/** The metrics that warn before OVN fails: lost members of the bundled databases, their keepers, and the end of certificates. */
+import { X509Certificate } from 'node:crypto';
+import { Gauge, type Registry } from 'prom-client';
+import { defaultName, kinds, type NetworkConfig, systemNamespace } from '../../src/api/index.ts';
+import { type KubeClient, KubeError, type ResourceType } from '../../src/kube/index.ts';
+import type { Log } from '../../src/log.ts';
+import type { TlsMaterial } from '../../src/ovsdb/index.ts';
+import { tlsSecret } from './databases/database-access.ts';
+
+const configMaps: ResourceType = {
+  group: '',
+  version: 'v1',
+  plural: 'configmaps',
+  kind: 'ConfigMap',
+  namespaced: true,
+};
+const deployments: ResourceType = {
+  group: 'apps',
+  version: 'v1',
+  plural: 'deployments',
+  kind: 'Deployment',
+  namespaced: true,
+};
+
+/** Milliseconds for which the values serve before a scrape has them read again. */
+const MAX_AGE_MS = 25_000;
+
+export interface OvnMetricsOptions {
+  readonly client: KubeClient;
+  /** Reads the certificates that the command line names. Without it, those of the NetworkConfig's Secret count. */
+  readonly tlsFiles?: (() => Promise<TlsMaterial>) | undefined;
+  readonly log: Log;
+}
+
+/** A scrape starts the next reading and does not wait for it. So nothing is read without Prometheus, and a slow API server fails no scrape. */
+export class OvnMetrics {
+  readonly #options: OvnMetricsOptions;
+  readonly #members: Gauge;
+  readonly #wantedMembers: Gauge;
+  readonly #deploymentReady: Gauge;
+  readonly #certificateEnd: Gauge;
+  #readAt = Number.NEGATIVE_INFINITY;
+
+  constructor(registry: Registry, options: OvnMetricsOptions) {
+    this.#options = options;
+    const collect = (): void => {
+      if (performance.now() - this.#readAt >= MAX_AGE_MS) void this.refresh();
+    };
+    const gauge = (name: string, label: string, help: string): Gauge =>
+      new Gauge({ name, help, labelNames: [label], registers: [registry], collect });
+    this.#members = gauge(
+      'subnetes_database_members',
+      'database',
+      'Members of a bundled database that are in touch with its leader',
+    );
+    this.#wantedMembers = gauge(
+      'subnetes_database_members_wanted',
+      'database',
+      'Members that a bundled database should have',
+    );
+    this.#deploymentReady = gauge(
+      'subnetes_ovn_deployment_ready',
+      'deployment',
+      'Ready pods of ovn-keeper and of ovn-certificates',
+    );
+    this.#certificateEnd = gauge(
+      'subnetes_certificate_expiration_timestamp_seconds',
+      'certificate',
+      "When the controller's certificate for the OVN databases ends, and that of their authority",
+    );
+  }
+
+  /** Reads all values. One that can't be read keeps its last state. */
+  async refresh(): Promise<void> {
+    this.#readAt = performance.now();
+    for (const reading of await Promise.allSettled([
+      this.#readMembers(),
+      this.#readDeployments(),
+      this.#readCertificates(),
+    ]))
+      if (reading.status === 'rejected')
+        this.#options.log.warn('a metric of OVN was not read', { error: reading.reason });
+  }
+
+  async #readMembers(): Promise<void> {
+    const record = await this.#find<{ readonly data?: Readonly<Record<string, string>> }>(configMaps, 'ovn-databases');
+    const { size = 0 } = JSON.parse(record?.data?.plans ?? '{}') as { readonly size?: number };
+    const summaries = JSON.parse(record?.data?.summaries ?? '{}') as Record<
+      string,
+      { readonly members: readonly string[] }
+    >;
+    this.#members.reset();
+    this.#wantedMembers.reset();
+    for (const [database, { members }] of Object.entries(summaries)) {
+      this.#members.set({ database }, members.length);
+      this.#wantedMembers.set({ database }, size);
+    }
+  }
+
+  async #readDeployments(): Promise<void> {
+    for (const deployment of ['ovn-keeper', 'ovn-certificates']) {
+      const found = await this.#find<{ readonly status?: { readonly readyReplicas?: number } }>(
+        deployments,
+        deployment,
+      );
+      if (found === undefined) this.#deploymentReady.remove({ deployment });
+      else this.#deploymentReady.set({ deployment }, found.status?.readyReplicas ?? 0);
+    }
+  }
+
+  async #readCertificates(): Promise<void> {
+    const material = await (this.#options.tlsFiles?.() ?? this.#secretMaterial());
+    this.#certificateEnd.reset();
+    if (material === undefined) return;
+    // A chain ends with its first certificate to end. A list of authorities may keep an old one beside its successor.
+    this.#certificateEnd.set({ certificate: 'client' }, Math.min(...endsOf(String(material.cert))));
+    this.#certificateEnd.set({ certificate: 'authority' }, Math.max(...endsOf(String(material.ca))));
+  }
+
+  async #secretMaterial(): Promise<TlsMaterial | undefined> {
+    const name = (await this.#find<NetworkConfig>(kinds.NetworkConfig, defaultName))?.spec.database?.tlsSecret;
+    return name === undefined ? undefined : tlsSecret(this.#options.client, name, AbortSignal.timeout(MAX_AGE_MS));
+  }
+
+  async #find<T>(type: ResourceType, name: string): Promise<T | undefined> {
+    try {
+      return (await this.#options.client.get(type, {
+        name,
+        namespace: type.namespaced ? systemNamespace : undefined,
+      })) as T;
+    } catch (error) {
+      if (error instanceof KubeError && error.notFound) return undefined;
+      throw error;
+    }
+  }
+}
+
+/** The end of each certificate in a PEM text, in seconds since 1970. */
+function endsOf(pem: string): readonly number[] {
+  const certificates = pem.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
+  return certificates.map((text) => Date.parse(new X509Certificate(text).validTo) / 1000);
+}
