@@ -25,14 +25,39 @@ apiServer:
 networkConfig: {}
 
 # OVN and Open vSwitch as pods, for nodes that have neither. Set databaseSelector, databaseNodes, or both.
-# An empty image means subnetes-ovn with the version of the chart; datapath is Kernel or, for kernels without the module openvswitch, Userspace:
+# An empty image means subnetes-ovn with the version of the chart; datapath is Kernel or, for kernels without the module openvswitch, Userspace,
+# which can take a node off the network (see "The userspace datapath" in the installation guide):
 #   databaseSelector: node-role.kubernetes.io/control-plane # or key=value: these nodes may hold the databases; three do, or one of fewer
 #   databaseNodes: [{name: n1}] # one node or three that hold them while they exist
+#   version: "26.03" # set it in every new installation; empty means 25.03, which is out of support. There is no way back
+#   tolerations: [{key: dedicated, operator: Exists}] # your own taints of these nodes, for ovn-keeper and ovn-certificates
+#   resources: {northd: {requests: {cpu: "1"}}} # also for northbound, southbound and relay
+#   electionTimerSeconds: 5 # 1 to 60; a longer one suits busy databases, and delays their failover
 ovn:
   databaseSelector: ""
   databaseNodes: []
+  version: ""
   image: ""
   datapath: ""
+  tolerations: []
+  resources:
+    northbound:
+      requests:
+        cpu: 50m
+        memory: 130Mi
+    southbound:
+      requests:
+        cpu: 50m
+        memory: 130Mi
+    northd:
+      requests:
+        cpu: 200m
+        memory: 130Mi
+    relay:
+      requests:
+        cpu: 50m
+        memory: 150Mi
+  electionTimerSeconds: ""
 
 # Permits tcp: endpoints beyond loopback: any client that reaches the database controls the network.
 insecureOvsdbTcp: false

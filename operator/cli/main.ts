@@ -7,7 +7,7 @@ import { basename } from 'node:path';
 import tab from '@bomb.sh/tab/commander';
 import { Argument, Command, InvalidArgumentError, Option } from 'commander';
 import packageFile from '../../package.json' with { type: 'json' };
-import { defaultOvnVersion, largeClusterOvnVersion, ovnVersions } from '../install/ovn-versions.ts';
+import { newInstallationOvnVersion, ovnVersions } from '../install/ovn-versions.ts';
 import type { ClusterFlags } from './cluster/kubeconfig.ts';
 import { addClusterCommands } from './cluster-commands.ts';
 import type { DecisionsFlags } from './commands/decisions.ts';
@@ -123,7 +123,7 @@ command('install', 'install or upgrade Subnetes; settings that you omit keep the
   .addOption(
     new Option(
       '--ovn-version <version>',
-      `version of the bundled OVN; ${largeClusterOvnVersion} is faster in large clusters, and there is no way back (default: the installed one, else ${defaultOvnVersion})`,
+      `version of the bundled OVN; there is no way back to an older one (default: the installed one, else ${newInstallationOvnVersion})`,
     ).choices(ovnVersions),
   )
   .option('--database-nodes <names>', 'one node or three that hold the bundled OVN databases while they exist', list)

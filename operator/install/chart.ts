@@ -2,17 +2,21 @@
  * The Helm chart: the objects of the installation (objects.ts), made with marks in place of the settings, which become expressions on the
  * chart's values. So the chart, install.yaml and `subnetes install` can't differ.
  */
+
 import { stringify } from 'yaml';
 import packageFile from '../../package.json' with { type: 'json' };
 import { apiVersion, defaultName, systemNamespace } from '../../src/api/group.ts';
 import type { KindSchema } from '../../src/generate/json-schema.ts';
 import { podMonitor, prometheusRule } from '../monitoring/prometheus-operator.ts';
 import { selectorAdvice, selectorPattern } from '../ovn/databases/selector.ts';
+import { defaultResources, ovnPlaceholders, ovnVariables, withOvnVariables } from './chart-ovn.ts';
 import { configJob } from './config-job.ts';
 import { type Manifest, toYaml } from './manifest.ts';
 import { installation } from './objects.ts';
 import { type BundledOvnSettings, bundledDatabase, bundledOvn } from './ovn.ts';
 import { dpdkDefaults } from './ovn-dpdk.ts';
+import { userspaceRisk } from './ovn-nodes.ts';
+import { defaultOvnVersion, newInstallationOvnVersion } from './ovn-versions.ts';
 import { nodePaths, programDefaults } from './programs.ts';
 import { type InstallSettings, leaseSettings } from './settings.ts';
 import { valuesSchema } from './values-schema.ts';
@@ -50,6 +54,7 @@ const markedOvn = (datapath: 'Kernel' | 'Userspace'): BundledOvnSettings => ({
   databaseSelector: mark('text', 'ovn.databaseSelector'),
   image: mark('text', 'ovn.image'),
   datapath,
+  ...ovnPlaceholders,
 });
 
 const imageBeside = (part: string): string =>
@@ -61,7 +66,7 @@ const expressions: Readonly<Record<string, string>> = {
   config: '{{ toJson $config | replace "$" "$$" | quote }}',
   revision: '{{ .Release.Revision }}',
   image: '{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}',
-  'ovn.image': '{{ .Values.ovn.image | default (printf "subnetes-ovn:%s" .Chart.AppVersion) }}',
+  'ovn.image': '{{ $ovnImage }}',
   // In parentheses: the values that `helm upgrade --reuse-values` takes from an earlier release have no `bgp`.
   'bgp.image': imageBeside('bgp'),
   'dpdk.image': imageBeside('dpdk'),
@@ -197,7 +202,7 @@ ${last}
 /** The bundled OVN; its objects differ with the datapath. */
 function ovn(): string {
   const objects = (datapath: 'Kernel' | 'Userspace') =>
-    toTemplate(bundledOvn(markedOvn(datapath), marked))
+    withOvnVariables(toTemplate(bundledOvn(markedOvn(datapath), marked)))
       .replace(
         /^ *- matchFields:\n(?: +.*\n){3} +- ⟦?.*\{\{ \.Values\.node \}\}.*\n +matchExpressions:\n.*\n.*$/gm,
         (term) =>
@@ -222,6 +227,7 @@ function ovn(): string {
 {{- if not (regexMatch "${selectorPattern}" (.Values.ovn.databaseSelector | default "none")) }}
 {{- fail "ovn.databaseSelector: ${selectorAdvice}" }}
 {{- end }}
+${ovnVariables}
 {{- if eq .Values.ovn.datapath "Userspace" }}
 ${objects('Userspace')}{{- else }}
 ${objects('Kernel')}{{- end }}
@@ -296,6 +302,16 @@ const notes = `Subnetes {{ .Chart.AppVersion }} is installed. What next:
 A Job creates NetworkConfig ${defaultName}. If the agents do not become ready, see whether it was refused:
   kubectl -n ${systemNamespace} logs -l app.kubernetes.io/component=network-config
 {{- end }}
+{{- if or .Values.ovn.databaseNodes .Values.ovn.databaseSelector }}
+{{- if and (not .Values.ovn.version) (regexMatch "^$|:[0-9]+[.][0-9]+[.][0-9]+$" (.Values.ovn.image | default "")) }}
+
+OVN ${defaultOvnVersion} is out of support. Set ovn.version to "${newInstallationOvnVersion}"; there is no way back.
+{{- end }}
+{{- if eq (toString .Values.ovn.datapath) "Userspace" }}
+
+Warning: ${userspaceRisk}.
+{{- end }}
+{{- end }}
 {{- if not (or .Values.networkConfig .Values.ovn.databaseNodes .Values.ovn.databaseSelector) }}
 
 No networkConfig was given, so the controller waits for NetworkConfig ${defaultName}, which says where OVN's databases are.
@@ -328,10 +344,26 @@ networkConfig:
     ),
     section(
       `OVN and Open vSwitch as pods, for nodes that have neither. Set databaseSelector, databaseNodes, or both.
-An empty image means subnetes-ovn with the version of the chart; datapath is Kernel or, for kernels without the module openvswitch, Userspace:
+An empty image means subnetes-ovn with the version of the chart; datapath is Kernel or, for kernels without the module openvswitch, Userspace,
+which can take a node off the network (see "The userspace datapath" in the installation guide):
   databaseSelector: node-role.kubernetes.io/control-plane # or key=value: these nodes may hold the databases; three do, or one of fewer
-  databaseNodes: [{name: n1}] # one node or three that hold them while they exist`,
-      { ovn: { databaseSelector: '', databaseNodes: [], image: '', datapath: '' } },
+  databaseNodes: [{name: n1}] # one node or three that hold them while they exist
+  version: "${newInstallationOvnVersion}" # set it in every new installation; empty means ${defaultOvnVersion}, which is out of support. There is no way back
+  tolerations: [{key: dedicated, operator: Exists}] # your own taints of these nodes, for ovn-keeper and ovn-certificates
+  resources: {northd: {requests: {cpu: "1"}}} # also for northbound, southbound and relay
+  electionTimerSeconds: 5 # 1 to 60; a longer one suits busy databases, and delays their failover`,
+      {
+        ovn: {
+          databaseSelector: '',
+          databaseNodes: [],
+          version: '',
+          image: '',
+          datapath: '',
+          tolerations: [],
+          resources: defaultResources,
+          electionTimerSeconds: '',
+        },
+      },
     ),
     section('Permits tcp: endpoints beyond loopback: any client that reaches the database controls the network.', {
       insecureOvsdbTcp: false,

@@ -10312,6 +10312,23 @@ rules:
     verbs:
       - get
   - apiGroups:
+      - ""
+    resources:
+      - configmaps
+    verbs:
+      - get
+    resourceNames:
+      - ovn-databases
+  - apiGroups:
+      - apps
+    resources:
+      - deployments
+    verbs:
+      - get
+    resourceNames:
+      - ovn-keeper
+      - ovn-certificates
+  - apiGroups:
       - coordination.k8s.io
     resources:
       - leases
@@ -10829,6 +10846,17 @@ spec:
                       - linux
                   - key: subnetes.io/foreign
                     operator: DoesNotExist
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              preference:
+                matchExpressions:
+                  - key: node-role.kubernetes.io/control-plane
+                    operator: Exists
+            - weight: 100
+              preference:
+                matchExpressions:
+                  - key: subnetes.io.node-restriction.kubernetes.io/databases
+                    operator: Exists
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             - labelSelector:

@@ -1,10 +1,13 @@
 /** The workload of the bundled databases and ovn-northd. */
+
 import type { Database } from '../ovn/databases/plan.ts';
 import type { IdentityName } from '../ovn/identities.ts';
 import { onDatabaseNodes } from './ovn-placement.ts';
 import { relayContainer, relayVolume } from './ovn-relay.ts';
+import { centralResources, timerEnvironment } from './ovn-tuning.ts';
 import {
   folderVolume,
+  livenessOf,
   type NodeProgram,
   ovnContainer,
   ovnPaths,
@@ -43,13 +46,14 @@ export function central(settings: BundledOvnSettings): NodeProgram {
     );
     return {
       ...container,
-      env: [...container.env, ...apiServerEnvironment],
+      env: [...container.env, ...apiServerEnvironment, ...timerEnvironment(settings)],
       readinessProbe: {
         exec: { command: ['/usr/lib/subnetes/member-ready.sh', name] },
         periodSeconds: 5,
         timeoutSeconds: 6,
       },
-      resources: { requests: { cpu: '50m', memory: '130Mi' } },
+      ...livenessOf(name),
+      resources: centralResources(settings, name),
       securityContext: unprivileged,
     };
   };

@@ -5,7 +5,7 @@
 import { dpdkLabel } from '../../src/api/group.ts';
 import { dpdkProgram } from '../../src/model/dpdk.ts';
 import { minReadySeconds, readyBy } from './ovn-nodes.ts';
-import { folderVolume, type NodeProgram, ovnContainer, ovnPaths } from './ovn-workloads.ts';
+import { folderVolume, livenessOf, type NodeProgram, ovnContainer, ovnPaths } from './ovn-workloads.ts';
 import { linuxNodes, nodePaths } from './programs.ts';
 import { type InstallSettings, imageBeside } from './settings.ts';
 
@@ -34,6 +34,7 @@ export function dpdkSwitch(settings: InstallSettings): NodeProgram {
           ...container,
           env: [...container.env, { name: 'HUGE_PAGE_SIZE', value: hugePageSize }, { name: 'MEMORY', value: memory }],
           ...readyBy('switch-dpdk-ready.sh'),
+          ...livenessOf('ovs-vswitchd'),
           resources: {
             requests: { cpu: '1', memory: '256Mi' },
             // No limit for CPU time: a thread that is throttled loses packets.

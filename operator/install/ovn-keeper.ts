@@ -4,7 +4,7 @@ import { defaultName, group, systemNamespace } from '../../src/api/group.ts';
 import { databaseLabel } from '../ovn/databases/plan.ts';
 import { recordRef } from '../ovn/databases/record.ts';
 import type { Manifest } from './manifest.ts';
-import { onEligibleNodes } from './ovn-placement.ts';
+import { besideDatabases, onEligibleNodes } from './ovn-placement.ts';
 import { deployment, granted, metadataOf, ovnPrograms, read, rule } from './ovn-workloads.ts';
 import { programContainer } from './programs.ts';
 import type { BundledOvnSettings, InstallSettings } from './settings.ts';
@@ -40,18 +40,30 @@ export function keeper(settings: BundledOvnSettings, install: InstallSettings): 
       { ...rule(group, [kinds.NetworkConfig.plural], [...read, 'patch']), resourceNames: [defaultName] },
     ]),
     ...ownLabelOnly(),
-    deployment({ name, affinity: onEligibleNodes(settings), container, healthPort: keeperHealthPort }, install),
+    deployment(
+      {
+        name,
+        affinity: onEligibleNodes(settings),
+        tolerations: besideDatabases(settings),
+        container,
+        healthPort: keeperHealthPort,
+      },
+      install,
+    ),
   ];
 }
 
-/** RBAC can't limit a patch to one label. */
+/** The annotations of a Node that keep autoscalers from removing it. */
+const autoscalerAnnotations = ['cluster-autoscaler.kubernetes.io/scale-down-disabled', 'karpenter.sh/do-not-disrupt'];
+
+/** RBAC can't limit a patch to certain labels and annotations. */
 function ownLabelOnly(): readonly Manifest[] {
   const apiVersion = 'admissionregistration.k8s.io/v1';
   const metadata = { name: 'subnetes-keeper-own-label', labels: metadataOf(ovnPrograms.keeper).labels };
   const user = `system:serviceaccount:${systemNamespace}:${ovnPrograms.keeper}`;
-  const within = (a: string, b: string): string =>
-    `variables.${a}.all(key, key == '${databaseLabel}' || (key in variables.${b} && variables.${b}[key] == variables.${a}[key]))`;
-  const same = ['annotations', 'finalizers', 'ownerReferences'].map(
+  const within = (a: string, b: string, ownKeys: readonly string[]): string =>
+    `variables.${a}.all(key, key in ${JSON.stringify(ownKeys)} || (key in variables.${b} && variables.${b}[key] == variables.${a}[key]))`;
+  const same = ['finalizers', 'ownerReferences'].map(
     (field) => `object.metadata.?${field} == oldObject.metadata.?${field}`,
   );
   const spec = {
@@ -61,6 +73,8 @@ function ownLabelOnly(): readonly Manifest[] {
     },
     matchConditions: [{ name: 'is-keeper', expression: `request.userInfo.username == '${user}'` }],
     variables: [
+      { name: 'annotations', expression: 'object.metadata.?annotations.orValue({})' },
+      { name: 'oldAnnotations', expression: 'oldObject.metadata.?annotations.orValue({})' },
       { name: 'labels', expression: 'object.metadata.?labels.orValue({})' },
       { name: 'oldLabels', expression: 'oldObject.metadata.?labels.orValue({})' },
     ],
@@ -69,10 +83,12 @@ function ownLabelOnly(): readonly Manifest[] {
         expression: [
           'object.?spec == oldObject.?spec',
           ...same,
-          within('labels', 'oldLabels'),
-          within('oldLabels', 'labels'),
+          within('labels', 'oldLabels', [databaseLabel]),
+          within('oldLabels', 'labels', [databaseLabel]),
+          within('annotations', 'oldAnnotations', autoscalerAnnotations),
+          within('oldAnnotations', 'annotations', autoscalerAnnotations),
         ].join(' && '),
-        message: `ovn-keeper changes only the label ${databaseLabel} of a Node`,
+        message: `ovn-keeper changes only the label ${databaseLabel} of a Node, and the annotations for autoscalers`,
         reason: 'Forbidden',
       },
     ],

@@ -1,7 +1,10 @@
 /** The workloads of the bundled OVN on every node: Open vSwitch, ovn-controller, and what removes them. */
+
 import { chassisAccount, trustSecret } from '../ovn/identities.ts';
+import { timerEnvironment } from './ovn-tuning.ts';
 import {
   folderVolume,
+  livenessOf,
   type NodeProgram,
   ovnContainer,
   ovnPaths,
@@ -21,12 +24,17 @@ export const readyBy = (script: string) => ({
 /** A daemon that crashes on its first packets is Ready for a moment. */
 export const minReadySeconds = 3;
 
+/** What an admin must know before choosing the userspace datapath. */
+export const userspaceRisk =
+  'with the userspace datapath, the pod of Open vSwitch carries all traffic of its node. The NIC gets its addresses back when that pod ends. But the node is cut off while ovs-vswitchd hangs, and until a reboot if all processes of the pod are killed while no kubelet runs (as by k3s-killall.sh). DHCP leases are not renewed. Keep a console at hand, or use the kernel datapath';
+
 /** Open vSwitch of each node. */
 export function openVSwitch(settings: BundledOvnSettings): NodeProgram {
   // For the kernel's module.
   const modules = settings.datapath === 'Userspace' ? [] : (['modules'] as const);
   const part = (name: string, script: string) => ({
     ...ovnContainer(settings, name, [script], ['openvswitch', 'openvswitch-sockets', 'boot', ...modules]),
+    ...livenessOf(name),
     resources: { requests: { cpu: '50m', memory: '50Mi' } },
     securityContext: { privileged: true },
   });
@@ -63,8 +71,9 @@ export function ovnController(settings: BundledOvnSettings): NodeProgram {
       containers: [
         {
           ...container,
-          env: [...container.env, ...apiServerEnvironment],
+          env: [...container.env, ...apiServerEnvironment, ...timerEnvironment(settings)],
           ...readyBy('controller-ready.sh'),
+          ...livenessOf('ovn-controller'),
           resources: { requests: { cpu: '50m', memory: '50Mi' } },
           securityContext: { ...unprivileged, capabilities: { drop: ['ALL'], add: ['NET_ADMIN'] } },
         },

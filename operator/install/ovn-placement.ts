@@ -25,10 +25,35 @@ export const onEligibleNodes = (settings: BundledOvnSettings) => namedOr(setting
 
 const unreachable = 'node.kubernetes.io/unreachable';
 
-/** For a Deployment that follows the databases to tainted nodes, but never runs on one that is down. */
-export const besideDatabases = [
+/**
+ * The tolerations of a Deployment that runs beside the databases. They name each taint, because a pod that tolerates all of them returns to a node
+ * that is being drained.
+ */
+export const besideDatabases = ({
+  tolerations = [],
+}: BundledOvnSettings): readonly Readonly<Record<string, unknown>>[] => [
   ...programDefaults.controller.tolerations.filter(({ key }) => key !== unreachable),
-  { operator: 'Exists', effect: 'NoSchedule' },
+  ...['disk', 'memory', 'pid'].map((resource) => ({
+    key: `node.kubernetes.io/${resource}-pressure`,
+    operator: 'Exists',
+  })),
   // It matches no taint. Without it the API server adds one that does, and the scheduler may choose such a node.
   { key: unreachable, operator: 'Equal', value: 'never', effect: 'NoExecute' },
-] as const;
+  ...tolerations,
+];
+
+/**
+ * The beginnings of the taint keys that an installation does not tolerate just because a database node has them. They say that the node is
+ * unwell or about to be removed, or {@link besideDatabases} has them already.
+ */
+export const systemTaintPrefixes: readonly string[] = [
+  'node.kubernetes.io/',
+  'node.cloudprovider.kubernetes.io/',
+  'node.cluster.x-k8s.io/',
+  'ToBeDeletedByClusterAutoscaler',
+  'karpenter.sh/',
+  'eks.amazonaws.com/nodegroup',
+  'aws-node-termination-handler/',
+  'cloud.google.com/impending-node-termination',
+  ...programDefaults.controller.tolerations.map(({ key }) => key).filter((key) => !key.startsWith('node.')),
+];

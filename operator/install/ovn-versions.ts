@@ -25,3 +25,6 @@ export function ovnVersionOf(image: string): string | undefined {
 /** The image of the same release with that version. */
 export const withOvnVersion = (image: string, version: BundledOvnVersion): string =>
   image.slice(0, image.length - ovnVersionIn(image).length) + (version === defaultOvnVersion ? '' : `-${version}`);
+
+/** An image's name without the digest that may follow its tag. */
+export const withoutDigest = (image: string): string => image.replace(/@.*/, '');

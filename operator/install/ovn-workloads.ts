@@ -3,12 +3,16 @@ import packageFile from '../../package.json' with { type: 'json' };
 import { systemNamespace } from '../../src/api/group.ts';
 import { certificatesComponent, type IdentityName, type trustSecret } from '../ovn/identities.ts';
 import { installationLabels, type Manifest } from './manifest.ts';
-import { besideDatabases } from './ovn-placement.ts';
+import { ovnVersionOf, withOvnVersion } from './ovn-versions.ts';
 import { componentLabel, containerBasics, inNodeNetwork, linuxNodes, onEveryNode, pullSecrets } from './programs.ts';
 import type { BundledOvnSettings, InstallSettings } from './settings.ts';
 
 /** The image when the settings name none. */
 export const defaultOvnImage = `subnetes-ovn:${packageFile.version}`;
+
+/** The image that the pods of the bundled OVN run. */
+export const ovnImageName = ({ image = defaultOvnImage, version }: BundledOvnSettings): string =>
+  version === undefined || ovnVersionOf(image) === undefined ? image : withOvnVersion(image, version);
 
 /** Names of the DaemonSets and of the Deployments, which are also their components. */
 export const ovnPrograms = {
@@ -66,14 +70,15 @@ const mountPaths = {
 } as const;
 
 export function ovnContainer(
-  { image = defaultOvnImage, datapath = 'Kernel' }: BundledOvnSettings,
+  settings: BundledOvnSettings,
   name: string,
   [script, ...args]: readonly string[],
   mounts: readonly (keyof typeof mountPaths)[],
 ) {
+  const { datapath = 'Kernel' } = settings;
   return {
     name,
-    image,
+    image: ovnImageName(settings),
     command: [`/usr/lib/subnetes/${script}`, ...args],
     env: [
       { name: 'NODE_NAME', valueFrom: { fieldRef: { fieldPath: 'spec.nodeName' } } },
@@ -87,6 +92,17 @@ export function ovnContainer(
     })),
   };
 }
+
+/** A container is restarted after five minutes without any sign of life, because a needless restart costs more than a late one. */
+const livenessTimes = { periodSeconds: 30, timeoutSeconds: 25, failureThreshold: 10 } as const;
+
+/** The liveness probe of a container of the OVN image. It passes in the image of an earlier release, which lacks the script. */
+export const livenessOf = (container: string) => ({
+  livenessProbe: {
+    exec: { command: ['/bin/sh', '-c', '[ ! -e "$0" ] || exec "$0" "$1"', '/usr/lib/subnetes/alive.sh', container] },
+    ...livenessTimes,
+  },
+});
 
 export const secretVolume = (secretName: IdentityName | typeof trustSecret) => ({
   name: 'certificates',
@@ -137,6 +153,7 @@ export function daemonSet(program: NodeProgram, install: InstallSettings): Manif
 export interface SingleProgram {
   readonly name: string;
   readonly affinity: object;
+  readonly tolerations: readonly object[];
   readonly container: object;
   /** On loopback. */
   readonly healthPort: number;
@@ -144,7 +161,7 @@ export interface SingleProgram {
 
 /** One pod, with the ServiceAccount of its name. */
 export function deployment(
-  { name, affinity, container, healthPort }: SingleProgram,
+  { name, affinity, tolerations, container, healthPort }: SingleProgram,
   install: InstallSettings,
 ): Manifest {
   const metadata = metadataOf(name);
@@ -166,11 +183,12 @@ export function deployment(
           priorityClassName,
           nodeSelector: linuxNodes,
           affinity,
-          tolerations: besideDatabases,
+          tolerations,
           securityContext: { runAsNonRoot: true, runAsUser: 65532, seccompProfile: { type: 'RuntimeDefault' } },
           containers: [
             {
               ...container,
+              livenessProbe: { httpGet: { host: '127.0.0.1', port: healthPort, path: '/healthz' }, ...livenessTimes },
               readinessProbe: {
                 httpGet: { host: '127.0.0.1', port: healthPort, path: '/readyz' },
                 periodSeconds: 2,

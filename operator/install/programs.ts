@@ -6,6 +6,7 @@
 import { foreignLabel, osLabel, serviceAccounts, systemNamespace } from '../../src/api/group.ts';
 import { hostPort } from '../../src/net/text.ts';
 import { metricsPort } from '../monitoring/prometheus-operator.ts';
+import { databaseLabel } from '../ovn/databases/plan.ts';
 import { installationLabels, type Manifest } from './manifest.ts';
 import { defaultImage, type InstallSettings, type LeaseSetting, leaseSettings } from './settings.ts';
 
@@ -48,6 +49,14 @@ export const onNodes = <Term extends object>(nodeSelectorTerms: readonly Term[])
 export const onOwnNodes = onNodes([
   { matchExpressions: [{ key: osLabel, operator: 'In', values: ['linux'] }, notForeign] },
 ]);
+
+export const controlPlaneLabel = 'node-role.kubernetes.io/control-plane';
+
+/** Root on a controller's node owns the network, so the controllers prefer the nodes on which root does so anyway. */
+const preferTrustedNodes = [controlPlaneLabel, databaseLabel].map((key) => ({
+  weight: 100,
+  preference: { matchExpressions: [{ key, operator: 'Exists' }] },
+}));
 
 /** What the settings leave open; the values of the Helm chart start from it. */
 export const programDefaults = {
@@ -169,7 +178,10 @@ function controller(settings: InstallSettings): readonly Manifest[] {
             tolerations: chosen.tolerations,
             nodeSelector: chosen.nodeSelector,
             affinity: {
-              ...onOwnNodes,
+              nodeAffinity: {
+                ...onOwnNodes.nodeAffinity,
+                preferredDuringSchedulingIgnoredDuringExecution: preferTrustedNodes,
+              },
               podAntiAffinity: {
                 requiredDuringSchedulingIgnoredDuringExecution: [
                   { labelSelector: selectorOf('controller'), topologyKey: 'kubernetes.io/hostname' },

@@ -88,9 +88,16 @@ export const controllerRules: readonly PolicyRule[] = [
   recordEvents,
 ];
 
-/** What the controller may do in its own namespace: be elected, and read the certificates that NetworkConfig names. */
+/** What the controller may do in its own namespace: be elected, read the certificates that NetworkConfig names, and read the state of the bundled OVN for its metrics. */
 export const ownNamespaceRules: readonly PolicyRule[] = [
   core(['secrets'], ['get']),
+  { ...core(['configmaps'], ['get']), resourceNames: ['ovn-databases'] },
+  {
+    apiGroups: ['apps'],
+    resources: ['deployments'],
+    verbs: ['get'],
+    resourceNames: ['ovn-keeper', 'ovn-certificates'],
+  },
   { apiGroups: ['coordination.k8s.io'], resources: ['leases'], verbs: [...read, 'create', 'patch', 'update'] },
 ];
 

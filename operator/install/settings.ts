@@ -1,7 +1,14 @@
 /** The settings of an installation: what differs from one cluster to the next. */
+
 import { parseArgs } from 'node:util';
 import packageFile from '../../package.json' with { type: 'json' };
 import type { NetworkConfigSpecProps } from '../../src/constructs/network-config.ts';
+import type { BundledOvnVersion } from './ovn-versions.ts';
+
+/** The names of the containers of `ovn-central`. */
+export type CentralContainer = 'northbound' | 'southbound' | 'northd' | 'relay';
+
+type ContainerResources = Readonly<Partial<Record<'requests' | 'limits', Readonly<Record<string, string | number>>>>>;
 
 /** Settings of the bundled OVN. */
 export interface BundledOvnSettings {
@@ -11,6 +18,14 @@ export interface BundledOvnSettings {
   readonly databaseSelector?: string;
   /** Container image (`make image` makes it); default `subnetes-ovn:VERSION`. */
   readonly image?: string;
+  /** Selects the variant of `image` that has this OVN. There is no way back to an older one. Default: the image as it is named. */
+  readonly version?: BundledOvnVersion;
+  /** Further tolerations of `ovn-keeper` and `ovn-certificates`, for your own taints on the database nodes. */
+  readonly tolerations?: readonly Readonly<Record<string, unknown>>[];
+  /** The `resources` of each container of `ovn-central`. Requests that are left out keep their defaults. */
+  readonly resources?: Readonly<Partial<Record<CentralContainer, ContainerResources>>>;
+  /** For how long the databases' members wait for a silent leader before they elect another; 1 to 60, default 5. */
+  readonly electionTimerSeconds?: number;
   /**
    * What forwards the packets. `Kernel` needs the module openvswitch. `Userspace` is ovs-vswitchd itself, for kernels without it: slower,
    * and the node's network card becomes a port of the bridge br-phy, which gets its addresses. Default: `Kernel`.

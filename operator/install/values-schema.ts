@@ -1,8 +1,10 @@
 /** The values that a file may have, for `subnetes install -f` and, as values.schema.json, for Helm and editors. */
+
 import type { KindSchema } from '../../src/generate/json-schema.ts';
 import { mapped, type Shape, shapeOf } from '../../src/generate/shape.ts';
 import { kubernetesShapes } from '../../src/manifests/server/generated/kubernetes.ts';
 import type { Fields } from '../../src/manifests/server/shape.ts';
+import { ovnVersions } from './ovn-versions.ts';
 import type { InstallSettings } from './settings.ts';
 
 /** What a values file writes in another way than the settings. */
@@ -56,6 +58,15 @@ export const valuesShape: Shape = object<ValuesFile>({
     ),
     databaseSelector: { ...text, example: 'labels as one text, such as pool=system' },
     image: { ...text, example: 'the whole name, as registry.example/subnetes-ovn:0.2.0' },
+    version: { ...oneOf(...ovnVersions), type: ['string', 'number'] },
+    tolerations: listOf(kubernetesShapes.Toleration),
+    resources: object<Part<'ovn'>['resources']>({
+      northbound: kubernetesShapes.ResourceRequirements,
+      southbound: kubernetesShapes.ResourceRequirements,
+      northd: kubernetesShapes.ResourceRequirements,
+      relay: kubernetesShapes.ResourceRequirements,
+    }),
+    electionTimerSeconds: { type: 'integer', minimum: 1, maximum: 60 },
     datapath: oneOf('Kernel', 'Userspace'),
   }),
   insecureOvsdbTcp: flag,
@@ -112,11 +123,15 @@ function forHelm(shape: Shape, isField = false): Fields {
   if (type === undefined) return {};
   const types = [type].flat();
   const texts = { integer: '^[0-9]*$', boolean: '^(true)?$' }[types[0] as string] ?? '^$';
+  const allowed = words && [...words, ...words.flatMap((word) => spellings[String(word)] ?? []), '', null];
   const isText = types.includes('string');
   return {
     type: isField ? [...new Set([...types, 'string', 'null'])] : type,
     pattern: isField && !isText ? texts : undefined,
-    enum: words && [...words, ...words.flatMap((word) => spellings[String(word)] ?? []), '', null],
+    // Helm refuses one list that has a version both with and without quotes.
+    ...(words && types.includes('number')
+      ? { anyOf: [{ enum: allowed }, { enum: words.map(Number) }] }
+      : { enum: allowed }),
     minimum,
     maximum,
     required,

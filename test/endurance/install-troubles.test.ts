@@ -40,7 +40,12 @@ describe('subnetes install in trouble', function () {
   });
 
   it('does not say that Subnetes runs while the runtime reads another folder', async () => {
-    const said = await install(1, { ovn: { image: defaultOvnImage } }, '--cni-conf-dir', '/run/wrong');
+    const said = await install(
+      1,
+      { ovn: { image: defaultOvnImage, version: '26.03' } },
+      '--cni-conf-dir',
+      '/run/wrong',
+    );
     assert.match(said, /a node is not ready .* the kubelet of node n\d says ".*into \/run\/wrong: .*--cni-conf-dir/);
   });
 

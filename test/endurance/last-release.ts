@@ -6,8 +6,9 @@ import { componentLabel } from '../../operator/install/programs.ts';
 import { type Pod, readinessOf, withoutSuccessors } from '../../operator/ovn/workloads.ts';
 import { run } from '../../tools/command.ts';
 import type { BuiltImage } from '../../tools/image-cache.ts';
+import { ovnImage } from '../../tools/ovn-image.ts';
+import { productImage } from '../../tools/product-image.ts';
 import { systemNamespace } from '../support/bed/bed-kubernetes.ts';
-import { bundledImages } from '../support/bed/bundled.ts';
 import { Cluster } from '../support/bed/cluster.ts';
 import { builtRelease } from '../support/bed/release.ts';
 import { datapathFlags } from './database-bed.ts';
@@ -22,7 +23,8 @@ export async function nodesForUpgrade(nodes: number, ...more: readonly BuiltImag
     name: `${name}:0.1.0`,
     archive: join(dist, `${name}-image.tar`),
   }));
-  const preloaded = [...[...earlier, ...more].map((image) => async () => image), ...bundledImages];
+  // An upgrade keeps its OVN, which is in the image with the plain tag.
+  const preloaded = [...[...earlier, ...more].map((image) => async () => image), productImage, ovnImage];
   const cluster = await Cluster.bare({ kubelets: true, openVSwitch: false, nodes, preloaded });
   // That release needs the plugin loopback, which stays.
   for (const { binDirectory } of cluster.bed.nodes) await rm(join(binDirectory, 'subnetes'), { force: true });

@@ -27,7 +27,7 @@ describe('upgrading the bundled OVN with Helm', function () {
     const { directory, kube } = bed.cluster.bed;
     const { hostname: host, port } = new URL(kube.underlayUrl);
     const file = join(directory, 'values.json');
-    const ovn = ovnSettings(bed.cluster.bed, 3);
+    const { version: _unknownToOldValues, ...ovn } = ovnSettings(bed.cluster.bed, 3);
     await writeFile(
       file,
       JSON.stringify({ apiServer: { host, port }, ovn, networkConfig: { podCidrs, serviceCidrs } }),
@@ -68,7 +68,7 @@ describe('upgrading the bundled OVN with Helm', function () {
   it('takes the release of commit 08fcdc4 over', () => upgradeTo(defaultOvnImage));
 
   it('goes on to the next OVN', async () => {
-    await upgradeTo(newest, '--set', `ovn.image=${newest}`);
+    await upgradeTo(newest, '--set', 'ovn.version=26.03');
     assert.match(await inOvn(bed.cluster.bed, 'ovn-central', 'n1', 'northd', 'ovn-northd', '--version'), /26\.03/);
   });
 });

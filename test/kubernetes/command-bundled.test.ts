@@ -43,6 +43,8 @@ describe('subnetes install on nodes without OVN', function () {
     assert.equal(code, 0, stderr);
     assert.match(stderr, /controller: 2 of 2 ready/);
     assert.match(stderr, /test pods ran on nodes n1, n2, and reached each other and a Service/);
+    assert.match(stderr, /^✔ OVN 26\.03$/m);
+    if (!kernelDatapath) assert.match(stderr, /carries all traffic of its node.*objects are applied/s);
     const installed = seconds();
     const [a, b] = await Promise.all([cluster.runPod('a', { node: 'n1' }), cluster.runPod('b', { node: 'n2' })]);
     for (const address of b.addresses) await assertReaches(a.from, address);

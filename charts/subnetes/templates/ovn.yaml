@@ -6,6 +6,39 @@
 {{- if not (regexMatch "^[A-Za-z0-9][A-Za-z0-9./_-]*(=[A-Za-z0-9._-]+)?(,[A-Za-z0-9][A-Za-z0-9./_-]*(=[A-Za-z0-9._-]+)?)*$" (.Values.ovn.databaseSelector | default "none")) }}
 {{- fail "ovn.databaseSelector: write key or key=value, and separate several by commas, as in pool=system" }}
 {{- end }}
+{{- $ovnImage := .Values.ovn.image | default (printf "subnetes-ovn:%s" .Chart.AppVersion) }}
+{{- if .Values.ovn.version }}
+{{- if not (regexMatch ":[0-9]+[.][0-9]+[.][0-9]+(-[0-9]{2}[.][0-9]{2})?$" $ovnImage) }}
+{{- fail "ovn.image does not have the tag of a release, so ovn.version cannot choose its variant: leave ovn.version out" }}
+{{- end }}
+{{- $ovnImage = printf "%s-%v" (regexReplaceAll "-[0-9]{2}[.][0-9]{2}$" $ovnImage "") .Values.ovn.version | trimSuffix "-25.03" }}
+{{- else if regexMatch ":[0-9]+[.][0-9]+[.][0-9]+(@|$)" $ovnImage }}
+{{- with (lookup "apps/v1" "DaemonSet" "subnetes-system" "ovn-central").spec }}
+{{- with (first .template.spec.containers).image | regexFind ":[0-9]+[.][0-9]+[.][0-9]+-[0-9]{2}[.][0-9]{2}" | splitList "-" | last }}
+{{- fail (printf "this cluster has OVN %s, whose databases do not go back to 25.03: set ovn.version to %s" . .) }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- $ovnTolerations := .Values.ovn.tolerations | default list }}
+{{- range $node := (lookup "v1" "Node" "" "").items }}
+{{- $labels := $node.metadata.labels | default dict }}
+{{- $isEligible := true }}
+{{- range splitList "," ($.Values.ovn.databaseSelector | default "") }}
+{{- $key := splitList "=" . | first }}
+{{- $isEligible = and $isEligible (hasKey $labels $key) (has . (list $key (printf "%s=%s" $key (get $labels $key)))) }}
+{{- end }}
+{{- range $.Values.ovn.databaseNodes | default list }}
+{{- $isEligible = or $isEligible (eq .name $node.metadata.name) }}
+{{- end }}
+{{- if or $isEligible (hasKey $labels "subnetes.io.node-restriction.kubernetes.io/databases") }}
+{{- range ($node.spec).taints }}
+{{- if and (eq .effect "NoSchedule") (not (regexMatch "^(node[.]kubernetes[.]io/|node[.]cloudprovider[.]kubernetes[.]io/|node[.]cluster[.]x-k8s[.]io/|ToBeDeletedByClusterAutoscaler|karpenter[.]sh/|eks[.]amazonaws[.]com/nodegroup|aws-node-termination-handler/|cloud[.]google[.]com/impending-node-termination|node-role[.]kubernetes[.]io/control-plane|node-role[.]kubernetes[.]io/master|node-role[.]kubernetes[.]io/etcd|CriticalAddonsOnly)" .key)) }}
+{{- $ovnTolerations = append $ovnTolerations (dict "key" .key "operator" "Exists" "effect" "NoSchedule") | uniq }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- $centralResources := mergeOverwrite (fromJson "{\"northbound\":{\"requests\":{\"cpu\":\"50m\",\"memory\":\"130Mi\"}},\"southbound\":{\"requests\":{\"cpu\":\"50m\",\"memory\":\"130Mi\"}},\"northd\":{\"requests\":{\"cpu\":\"200m\",\"memory\":\"130Mi\"}},\"relay\":{\"requests\":{\"cpu\":\"50m\",\"memory\":\"150Mi\"}}}") (.Values.ovn.resources | default dict) }}
 {{- if eq .Values.ovn.datapath "Userspace" }}
 apiVersion: v1
 kind: ServiceAccount
@@ -178,13 +211,17 @@ spec:
     - name: is-keeper
       expression: request.userInfo.username == 'system:serviceaccount:subnetes-system:ovn-keeper'
   variables:
+    - name: annotations
+      expression: object.metadata.?annotations.orValue({})
+    - name: oldAnnotations
+      expression: oldObject.metadata.?annotations.orValue({})
     - name: labels
       expression: object.metadata.?labels.orValue({})
     - name: oldLabels
       expression: oldObject.metadata.?labels.orValue({})
   validations:
-    - expression: object.?spec == oldObject.?spec && object.metadata.?annotations == oldObject.metadata.?annotations && object.metadata.?finalizers == oldObject.metadata.?finalizers && object.metadata.?ownerReferences == oldObject.metadata.?ownerReferences && variables.labels.all(key, key == 'subnetes.io.node-restriction.kubernetes.io/databases' || (key in variables.oldLabels && variables.oldLabels[key] == variables.labels[key])) && variables.oldLabels.all(key, key == 'subnetes.io.node-restriction.kubernetes.io/databases' || (key in variables.labels && variables.labels[key] == variables.oldLabels[key]))
-      message: ovn-keeper changes only the label subnetes.io.node-restriction.kubernetes.io/databases of a Node
+    - expression: object.?spec == oldObject.?spec && object.metadata.?finalizers == oldObject.metadata.?finalizers && object.metadata.?ownerReferences == oldObject.metadata.?ownerReferences && variables.labels.all(key, key in ["subnetes.io.node-restriction.kubernetes.io/databases"] || (key in variables.oldLabels && variables.oldLabels[key] == variables.labels[key])) && variables.oldLabels.all(key, key in ["subnetes.io.node-restriction.kubernetes.io/databases"] || (key in variables.labels && variables.labels[key] == variables.oldLabels[key])) && variables.annotations.all(key, key in ["cluster-autoscaler.kubernetes.io/scale-down-disabled","karpenter.sh/do-not-disrupt"] || (key in variables.oldAnnotations && variables.oldAnnotations[key] == variables.annotations[key])) && variables.oldAnnotations.all(key, key in ["cluster-autoscaler.kubernetes.io/scale-down-disabled","karpenter.sh/do-not-disrupt"] || (key in variables.annotations && variables.annotations[key] == variables.oldAnnotations[key]))
+      message: ovn-keeper changes only the label subnetes.io.node-restriction.kubernetes.io/databases of a Node, and the annotations for autoscalers
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -277,12 +314,19 @@ spec:
           operator: Exists
         - key: CriticalAddonsOnly
           operator: Exists
-        - operator: Exists
-          effect: NoSchedule
+        - key: node.kubernetes.io/disk-pressure
+          operator: Exists
+        - key: node.kubernetes.io/memory-pressure
+          operator: Exists
+        - key: node.kubernetes.io/pid-pressure
+          operator: Exists
         - key: node.kubernetes.io/unreachable
           operator: Equal
           value: never
           effect: NoExecute
+{{- with $ovnTolerations }}
+{{- toYaml . | nindent 8 }}
+{{- end }}
       securityContext:
         runAsNonRoot: true
         runAsUser: 65532
@@ -319,6 +363,14 @@ spec:
           args:
             - --nodes={{ range $index, $node := .Values.ovn.databaseNodes }}{{ if $index }},{{ end }}{{ $node.name }}{{ end }}
             - --selector={{ .Values.ovn.databaseSelector }}
+          livenessProbe:
+            httpGet:
+              host: 127.0.0.1
+              port: 9464
+              path: /healthz
+            periodSeconds: 30
+            timeoutSeconds: 25
+            failureThreshold: 10
           readinessProbe:
             httpGet:
               host: 127.0.0.1
@@ -566,12 +618,19 @@ spec:
           operator: Exists
         - key: CriticalAddonsOnly
           operator: Exists
-        - operator: Exists
-          effect: NoSchedule
+        - key: node.kubernetes.io/disk-pressure
+          operator: Exists
+        - key: node.kubernetes.io/memory-pressure
+          operator: Exists
+        - key: node.kubernetes.io/pid-pressure
+          operator: Exists
         - key: node.kubernetes.io/unreachable
           operator: Equal
           value: never
           effect: NoExecute
+{{- with $ovnTolerations }}
+{{- toYaml . | nindent 8 }}
+{{- end }}
       securityContext:
         runAsNonRoot: true
         runAsUser: 65532
@@ -605,6 +664,14 @@ spec:
                   name: api-server
                   key: port
                   optional: true
+          livenessProbe:
+            httpGet:
+              host: 127.0.0.1
+              port: 9466
+              path: /healthz
+            periodSeconds: 30
+            timeoutSeconds: 25
+            failureThreshold: 10
           readinessProbe:
             httpGet:
               host: 127.0.0.1
@@ -692,7 +759,7 @@ spec:
           type: spc_t
       containers:
         - name: northbound
-          image: {{ .Values.ovn.image | default (printf "subnetes-ovn:%s" .Chart.AppVersion) }}
+          image: {{ $ovnImage }}
           command:
             - /usr/lib/subnetes/member.sh
             - northbound
@@ -719,6 +786,10 @@ spec:
                   name: api-server
                   key: port
                   optional: true
+{{- with .Values.ovn.electionTimerSeconds }}
+            - name: ELECTION_TIMER_SECONDS
+              value: {{ quote . }}
+{{- end }}
           volumeMounts:
             - name: certificates
               mountPath: /etc/ovn-certificates
@@ -736,10 +807,19 @@ spec:
                 - northbound
             periodSeconds: 5
             timeoutSeconds: 6
+          livenessProbe:
+            exec:
+              command:
+                - /bin/sh
+                - -c
+                - '[ ! -e "$0" ] || exec "$0" "$1"'
+                - /usr/lib/subnetes/alive.sh
+                - northbound
+            periodSeconds: 30
+            timeoutSeconds: 25
+            failureThreshold: 10
           resources:
-            requests:
-              cpu: 50m
-              memory: 130Mi
+{{- toYaml $centralResources.northbound | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -751,7 +831,7 @@ spec:
 {{- end }}
           terminationMessagePolicy: FallbackToLogsOnError
         - name: southbound
-          image: {{ .Values.ovn.image | default (printf "subnetes-ovn:%s" .Chart.AppVersion) }}
+          image: {{ $ovnImage }}
           command:
             - /usr/lib/subnetes/member.sh
             - southbound
@@ -778,6 +858,10 @@ spec:
                   name: api-server
                   key: port
                   optional: true
+{{- with .Values.ovn.electionTimerSeconds }}
+            - name: ELECTION_TIMER_SECONDS
+              value: {{ quote . }}
+{{- end }}
           volumeMounts:
             - name: certificates
               mountPath: /etc/ovn-certificates
@@ -795,10 +879,19 @@ spec:
                 - southbound
             periodSeconds: 5
             timeoutSeconds: 6
+          livenessProbe:
+            exec:
+              command:
+                - /bin/sh
+                - -c
+                - '[ ! -e "$0" ] || exec "$0" "$1"'
+                - /usr/lib/subnetes/alive.sh
+                - southbound
+            periodSeconds: 30
+            timeoutSeconds: 25
+            failureThreshold: 10
           resources:
-            requests:
-              cpu: 50m
-              memory: 130Mi
+{{- toYaml $centralResources.southbound | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -810,7 +903,7 @@ spec:
 {{- end }}
           terminationMessagePolicy: FallbackToLogsOnError
         - name: northd
-          image: {{ .Values.ovn.image | default (printf "subnetes-ovn:%s" .Chart.AppVersion) }}
+          image: {{ $ovnImage }}
           command:
             - /usr/lib/subnetes/member.sh
             - northd
@@ -837,6 +930,10 @@ spec:
                   name: api-server
                   key: port
                   optional: true
+{{- with .Values.ovn.electionTimerSeconds }}
+            - name: ELECTION_TIMER_SECONDS
+              value: {{ quote . }}
+{{- end }}
           volumeMounts:
             - name: certificates
               mountPath: /etc/ovn-certificates
@@ -854,10 +951,19 @@ spec:
                 - northd
             periodSeconds: 5
             timeoutSeconds: 6
+          livenessProbe:
+            exec:
+              command:
+                - /bin/sh
+                - -c
+                - '[ ! -e "$0" ] || exec "$0" "$1"'
+                - /usr/lib/subnetes/alive.sh
+                - northd
+            periodSeconds: 30
+            timeoutSeconds: 25
+            failureThreshold: 10
           resources:
-            requests:
-              cpu: 50m
-              memory: 130Mi
+{{- toYaml $centralResources.northd | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -869,7 +975,7 @@ spec:
 {{- end }}
           terminationMessagePolicy: FallbackToLogsOnError
         - name: relay
-          image: {{ .Values.ovn.image | default (printf "subnetes-ovn:%s" .Chart.AppVersion) }}
+          image: {{ $ovnImage }}
           command:
             - /usr/lib/subnetes/relay.sh
           env:
@@ -883,6 +989,10 @@ spec:
                   fieldPath: status.hostIP
             - name: DATAPATH
               value: userspace
+{{- with .Values.ovn.electionTimerSeconds }}
+            - name: ELECTION_TIMER_SECONDS
+              value: {{ quote . }}
+{{- end }}
           volumeMounts:
             - name: certificates
               mountPath: /etc/ovn-certificates
@@ -897,10 +1007,19 @@ spec:
                 - /usr/lib/subnetes/relay-ready.sh
             periodSeconds: 5
             timeoutSeconds: 6
+          livenessProbe:
+            exec:
+              command:
+                - /bin/sh
+                - -c
+                - '[ ! -e "$0" ] || exec "$0" "$1"'
+                - /usr/lib/subnetes/alive.sh
+                - relay
+            periodSeconds: 30
+            timeoutSeconds: 25
+            failureThreshold: 10
           resources:
-            requests:
-              cpu: 50m
-              memory: 150Mi
+{{- toYaml $centralResources.relay | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -979,7 +1098,7 @@ spec:
       automountServiceAccountToken: false
       containers:
         - name: ovsdb-server
-          image: {{ .Values.ovn.image | default (printf "subnetes-ovn:%s" .Chart.AppVersion) }}
+          image: {{ $ovnImage }}
           command:
             - /usr/lib/subnetes/switch-database.sh
           env:
@@ -1000,6 +1119,17 @@ spec:
               mountPath: /run/openvswitch
             - name: boot
               mountPath: /run/subnetes-openvswitch
+          livenessProbe:
+            exec:
+              command:
+                - /bin/sh
+                - -c
+                - '[ ! -e "$0" ] || exec "$0" "$1"'
+                - /usr/lib/subnetes/alive.sh
+                - ovsdb-server
+            periodSeconds: 30
+            timeoutSeconds: 25
+            failureThreshold: 10
           resources:
             requests:
               cpu: 50m
@@ -1011,7 +1141,7 @@ spec:
 {{- end }}
           terminationMessagePolicy: FallbackToLogsOnError
         - name: ovs-vswitchd
-          image: {{ .Values.ovn.image | default (printf "subnetes-ovn:%s" .Chart.AppVersion) }}
+          image: {{ $ovnImage }}
           command:
             - /usr/lib/subnetes/switch.sh
           env:
@@ -1032,6 +1162,17 @@ spec:
               mountPath: /run/openvswitch
             - name: boot
               mountPath: /run/subnetes-openvswitch
+          livenessProbe:
+            exec:
+              command:
+                - /bin/sh
+                - -c
+                - '[ ! -e "$0" ] || exec "$0" "$1"'
+                - /usr/lib/subnetes/alive.sh
+                - ovs-vswitchd
+            periodSeconds: 30
+            timeoutSeconds: 25
+            failureThreshold: 10
           resources:
             requests:
               cpu: 50m
@@ -1116,7 +1257,7 @@ spec:
           type: spc_t
       containers:
         - name: ovn-controller
-          image: {{ .Values.ovn.image | default (printf "subnetes-ovn:%s" .Chart.AppVersion) }}
+          image: {{ $ovnImage }}
           command:
             - /usr/lib/subnetes/controller.sh
           env:
@@ -1142,6 +1283,10 @@ spec:
                   name: api-server
                   key: port
                   optional: true
+{{- with .Values.ovn.electionTimerSeconds }}
+            - name: ELECTION_TIMER_SECONDS
+              value: {{ quote . }}
+{{- end }}
           volumeMounts:
             - name: certificates
               mountPath: /etc/ovn-certificates
@@ -1158,6 +1303,17 @@ spec:
                 - /usr/lib/subnetes/controller-ready.sh
             periodSeconds: 5
             timeoutSeconds: 10
+          livenessProbe:
+            exec:
+              command:
+                - /bin/sh
+                - -c
+                - '[ ! -e "$0" ] || exec "$0" "$1"'
+                - /usr/lib/subnetes/alive.sh
+                - ovn-controller
+            periodSeconds: 30
+            timeoutSeconds: 25
+            failureThreshold: 10
           resources:
             requests:
               cpu: 50m
@@ -1273,6 +1429,17 @@ spec:
                 - /usr/lib/subnetes/switch-dpdk-ready.sh
             periodSeconds: 5
             timeoutSeconds: 10
+          livenessProbe:
+            exec:
+              command:
+                - /bin/sh
+                - -c
+                - '[ ! -e "$0" ] || exec "$0" "$1"'
+                - /usr/lib/subnetes/alive.sh
+                - ovs-vswitchd
+            periodSeconds: 30
+            timeoutSeconds: 25
+            failureThreshold: 10
           resources:
             requests:
               cpu: "1"
@@ -1468,13 +1635,17 @@ spec:
     - name: is-keeper
       expression: request.userInfo.username == 'system:serviceaccount:subnetes-system:ovn-keeper'
   variables:
+    - name: annotations
+      expression: object.metadata.?annotations.orValue({})
+    - name: oldAnnotations
+      expression: oldObject.metadata.?annotations.orValue({})
     - name: labels
       expression: object.metadata.?labels.orValue({})
     - name: oldLabels
       expression: oldObject.metadata.?labels.orValue({})
   validations:
-    - expression: object.?spec == oldObject.?spec && object.metadata.?annotations == oldObject.metadata.?annotations && object.metadata.?finalizers == oldObject.metadata.?finalizers && object.metadata.?ownerReferences == oldObject.metadata.?ownerReferences && variables.labels.all(key, key == 'subnetes.io.node-restriction.kubernetes.io/databases' || (key in variables.oldLabels && variables.oldLabels[key] == variables.labels[key])) && variables.oldLabels.all(key, key == 'subnetes.io.node-restriction.kubernetes.io/databases' || (key in variables.labels && variables.labels[key] == variables.oldLabels[key]))
-      message: ovn-keeper changes only the label subnetes.io.node-restriction.kubernetes.io/databases of a Node
+    - expression: object.?spec == oldObject.?spec && object.metadata.?finalizers == oldObject.metadata.?finalizers && object.metadata.?ownerReferences == oldObject.metadata.?ownerReferences && variables.labels.all(key, key in ["subnetes.io.node-restriction.kubernetes.io/databases"] || (key in variables.oldLabels && variables.oldLabels[key] == variables.labels[key])) && variables.oldLabels.all(key, key in ["subnetes.io.node-restriction.kubernetes.io/databases"] || (key in variables.labels && variables.labels[key] == variables.oldLabels[key])) && variables.annotations.all(key, key in ["cluster-autoscaler.kubernetes.io/scale-down-disabled","karpenter.sh/do-not-disrupt"] || (key in variables.oldAnnotations && variables.oldAnnotations[key] == variables.annotations[key])) && variables.oldAnnotations.all(key, key in ["cluster-autoscaler.kubernetes.io/scale-down-disabled","karpenter.sh/do-not-disrupt"] || (key in variables.annotations && variables.annotations[key] == variables.oldAnnotations[key]))
+      message: ovn-keeper changes only the label subnetes.io.node-restriction.kubernetes.io/databases of a Node, and the annotations for autoscalers
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -1567,12 +1738,19 @@ spec:
           operator: Exists
         - key: CriticalAddonsOnly
           operator: Exists
-        - operator: Exists
-          effect: NoSchedule
+        - key: node.kubernetes.io/disk-pressure
+          operator: Exists
+        - key: node.kubernetes.io/memory-pressure
+          operator: Exists
+        - key: node.kubernetes.io/pid-pressure
+          operator: Exists
         - key: node.kubernetes.io/unreachable
           operator: Equal
           value: never
           effect: NoExecute
+{{- with $ovnTolerations }}
+{{- toYaml . | nindent 8 }}
+{{- end }}
       securityContext:
         runAsNonRoot: true
         runAsUser: 65532
@@ -1609,6 +1787,14 @@ spec:
           args:
             - --nodes={{ range $index, $node := .Values.ovn.databaseNodes }}{{ if $index }},{{ end }}{{ $node.name }}{{ end }}
             - --selector={{ .Values.ovn.databaseSelector }}
+          livenessProbe:
+            httpGet:
+              host: 127.0.0.1
+              port: 9464
+              path: /healthz
+            periodSeconds: 30
+            timeoutSeconds: 25
+            failureThreshold: 10
           readinessProbe:
             httpGet:
               host: 127.0.0.1
@@ -1856,12 +2042,19 @@ spec:
           operator: Exists
         - key: CriticalAddonsOnly
           operator: Exists
-        - operator: Exists
-          effect: NoSchedule
+        - key: node.kubernetes.io/disk-pressure
+          operator: Exists
+        - key: node.kubernetes.io/memory-pressure
+          operator: Exists
+        - key: node.kubernetes.io/pid-pressure
+          operator: Exists
         - key: node.kubernetes.io/unreachable
           operator: Equal
           value: never
           effect: NoExecute
+{{- with $ovnTolerations }}
+{{- toYaml . | nindent 8 }}
+{{- end }}
       securityContext:
         runAsNonRoot: true
         runAsUser: 65532
@@ -1895,6 +2088,14 @@ spec:
                   name: api-server
                   key: port
                   optional: true
+          livenessProbe:
+            httpGet:
+              host: 127.0.0.1
+              port: 9466
+              path: /healthz
+            periodSeconds: 30
+            timeoutSeconds: 25
+            failureThreshold: 10
           readinessProbe:
             httpGet:
               host: 127.0.0.1
@@ -1982,7 +2183,7 @@ spec:
           type: spc_t
       containers:
         - name: northbound
-          image: {{ .Values.ovn.image | default (printf "subnetes-ovn:%s" .Chart.AppVersion) }}
+          image: {{ $ovnImage }}
           command:
             - /usr/lib/subnetes/member.sh
             - northbound
@@ -2009,6 +2210,10 @@ spec:
                   name: api-server
                   key: port
                   optional: true
+{{- with .Values.ovn.electionTimerSeconds }}
+            - name: ELECTION_TIMER_SECONDS
+              value: {{ quote . }}
+{{- end }}
           volumeMounts:
             - name: certificates
               mountPath: /etc/ovn-certificates
@@ -2026,10 +2231,19 @@ spec:
                 - northbound
             periodSeconds: 5
             timeoutSeconds: 6
+          livenessProbe:
+            exec:
+              command:
+                - /bin/sh
+                - -c
+                - '[ ! -e "$0" ] || exec "$0" "$1"'
+                - /usr/lib/subnetes/alive.sh
+                - northbound
+            periodSeconds: 30
+            timeoutSeconds: 25
+            failureThreshold: 10
           resources:
-            requests:
-              cpu: 50m
-              memory: 130Mi
+{{- toYaml $centralResources.northbound | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -2041,7 +2255,7 @@ spec:
 {{- end }}
           terminationMessagePolicy: FallbackToLogsOnError
         - name: southbound
-          image: {{ .Values.ovn.image | default (printf "subnetes-ovn:%s" .Chart.AppVersion) }}
+          image: {{ $ovnImage }}
           command:
             - /usr/lib/subnetes/member.sh
             - southbound
@@ -2068,6 +2282,10 @@ spec:
                   name: api-server
                   key: port
                   optional: true
+{{- with .Values.ovn.electionTimerSeconds }}
+            - name: ELECTION_TIMER_SECONDS
+              value: {{ quote . }}
+{{- end }}
           volumeMounts:
             - name: certificates
               mountPath: /etc/ovn-certificates
@@ -2085,10 +2303,19 @@ spec:
                 - southbound
             periodSeconds: 5
             timeoutSeconds: 6
+          livenessProbe:
+            exec:
+              command:
+                - /bin/sh
+                - -c
+                - '[ ! -e "$0" ] || exec "$0" "$1"'
+                - /usr/lib/subnetes/alive.sh
+                - southbound
+            periodSeconds: 30
+            timeoutSeconds: 25
+            failureThreshold: 10
           resources:
-            requests:
-              cpu: 50m
-              memory: 130Mi
+{{- toYaml $centralResources.southbound | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -2100,7 +2327,7 @@ spec:
 {{- end }}
           terminationMessagePolicy: FallbackToLogsOnError
         - name: northd
-          image: {{ .Values.ovn.image | default (printf "subnetes-ovn:%s" .Chart.AppVersion) }}
+          image: {{ $ovnImage }}
           command:
             - /usr/lib/subnetes/member.sh
             - northd
@@ -2127,6 +2354,10 @@ spec:
                   name: api-server
                   key: port
                   optional: true
+{{- with .Values.ovn.electionTimerSeconds }}
+            - name: ELECTION_TIMER_SECONDS
+              value: {{ quote . }}
+{{- end }}
           volumeMounts:
             - name: certificates
               mountPath: /etc/ovn-certificates
@@ -2144,10 +2375,19 @@ spec:
                 - northd
             periodSeconds: 5
             timeoutSeconds: 6
+          livenessProbe:
+            exec:
+              command:
+                - /bin/sh
+                - -c
+                - '[ ! -e "$0" ] || exec "$0" "$1"'
+                - /usr/lib/subnetes/alive.sh
+                - northd
+            periodSeconds: 30
+            timeoutSeconds: 25
+            failureThreshold: 10
           resources:
-            requests:
-              cpu: 50m
-              memory: 130Mi
+{{- toYaml $centralResources.northd | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -2159,7 +2399,7 @@ spec:
 {{- end }}
           terminationMessagePolicy: FallbackToLogsOnError
         - name: relay
-          image: {{ .Values.ovn.image | default (printf "subnetes-ovn:%s" .Chart.AppVersion) }}
+          image: {{ $ovnImage }}
           command:
             - /usr/lib/subnetes/relay.sh
           env:
@@ -2173,6 +2413,10 @@ spec:
                   fieldPath: status.hostIP
             - name: DATAPATH
               value: kernel
+{{- with .Values.ovn.electionTimerSeconds }}
+            - name: ELECTION_TIMER_SECONDS
+              value: {{ quote . }}
+{{- end }}
           volumeMounts:
             - name: certificates
               mountPath: /etc/ovn-certificates
@@ -2187,10 +2431,19 @@ spec:
                 - /usr/lib/subnetes/relay-ready.sh
             periodSeconds: 5
             timeoutSeconds: 6
+          livenessProbe:
+            exec:
+              command:
+                - /bin/sh
+                - -c
+                - '[ ! -e "$0" ] || exec "$0" "$1"'
+                - /usr/lib/subnetes/alive.sh
+                - relay
+            periodSeconds: 30
+            timeoutSeconds: 25
+            failureThreshold: 10
           resources:
-            requests:
-              cpu: 50m
-              memory: 150Mi
+{{- toYaml $centralResources.relay | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -2269,7 +2522,7 @@ spec:
       automountServiceAccountToken: false
       containers:
         - name: ovsdb-server
-          image: {{ .Values.ovn.image | default (printf "subnetes-ovn:%s" .Chart.AppVersion) }}
+          image: {{ $ovnImage }}
           command:
             - /usr/lib/subnetes/switch-database.sh
           env:
@@ -2293,6 +2546,17 @@ spec:
             - name: modules
               mountPath: /lib/modules
               readOnly: true
+          livenessProbe:
+            exec:
+              command:
+                - /bin/sh
+                - -c
+                - '[ ! -e "$0" ] || exec "$0" "$1"'
+                - /usr/lib/subnetes/alive.sh
+                - ovsdb-server
+            periodSeconds: 30
+            timeoutSeconds: 25
+            failureThreshold: 10
           resources:
             requests:
               cpu: 50m
@@ -2304,7 +2568,7 @@ spec:
 {{- end }}
           terminationMessagePolicy: FallbackToLogsOnError
         - name: ovs-vswitchd
-          image: {{ .Values.ovn.image | default (printf "subnetes-ovn:%s" .Chart.AppVersion) }}
+          image: {{ $ovnImage }}
           command:
             - /usr/lib/subnetes/switch.sh
           env:
@@ -2328,6 +2592,17 @@ spec:
             - name: modules
               mountPath: /lib/modules
               readOnly: true
+          livenessProbe:
+            exec:
+              command:
+                - /bin/sh
+                - -c
+                - '[ ! -e "$0" ] || exec "$0" "$1"'
+                - /usr/lib/subnetes/alive.sh
+                - ovs-vswitchd
+            periodSeconds: 30
+            timeoutSeconds: 25
+            failureThreshold: 10
           resources:
             requests:
               cpu: 50m
@@ -2416,7 +2691,7 @@ spec:
           type: spc_t
       containers:
         - name: ovn-controller
-          image: {{ .Values.ovn.image | default (printf "subnetes-ovn:%s" .Chart.AppVersion) }}
+          image: {{ $ovnImage }}
           command:
             - /usr/lib/subnetes/controller.sh
           env:
@@ -2442,6 +2717,10 @@ spec:
                   name: api-server
                   key: port
                   optional: true
+{{- with .Values.ovn.electionTimerSeconds }}
+            - name: ELECTION_TIMER_SECONDS
+              value: {{ quote . }}
+{{- end }}
           volumeMounts:
             - name: certificates
               mountPath: /etc/ovn-certificates
@@ -2458,6 +2737,17 @@ spec:
                 - /usr/lib/subnetes/controller-ready.sh
             periodSeconds: 5
             timeoutSeconds: 10
+          livenessProbe:
+            exec:
+              command:
+                - /bin/sh
+                - -c
+                - '[ ! -e "$0" ] || exec "$0" "$1"'
+                - /usr/lib/subnetes/alive.sh
+                - ovn-controller
+            periodSeconds: 30
+            timeoutSeconds: 25
+            failureThreshold: 10
           resources:
             requests:
               cpu: 50m
@@ -2573,6 +2863,17 @@ spec:
                 - /usr/lib/subnetes/switch-dpdk-ready.sh
             periodSeconds: 5
             timeoutSeconds: 10
+          livenessProbe:
+            exec:
+              command:
+                - /bin/sh
+                - -c
+                - '[ ! -e "$0" ] || exec "$0" "$1"'
+                - /usr/lib/subnetes/alive.sh
+                - ovs-vswitchd
+            periodSeconds: 30
+            timeoutSeconds: 25
+            failureThreshold: 10
           resources:
             requests:
               cpu: "1"

@@ -278,6 +278,23 @@ rules:
       - ovn
 {{- end }}
   - apiGroups:
+      - ""
+    resources:
+      - configmaps
+    verbs:
+      - get
+    resourceNames:
+      - ovn-databases
+  - apiGroups:
+      - apps
+    resources:
+      - deployments
+    verbs:
+      - get
+    resourceNames:
+      - ovn-keeper
+      - ovn-certificates
+  - apiGroups:
       - coordination.k8s.io
     resources:
       - leases
@@ -787,6 +804,17 @@ spec:
                       - linux
                   - key: subnetes.io/foreign
                     operator: DoesNotExist
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              preference:
+                matchExpressions:
+                  - key: node-role.kubernetes.io/control-plane
+                    operator: Exists
+            - weight: 100
+              preference:
+                matchExpressions:
+                  - key: subnetes.io.node-restriction.kubernetes.io/databases
+                    operator: Exists
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             - labelSelector:

@@ -1,4 +1,5 @@
 /** What the command line asks of the API server beside the typed calls of `src/kube`: server-side apply, and paths that are no resource. */
+
 import { kinds } from '../../../src/api/generated/kinds.ts';
 import { errorFromStatus } from '../../../src/kube/errors.ts';
 import {
@@ -10,6 +11,7 @@ import {
 } from '../../../src/kube/index.ts';
 import { Transport } from '../../../src/kube/transport.ts';
 import type { Manifest } from '../../install/manifest.ts';
+import type { Retries } from './retries.ts';
 
 /** Who writes, in `metadata.managedFields`. */
 const fieldManager = 'subnetes-install';
@@ -22,6 +24,8 @@ export class Api {
   readonly server: string;
   readonly client: KubeClient;
   readonly #transport: Transport;
+  /** Long commands set this after the server's first answer. A failure before that more likely means a wrong kubeconfig. */
+  retries: Retries | undefined;
 
   constructor(connection: KubeConnection) {
     this.server = connection.server;
@@ -34,9 +38,14 @@ export class Api {
     this.#transport.close();
   }
 
+  /** Sends a request that is safe to repeat, with the command's retries if it has any. */
+  retrying<T>(request: () => Promise<T>): Promise<T> {
+    return this.retries ? this.retries.run(request) : request();
+  }
+
   /** Reads a path that is no resource, `/version`. @throws KubeError */
   async read<T>(path: string): Promise<T> {
-    return JSON.parse(await this.#send('GET', path)) as T;
+    return JSON.parse(await this.retrying(() => this.#send('GET', path))) as T;
   }
 
   /** What a pod's container has logged. */
@@ -60,7 +69,9 @@ export class Api {
 
   /** An object; undefined when it, or its kind, does not exist. */
   async find(type: ResourceType, name: string, namespace?: string): Promise<Manifest | undefined> {
-    return unlessMissing(this.client.get(type, { name, namespace })) as Promise<Manifest | undefined>;
+    return unlessMissing(this.retrying(() => this.client.get(type, { name, namespace }))) as Promise<
+      Manifest | undefined
+    >;
   }
 
   /** The objects of a kind; none when the server does not know it. */
@@ -68,7 +79,8 @@ export class Api {
     type: ResourceType,
     selection: { namespace?: string; labelSelector?: string; fieldSelector?: string } = {},
   ): Promise<readonly T[]> {
-    return ((await unlessMissing(this.client.list(type, selection)))?.items ?? []) as unknown as readonly T[];
+    const list = await unlessMissing(this.retrying(() => this.client.list(type, selection)));
+    return (list?.items ?? []) as unknown as readonly T[];
   }
 
   /** Applies an object server-side and says whether that changed anything. @throws KubeError */
@@ -77,7 +89,9 @@ export class Api {
     const { name, namespace } = manifest.metadata;
     const before = await this.find(type, name, namespace);
     const path = `${resourcePath(type, { name, namespace })}?fieldManager=${fieldManager}&force=true`;
-    const after = JSON.parse(await this.#send('PATCH', path, JSON.stringify(manifest))) as Manifest;
+    const after = JSON.parse(
+      await this.retrying(() => this.#send('PATCH', path, JSON.stringify(manifest))),
+    ) as Manifest;
     if (before === undefined) return 'created';
     return contentOf(before) === contentOf(after) ? 'unchanged' : 'changed';
   }

@@ -1,4 +1,5 @@
 /** What the keeper of the bundled databases has stored. */
+import { defaultName, kinds, type NetworkConfig } from '../../../src/api/index.ts';
 import { databases } from '../../ovn/databases/plan.ts';
 import {
   configMaps,
@@ -22,4 +23,9 @@ export function activitiesOf(summaries: DatabaseRecord['summaries']): readonly s
     const concerned = databases.filter((database) => summaries[database].activities.includes(activity));
     return `${concerned.join(' and ')}: ${activity}`;
   });
+}
+
+/** The version of OVN_Northbound's schema, as the controller has last reported it. */
+export async function databaseSchema(api: Pick<Api, 'find'>): Promise<string | undefined> {
+  return ((await api.find(kinds.NetworkConfig, defaultName)) as NetworkConfig | undefined)?.status?.databaseSchema;
 }

@@ -9,6 +9,8 @@ import { conditionOf, type NodeObject } from './cluster-facts.ts';
 /** Whether the pods of Subnetes are meant for the node. */
 export const isOwn = ({ metadata }: NodeObject): boolean => !hasForeignLabels(metadata.labels);
 
+export const hasLabel = ({ metadata }: NodeObject, label: string): boolean => metadata.labels?.[label] !== undefined;
+
 export const isLinux = ({ metadata }: NodeObject): boolean => (metadata.labels?.[osLabel] ?? 'linux') === 'linux';
 
 /** Whether the settings allow the bundled databases on the node, once it is not foreign. */
@@ -41,9 +43,15 @@ export function nodeNames(nodes: readonly NodeObject[]): string {
  * replacement of the others.
  */
 export function controllerReplicas(nodes: readonly NodeObject[], settings: InstallSettings): number {
-  const { replicas, nodeSelector, tolerations } = controllerSettings(settings);
+  const { replicas } = controllerSettings(settings);
   if (nodes.length === 0) return replicas;
-  const fitting = nodes.filter(
+  return Math.min(replicas, Math.max(1, controllerNodes(nodes, settings).length));
+}
+
+/** The nodes on which the scheduler may put a controller now. */
+export function controllerNodes(nodes: readonly NodeObject[], settings: InstallSettings): readonly NodeObject[] {
+  const { nodeSelector, tolerations } = controllerSettings(settings);
+  return nodes.filter(
     (node) =>
       isOwn(node) &&
       !isDown(node) &&
@@ -52,7 +60,6 @@ export function controllerReplicas(nodes: readonly NodeObject[], settings: Insta
         (taint) => taint.effect === 'PreferNoSchedule' || tolerations.some((one) => tolerates(one, taint)),
       ),
   );
-  return Math.min(replicas, Math.max(1, fitting.length));
 }
 
 type Taint = NonNullable<NonNullable<NodeObject['spec']>['taints']>[number];

@@ -1,7 +1,9 @@
 /** How the installer waits: it reports progress and known causes at once, and gives up early when waiting can't help. */
+
 import { setTimeout as delay } from 'node:timers/promises';
 import { UsageError } from '../errors.ts';
 import { progress } from '../report.ts';
+import { isTransient } from './retries.ts';
 
 /** Why something is not ready, and what to do about it. */
 export interface Trouble {
@@ -12,6 +14,8 @@ export interface Trouble {
    * - `final`: the wait fails at once.
    */
   readonly gravity: 'usual' | 'wrong' | 'final';
+  /** What to do after the wait has failed, if it would not help to repeat the command. */
+  readonly cure?: string;
 }
 
 /** One observation: the result, or how far things are. */
@@ -50,17 +54,24 @@ export async function waitUntil<T>(
   let present = { message: '', since: started };
   for (;;) {
     const asked = performance.now();
-    const observed = await observe();
+    const observed = await observe().catch((error: unknown): Observation<T> => {
+      if (!isTransient(error)) throw error;
+      return {
+        state: 'the API server is slow or away; trying again',
+        trouble: { gravity: 'usual', message: error.message },
+        steps,
+      };
+    });
     if ('result' in observed) return observed.result;
     const now = performance.now();
     if (observed.steps !== undefined && observed.steps > steps) started = now;
     steps = observed.steps ?? 0;
-    const { message = '', gravity = 'usual' } = observed.trouble ?? {};
+    const { message = '', gravity = 'usual', cure = 'Run the same command again to go on' } = observed.trouble ?? {};
     if (message !== present.message) present = { message, since: now };
     const isLate = now - started > seconds * 1000;
     if (isLate || now - present.since >= limits[gravity].fail)
       throw new UsageError(
-        `${what} is not ready after ${isLate ? seconds : Math.round((now - started) / 1000)} s: ${message || observed.state}\nRun the same command again to go on`,
+        `${what} is not ready after ${isLate ? seconds : Math.round((now - started) / 1000)} s: ${message || observed.state || 'Kubernetes reports no progress'}\n${cure}`,
       );
     const isDue = message !== '' && now - present.since >= limits[gravity].report;
     for (const line of isDue ? [observed.state, message] : [observed.state]) {

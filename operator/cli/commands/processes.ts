@@ -7,6 +7,12 @@ import type { Rollout } from '../install/apply.ts';
 /** Seconds that this machine's clock may differ from the controller's. */
 const clockSkew = 60;
 
+/** Whether the holder of a Lease has renewed it in time. */
+export function isRenewed(lease: Lease | undefined): boolean {
+  const { renewTime = '', leaseDurationSeconds = 0 } = lease?.spec ?? {};
+  return Date.now() - Date.parse(renewTime) < (leaseDurationSeconds + clockSkew) * 1000;
+}
+
 /** The agents, by what they last wrote about their nodes. */
 export async function agentVersions(api: Api): Promise<readonly string[]> {
   const nodes = await api.listAll<NodeNetwork>(kinds.NodeNetwork);
@@ -15,9 +21,9 @@ export async function agentVersions(api: Api): Promise<readonly string[]> {
 
 /** The programs; none when no controller has taken the Lease, as after an installation was removed. */
 export async function processesOf(api: Api, lease: Lease | undefined, nodes: number): Promise<readonly Rollout[]> {
-  const { holderIdentity = '', renewTime = '', leaseDurationSeconds = 0 } = lease?.spec ?? {};
+  const { holderIdentity = '' } = lease?.spec ?? {};
   if (holderIdentity === '') return [];
-  const runs = Date.now() - Date.parse(renewTime) < (leaseDurationSeconds + clockSkew) * 1000;
+  const runs = isRenewed(lease);
   const agents = (await agentVersions(api)).length;
   return [
     { kind: 'Process', name: 'controller', ready: runs ? 1 : 0, wanted: 1, done: runs },

@@ -24,9 +24,11 @@ import { type Both, databases } from '../../ovn/databases/plan.ts';
 import type { Summary } from '../../ovn/databases/record.ts';
 import { Api, unlessForbidden, unlessMissing } from '../cluster/api.ts';
 import { activitiesOf, databaseRecord } from '../cluster/bundled-databases.ts';
+import { type ClusterDns, clusterDns, dnsAdvice } from '../cluster/cluster-dns.ts';
 import { daemonSets, type NodeObject, nodes } from '../cluster/cluster-facts.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
 import { isOwn, mayHoldDatabases } from '../cluster/node-states.ts';
+import { describeRelease, type OvnRelease, ovnReleaseOf } from '../cluster/ovn-release.ts';
 import { UsageError } from '../errors.ts';
 import { isIdle, type Rollout, rolloutOf } from '../install/apply.ts';
 import { settingsInForce } from '../install/installed-settings.ts';
@@ -38,6 +40,7 @@ import { type EncryptionStatus, encryptionLines, encryptionOf } from './encrypti
 import { type HybridStatus, hybridLines, hybridOf, hybridRefusalOf } from './hybrid-status.ts';
 import { ovnAdvice } from './ovn-advice.ts';
 import { processesOf } from './processes.ts';
+import { type StaleReports, staleReports } from './stale-reports.ts';
 
 /** The flags of `subnetes status`. */
 export interface StatusFlags extends ClusterFlags {
@@ -74,7 +77,12 @@ export interface Status {
     readonly placement?: string | undefined;
     /** Says so if a newer OVN would serve a cluster of this size faster. */
     readonly advice?: string | undefined;
+    readonly stale?: StaleReports;
   };
+  /** Absent if the release is not known. */
+  readonly ovn?: OvnRelease | undefined;
+  /** Absent without the Service of cluster DNS. It does not count for `ready`. */
+  readonly dns?: ClusterDns | undefined;
   /** Absent while it is off. */
   readonly encryption?: EncryptionStatus;
   /** Absent without one. */
@@ -154,6 +162,7 @@ export async function readStatus(api: Api): Promise<Status> {
     ...databaseOf(config as Observed | undefined),
     lag: lagOf(lease as Observed | undefined),
     clusters,
+    stale: staleReports(programs, lease as Lease | undefined),
     placement: placementTrouble(allNodes, settings ?? {}),
     advice: ovnAdvice((config as Observed | undefined)?.status?.databaseSchema, addresses, settings ?? {}),
   };
@@ -178,6 +187,8 @@ export async function readStatus(api: Api): Promise<Status> {
     programs,
     leader: holder || undefined,
     database,
+    ovn: ovnReleaseOf(settings ?? {}, database.schema),
+    dns: await unlessForbidden(clusterDns(api, (config as NetworkConfig | undefined)?.spec)),
     ...(encryption ? { encryption } : {}),
     ...(hybridOverlay ? { hybridOverlay } : {}),
     ...(peers.length > 0 ? { bgp: bgpOf(peers) } : {}),
@@ -270,23 +281,21 @@ async function readObjects(api: Api) {
 export function screen(status: Status): string {
   const line = (isWell: boolean, text: string, bad: Level = 'error') => marked(isWell ? 'ok' : bad, text);
   const { programs, leader, database, nodesNotReady, objects, problems } = status;
-  const schema = database.schema === undefined ? '' : `, schema ${database.schema}`;
   const running = objects.total - objects.expired;
   const lines = [
     ...programs.map((program) => line(program.done, programLine(program, leader))),
-    line(
-      database.ready,
-      `databases: ${database.ready ? `connected${schema}${times(database.lag)}` : database.message}`,
-    ),
+    connectionLine(database),
     ...(database.placement === undefined ? [] : [line(false, database.placement)]),
-    ...clusterLines(database.clusters),
+    ...clusterLines(database.clusters, database.stale?.members),
     ...[...activitiesOf(database.clusters), ...stuck(database.lag)].map((text) => line(false, text, 'warning')),
+    ...(status.ovn ? [line(status.ovn.supported, describeRelease(status.ovn), 'warning')] : []),
     ...(database.advice === undefined ? [] : [line(false, database.advice, 'warning')]),
     ...(status.encryption ? encryptionLines(status.encryption) : []),
     ...(status.hybridOverlay ? hybridLines(status.hybridOverlay) : []),
     ...bgpLines(status.bgp ?? []),
     ...remoteClusterLines(status.remoteClusters ?? []),
     ...dpdkLines(status.dpdk ?? []),
+    ...(status.dns?.ready === false ? [marked('warning', `cluster DNS: ${dnsAdvice(status.dns)}`)] : []),
     ...nodesNotReady.map(({ name, message }) => line(false, `node ${name} is not Ready: ${message}`)),
     line(
       objects.notReady === 0,
@@ -302,12 +311,21 @@ export function screen(status: Status): string {
   return [...lines, ...(more > 0 ? [`    and ${more} more`] : [])].join('\n');
 }
 
-function clusterLines(clusters: Both<Summary> | undefined): readonly string[] {
+function connectionLine({ ready, message, schema, lag, stale }: Status['database']): string {
+  if (!ready) return marked('error', `databases: ${message}`);
+  if (stale?.connection)
+    return marked('warning', `databases: unknown, because ${stale.connection}; last reported: connected`);
+  return marked('ok', `databases: connected${schema === undefined ? '' : `, schema ${schema}`}${times(lag)}`);
+}
+
+function clusterLines(clusters: Both<Summary> | undefined, staleBecause: string | undefined): readonly string[] {
   if (clusters === undefined) return [];
   return databases.map((name) => {
     const { serves, members, leader } = clusters[name];
     const where =
       members.length === 0 ? 'no member reports a leader' : `on ${members.join(', ')}; ${leader ?? 'none'} leads`;
+    if (serves && staleBecause)
+      return marked('warning', `${name}: unknown, because ${staleBecause}; last reported: ${where}`);
     return marked(serves ? (leader === undefined ? 'warning' : 'ok') : 'error', `${name}: ${where}`);
   });
 }

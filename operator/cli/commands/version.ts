@@ -1,10 +1,14 @@
 /** `subnetes version`: of this program, of the cluster, and of what is installed there. */
+
 import packageFile from '../../../package.json' with { type: 'json' };
 import { systemNamespace } from '../../../src/api/index.ts';
-import { Api } from '../cluster/api.ts';
+import { Api, unlessForbidden } from '../cluster/api.ts';
+import { databaseSchema } from '../cluster/bundled-databases.ts';
 import { daemonSets } from '../cluster/cluster-facts.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
+import { ovnReleaseOf } from '../cluster/ovn-release.ts';
 import { explain } from '../errors.ts';
+import { settingsInForce } from '../install/installed-settings.ts';
 import { type Format, progress, result } from '../report.ts';
 import { agentVersions } from './processes.ts';
 
@@ -28,6 +32,13 @@ export async function version(flags: ClusterFlags & { readonly output: Format })
       // Without a workload the agents may be processes beside the cluster.
       const [process] = agent === undefined ? await agentVersions(api) : [];
       versions.installed = agent?.spec.template.spec.containers[0]?.image ?? process ?? 'nothing';
+      const [settings = {}, schema] = await Promise.all([
+        unlessForbidden(settingsInForce(api)),
+        unlessForbidden(databaseSchema(api)),
+      ]);
+      const ovn =
+        ovnReleaseOf(settings, schema)?.version ?? (schema && `unknown, with the northbound schema ${schema}`);
+      if (ovn) versions.ovn = ovn;
     } finally {
       api.close();
     }

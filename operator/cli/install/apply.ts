@@ -5,6 +5,7 @@ import type { ResourceType } from '../../../src/kube/index.ts';
 import { dpdkProgram } from '../../../src/model/dpdk.ts';
 import type { Manifest } from '../../install/manifest.ts';
 import { speakerName } from '../../install/speaker.ts';
+import { Semaphore } from '../../process/semaphore.ts';
 import { type Api, type Outcome, resourceOf } from '../cluster/api.ts';
 import type { Condition } from '../cluster/cluster-facts.ts';
 
@@ -18,6 +19,9 @@ export interface Applied {
 
 /** The kinds that run pods for good. */
 export const workloadKinds = ['Deployment', 'DaemonSet', 'StatefulSet'];
+
+/** The API server compiles the rules of each CRD that it gets. With all of them at once, a small one answers none in time. */
+const MAX_PARALLEL_REQUESTS = 4;
 
 /** What is applied together: the others need what comes before them. */
 const stages: readonly ((kind: string) => boolean)[] = [
@@ -34,6 +38,7 @@ export async function applyAll(
   signal: AbortSignal,
 ): Promise<readonly Applied[]> {
   const applied: Applied[] = [];
+  const requests = new Semaphore(MAX_PARALLEL_REQUESTS);
   for (const [index, belongs] of stages.entries()) {
     signal.throwIfAborted();
     const stage = manifests.filter(({ kind }) => belongs(kind) && stages.findIndex((first) => first(kind)) === index);
@@ -41,7 +46,7 @@ export async function applyAll(
       ...(await Promise.all(
         stage.map(async (manifest): Promise<Applied> => {
           const { name, namespace } = manifest.metadata;
-          const outcome = await api.apply(manifest);
+          const outcome = await requests.run(() => api.apply(manifest), signal);
           return { kind: manifest.kind, name, ...(namespace === undefined ? {} : { namespace }), outcome };
         }),
       )),

@@ -12,19 +12,30 @@ import { apiServerConfigMap, componentLabel } from '../../install/programs.ts';
 import { type InstallSettings, isBundled, splitHostPort } from '../../install/settings.ts';
 import { speakerName } from '../../install/speaker.ts';
 import { Api } from '../cluster/api.ts';
+import { databaseSchema } from '../cluster/bundled-databases.ts';
 import { type ClusterFacts, configMaps, type NodeObject, readCluster, secrets } from '../cluster/cluster-facts.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
 import { controllerReplicas, isDown, isOwn, nodeNames } from '../cluster/node-states.ts';
+import { Retries } from '../cluster/retries.ts';
 import { UsageError } from '../errors.ts';
 import { kindSchemas } from '../kind-schemas.ts';
 import { type Format, progress, result } from '../report.ts';
 import { type Applied, applyAll } from './apply.ts';
+import { checksumAdvice, datapathFindings } from './datapath.ts';
 import { apiServerOf, defaultRanges, detectedNetwork } from './detected-settings.ts';
 import { distributionOf } from './distributions.ts';
 import { confineFlannel, planBesideFlannel } from './flannel.ts';
 import { helmRelease, lastSettings, settingsInForce, settingsObject } from './installed-settings.ts';
-import { chooseOvn, type OvnFlags, ovnVersionFindings, placeOf } from './ovn-choice.ts';
+import {
+  chooseOvn,
+  firstOvnVersion,
+  type OvnFlags,
+  ovnReleaseFindings,
+  ovnVersionFindings,
+  placeOf,
+} from './ovn-choice.ts';
 import { reportedProblem } from './own-conditions.ts';
+import { placementFindings, withDatabaseTolerations } from './placement.ts';
 import { testPods } from './pod-test.ts';
 import { type Finding, kubernetesVersion, preflight, settingsFindings } from './preflight.ts';
 import { readyNodes } from './ready-nodes.ts';
@@ -61,22 +72,32 @@ export async function install(flags: InstallFlags, signal: AbortSignal): Promise
     const asksForOvn = (flags.ovn ?? flags.ovnVersion ?? flags.databaseNodes ?? flags.databaseSelector) !== undefined;
     const ovn = asksForOvn ? chooseOvn(flags, given, undefined, undefined) : undefined;
     const database = { networkConfig: { database: bundledDatabase } };
-    return print(flags, await objects(ovn === undefined ? given : { ...merged(given, database), ovn }));
+    const settings = ovn === undefined ? given : { ...merged(given, database), ovn };
+    // These objects may be meant for an existing installation, so they have a newer OVN only on request.
+    for (const { level, message } of [...datapathFindings([], settings), ...ovnReleaseFindings({}, settings)])
+      progress(level, message);
+    return print(flags, await objects(settings));
   }
   const api = new Api(connection);
   try {
     const supported = await supportedVersion(api);
+    api.retries = new Retries(flags.timeout, signal);
     const found = await readCluster(api);
     const flannel = flags.fromFlannel === true ? await planBesideFlannel(api, found, given) : undefined;
     const facts = flannel?.facts ?? found;
     const settings = await completed(api, facts, merged(given, flannel?.settings ?? {}), flags);
     refuseWrongLease(settings);
+    api.retries.advice = checksumAdvice(facts.nodes, settings);
+    const [installed, schema] = await Promise.all([settingsInForce(api), databaseSchema(api)]);
     const findings = [
       supported,
       ...(flannel?.findings ?? []),
       ...preflight(facts, rangesOf(facts, settings)),
       ...settingsFindings(facts, settings),
-      ...ovnVersionFindings(await settingsInForce(api), settings),
+      ...placementFindings(facts.nodes, settings),
+      ...datapathFindings(facts.nodes, settings),
+      ...ovnReleaseFindings(installed, settings, schema),
+      ...ovnVersionFindings(installed, settings, schema),
       ...(await helmFindings(api)),
       ...(await pullSecretFindings(api, settings)),
       ...(await databaseFindings(api, facts, settings, flags)),
@@ -120,6 +141,7 @@ async function apply(api: Api, settings: InstallSettings, plan: Plan, signal: Ab
   const rollouts = new Rollouts(api, nodes, patience);
   for (const part of [manifests.filter((one) => !needsDatabases(one)), manifests.filter(needsDatabases)]) {
     applied.push(...(await applyAll(api, part, signal)));
+    progress('ok', `${applied.length} of ${manifests.length} objects are applied`);
     if (!allAreForeign) await rollouts.waitFor(part);
   }
   progress('ok', summaryOf(applied));
@@ -206,7 +228,8 @@ async function completed(
   // In a values file, too, a selector alone ends the choice by names.
   const selection =
     given.ovn?.databaseSelector && !given.ovn.databaseNodes ? { databaseSelector: given.ovn.databaseSelector } : {};
-  const ovn = chooseOvn({ ...selection, ...flags }, all, facts.nodes, facts.networkConfig);
+  const versioned = merged(firstOvnVersion(last, given, facts.networkConfig), all);
+  const ovn = chooseOvn({ ...selection, ...flags }, versioned, facts.nodes, facts.networkConfig);
   const database = facts.networkConfig ? {} : { networkConfig: { database: bundledDatabase } };
   const settings = ovn === undefined ? all : { ...merged(all, database), ovn };
   const apiServer =
@@ -233,7 +256,7 @@ function rangesOf(facts: ClusterFacts, { networkConfig }: InstallSettings) {
 
 /** The settings for the nodes of today. They are not stored, so a later installation starts more controllers on more nodes. */
 const fitted = (settings: InstallSettings, nodes: readonly NodeObject[]): InstallSettings =>
-  merged(settings, { controller: { replicas: controllerReplicas(nodes, settings) } });
+  merged(withDatabaseTolerations(settings, nodes), { controller: { replicas: controllerReplicas(nodes, settings) } });
 
 async function helmFindings(api: Api): Promise<readonly Finding[]> {
   const release = await helmRelease(api);

@@ -1,10 +1,20 @@
 /** Whether OVN and Open vSwitch come along as pods, in which version, and which nodes hold the databases. */
+
 import { foreignLabel, type NetworkConfig } from '../../../src/api/index.ts';
 import { type BundledOvnSettings, defaultOvnImage } from '../../install/ovn.ts';
-import { type BundledOvnVersion, ovnVersionIn, ovnVersionOf, withOvnVersion } from '../../install/ovn-versions.ts';
+import {
+  type BundledOvnVersion,
+  newInstallationOvnVersion,
+  ovnVersionIn,
+  ovnVersionOf,
+  withOvnVersion,
+  withoutDigest,
+} from '../../install/ovn-versions.ts';
+import { controlPlaneLabel } from '../../install/programs.ts';
 import { type InstallSettings, isBundled } from '../../install/settings.ts';
 import type { NodeObject } from '../cluster/cluster-facts.ts';
 import { isLinux, isOwn, mayHoldDatabases } from '../cluster/node-states.ts';
+import { describeRelease, ovnReleaseOf } from '../cluster/ovn-release.ts';
 import { UsageError } from '../errors.ts';
 import type { Finding } from './preflight.ts';
 import { imageIn, refuseWrongSelector } from './values.ts';
@@ -68,7 +78,7 @@ function bundledSettings(
   nodes: readonly NodeObject[] | undefined,
   installed: NetworkConfig['spec'] | undefined,
 ): BundledOvnSettings {
-  const { databaseNodes: stored, ...rest } = settings.ovn ?? {};
+  const { databaseNodes: stored, version, ...rest } = settings.ovn ?? {};
   // A selector alone says that the names are not wanted any more.
   const databaseNodes =
     flags.databaseNodes?.map((name) => (nodes ? named(name, nodes) : { name })) ??
@@ -81,7 +91,7 @@ function bundledSettings(
   const databaseSelector =
     flags.databaseSelector ?? rest.databaseSelector ?? (nodes ? usualSelector(nodes) : controlPlaneLabel);
   refuseWrongSelector(databaseSelector, '--database-selector');
-  const image = chosenImage(flags, rest.image);
+  const image = chosenImage(flags.registry, flags.ovnVersion ?? version, rest.image);
   const chosen: BundledOvnSettings = {
     ...rest,
     ...(databaseNodes === undefined ? {} : { databaseNodes }),
@@ -94,27 +104,64 @@ function bundledSettings(
   return chosen;
 }
 
-function chosenImage({ registry, ovnVersion }: OvnFlags, given: string | undefined): string | undefined {
-  const image = registry === undefined ? given : imageIn(registry, 'subnetes-ovn') + ovnVersionIn(given);
+function chosenImage(
+  registry: string | undefined,
+  ovnVersion: BundledOvnVersion | undefined,
+  given: string | undefined,
+): string | undefined {
+  const image =
+    registry === undefined ? given : imageIn(registry, 'subnetes-ovn') + ovnVersionIn(withoutDigest(given ?? ''));
   if (ovnVersion === undefined) return image;
   if (image !== undefined && ovnVersionOf(image) === undefined)
     throw new UsageError(
-      `the image ${image} does not have the tag of a release: leave out --ovn-version, and write an image with OVN ${ovnVersion} into the value ovn.image`,
+      `the image ${image} does not have the tag of a release: leave out --ovn-version and ovn.version, and write an image with OVN ${ovnVersion} into the value ovn.image`,
     );
   return withOvnVersion(image ?? defaultOvnImage, ovnVersion);
 }
 
 /** The check that the bundled OVN does not go back to an older version. */
-export function ovnVersionFindings(installed: InstallSettings, wanted: InstallSettings): readonly Finding[] {
-  const [had, has] = [installed, wanted].map(({ ovn }) =>
-    isBundled(ovn) ? ovnVersionOf(ovn.image ?? defaultOvnImage) : undefined,
-  );
+export function ovnVersionFindings(
+  installed: InstallSettings,
+  wanted: InstallSettings,
+  schema?: string,
+): readonly Finding[] {
+  // The image is ahead of the schema during an upgrade. Only the schema tells the version of an image with a tag of its own.
+  const known = [ovnReleaseOf(installed), ovnReleaseOf({}, schema)].flatMap((release) => release?.version ?? []);
+  const had = known.sort().at(-1);
+  const has = ovnReleaseOf(wanted)?.version;
   if (had === undefined || has === undefined || had <= has) return [];
   const message = `this cluster has OVN ${had}, whose databases do not go back to ${has}: give --ovn-version ${had}. Use --force only if no pod of ovn-central has run ${had}`;
   return [{ check: 'image', level: 'error', message }];
 }
 
-const controlPlaneLabel = 'node-role.kubernetes.io/control-plane';
+/** Says which OVN the installation will have, and that an upgrade of it is final. */
+export function ovnReleaseFindings(
+  installed: InstallSettings,
+  wanted: InstallSettings,
+  schema?: string,
+): readonly Finding[] {
+  const before = ovnReleaseOf(installed, schema);
+  const after = ovnReleaseOf(wanted);
+  if (after === undefined) return [];
+  if (before !== undefined && before.version < after.version) {
+    const message = `OVN is upgraded from ${before.version} to ${after.version}, and its databases do not go back`;
+    return [{ check: 'image', level: 'warning', message }];
+  }
+  return [{ check: 'image', level: after.supported ? 'ok' : 'warning', message: describeRelease(after) }];
+}
+
+/**
+ * The settings that give a first installation the maintained OVN. There are none if the cluster has any part of an installation, or if the admin
+ * names the image.
+ */
+export function firstOvnVersion(
+  last: InstallSettings,
+  given: InstallSettings,
+  installed: NetworkConfig['spec'] | undefined,
+): InstallSettings {
+  if (last.ovn !== undefined || installed !== undefined || given.ovn?.image !== undefined) return {};
+  return { ovn: { version: newInstallationOvnVersion } };
+}
 
 /** The nodes of the control plane, which stay; all nodes where a provider runs the control plane. */
 const usualSelector = (nodes: readonly NodeObject[]): string =>

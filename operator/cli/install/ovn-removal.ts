@@ -42,7 +42,11 @@ export async function removeBundledOvn(
   const removal = bundledOvnRemoval(settings, install);
   const { name } = removal.metadata;
   const remove = (manifest: Manifest) =>
-    unlessMissing(api.client.delete(resourceOf(manifest), manifest.metadata, { propagationPolicy: 'Background' }));
+    unlessMissing(
+      api.retrying(() =>
+        api.client.delete(resourceOf(manifest), manifest.metadata, { propagationPolicy: 'Background' }),
+      ),
+    );
   await api.apply(removal);
   await nodesWithout(api, name, ({ status }) => status?.phase === 'Running', signal);
   for (const manifest of bundledOvn(settings)) await remove(manifest);
@@ -51,9 +55,11 @@ export async function removeBundledOvn(
   const late = await nodesWithout(api, name, isReady, signal);
   await remove(removal);
   // The keeper has ended by now.
-  await unlessMissing(api.client.delete(configMaps, recordRef));
+  await unlessMissing(api.retrying(() => api.client.delete(configMaps, recordRef)));
   for (const { metadata } of await api.listAll<NodeObject>(nodes, { labelSelector: databaseLabel }))
-    await unlessMissing(api.client.patch(nodes, metadata, { metadata: { labels: { [databaseLabel]: null } } }));
+    await unlessMissing(
+      api.retrying(() => api.client.patch(nodes, metadata, { metadata: { labels: { [databaseLabel]: null } } })),
+    );
   return late;
 }
 

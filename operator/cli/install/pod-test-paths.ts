@@ -24,6 +24,17 @@ export interface Targets {
   readonly isEncrypted?: boolean;
 }
 
+/** The look-up of a name that every cluster has. The pod's search list adds the cluster's domain. */
+export const dnsCheck: Check = {
+  id: 'dns',
+  from: 'anyone',
+  expected: true,
+  seconds: 30,
+  what: 'cluster DNS',
+  kind: 'dns',
+  host: 'kubernetes.default.svc',
+};
+
 /** At most three nodes, a worker first. One is of the control plane if there is one, because its firewall often differs. */
 export function testNodes(ready: readonly NodeObject[]): readonly NodeObject[] {
   const isControlPlane = ({ metadata }: NodeObject): boolean =>
@@ -79,6 +90,12 @@ export function pathsToTest({ servers, service, apiServer, encapsulation, isEncr
         nodes: [home],
         suspect: `The pods behind it answer. See whether kube-controller-manager writes EndpointSlices. ${ovnController}`,
       },
+    );
+  if (service !== undefined)
+    add(
+      `the Service at ${service} over UDP`,
+      { kind: 'udp', host: service, port: ports.udp },
+      { nodes: [home], suspect: `It answers over TCP. ${ovnController}` },
     );
   if (apiServer !== undefined)
     add(

@@ -3,7 +3,7 @@
  * programs, which has the Secrets for the image.
  */
 
-import { defaultName, kinds, systemNamespace as namespace } from '../../../src/api/index.ts';
+import { defaultName, kinds, type NetworkConfig, systemNamespace as namespace } from '../../../src/api/index.ts';
 import type { KubeObject } from '../../../src/kube/index.ts';
 import { sources } from '../../../src/model/sources.ts';
 import { familyOf } from '../../../src/net/address.ts';
@@ -13,6 +13,7 @@ import type { Outcome } from '../check/checks.ts';
 import { ports } from '../check/checks.ts';
 import { serviceAddresses } from '../check/connectivity.ts';
 import { type Api, unlessMissing } from '../cluster/api.ts';
+import { clusterDns, dnsAdvice } from '../cluster/cluster-dns.ts';
 import { conditionOf, type NodeObject } from '../cluster/cluster-facts.ts';
 import { inspect } from '../cluster/inspection.ts';
 import { nodeNames } from '../cluster/node-states.ts';
@@ -23,7 +24,7 @@ import { embedded } from '../embedded.ts';
 import { UsageError } from '../errors.ts';
 import { progress } from '../report.ts';
 import { reportedProblem } from './own-conditions.ts';
-import { type Path, pathsToTest, testNodes } from './pod-test-paths.ts';
+import { dnsCheck, type Path, pathsToTest, testNodes } from './pod-test-paths.ts';
 import { folderCure } from './ready-nodes.ts';
 
 /** Of all that a test makes. */
@@ -64,9 +65,7 @@ export async function testPods(
     );
     const addresses = servers.map(({ status }) => status?.podIPs?.[0]?.ip ?? '');
     const ofPodFamily = (all: readonly string[]) => all.find((one) => familyOf(one) === familyOf(addresses[0] ?? ''));
-    const config = (await api.find(kinds.NetworkConfig, defaultName))?.spec as
-      | { readonly encapsulation?: string; readonly encryption?: string }
-      | undefined;
+    const config = (await api.find(kinds.NetworkConfig, defaultName))?.spec as NetworkConfig['spec'] | undefined;
     const paths = pathsToTest({
       servers: nodes.map((node, index) => ({ node, address: addresses[index] ?? '' })),
       service: ofPodFamily(await serviceAddresses(api, name, namespace)),
@@ -74,7 +73,8 @@ export async function testPods(
       encapsulation: config?.encapsulation,
       isEncrypted: config?.encryption === 'Enabled',
     });
-    const args = ['report', JSON.stringify(paths.map(({ check }) => check))];
+    const dns = await clusterDns(api, config);
+    const args = ['report', JSON.stringify([...paths.map(({ check }) => check), ...(dns ? [dnsCheck] : [])])];
     const node = nodes[0]?.metadata.name ?? '';
     const [client] = await start(
       'the test client',
@@ -97,6 +97,13 @@ export async function testPods(
     }
     const reaches = failed.length === 0 ? ', and reached each other and a Service' : '';
     progress('ok', `test pods ran on ${nodeNames(nodes)}${reaches}`);
+    const lookup = results.find(({ id }) => id === dnsCheck.id);
+    if (lookup?.passed) progress('ok', 'a test pod resolved a name with cluster DNS');
+    else if (dns)
+      progress(
+        'warning',
+        `a test pod could not resolve ${dnsCheck.host} (${lookup?.detail ?? 'no result'}). ${dnsAdvice((await clusterDns(api, config)) ?? dns)}`,
+      );
   } finally {
     await removeTestObjects(api);
   }
@@ -126,7 +133,14 @@ export function surroundings(
       apiVersion: 'v1',
       kind: 'Service',
       metadata,
-      spec: { selector, ipFamilyPolicy: 'PreferDualStack', ports: [{ port: ports.service, targetPort: ports.http }] },
+      spec: {
+        selector,
+        ipFamilyPolicy: 'PreferDualStack',
+        ports: [
+          { name: 'http', port: ports.service, targetPort: ports.http },
+          { name: 'udp', protocol: 'UDP', port: ports.udp },
+        ],
+      },
     },
   ];
 }
@@ -211,5 +225,5 @@ export async function removeTestObjects(api: Api): Promise<void> {
   const selection = { namespace, labelSelector: `${temporaryLabel}=${testLabels[temporaryLabel]}` };
   for (const { type } of [sources.Pod, sources.Service, sources.NetworkPolicy])
     for (const { metadata } of await api.listAll<KubeObject>(type, selection))
-      await unlessMissing(api.client.delete(type, metadata));
+      await unlessMissing(api.retrying(() => api.client.delete(type, metadata)));
 }

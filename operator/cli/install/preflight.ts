@@ -17,6 +17,8 @@ export interface Finding {
   readonly check:
     | 'kubernetes'
     | 'nodes'
+    | 'placement'
+    | 'datapath'
     | 'image'
     | 'helm'
     | 'dns'

@@ -1,4 +1,5 @@
 /** Waits until the programs run on all nodes that are up, and names the first cause when they don't. */
+
 import { systemNamespace } from '../../../src/api/index.ts';
 import { sources } from '../../../src/model/sources.ts';
 import type { Manifest } from '../../install/manifest.ts';
@@ -8,7 +9,7 @@ import { readRecord } from '../../ovn/databases/record.ts';
 import { currentHash, hashLabel, withoutSuccessors } from '../../ovn/workloads.ts';
 import { type Api, resourceOf, unlessMissing } from '../cluster/api.ts';
 import { activitiesOf, databaseRecord } from '../cluster/bundled-databases.ts';
-import { type NodeObject, nodes } from '../cluster/cluster-facts.ts';
+import { conditionOf, daemonSets, type NodeObject, nodes } from '../cluster/cluster-facts.ts';
 import { isDown } from '../cluster/node-states.ts';
 import { type ContainerState, lastWarning, lastWords, type PodState, podTrouble } from '../cluster/pod-trouble.ts';
 import { reached } from '../cluster/temporary-pods.ts';
@@ -16,6 +17,8 @@ import { type Observation, type Patience, type Trouble, waitUntil } from '../clu
 import { UsageError } from '../errors.ts';
 import { progress } from '../report.ts';
 import { isIdle, type Rollout, rolloutOf, workloadKinds } from './apply.ts';
+import { placeOnCordonedNodes } from './cordoned-nodes.ts';
+import { missingModule } from './missing-module.ts';
 import { reportedProblem } from './own-conditions.ts';
 
 /** A Deployment or DaemonSet, as far as it is read. */
@@ -43,11 +46,18 @@ type Goal = 'ready' | 'current';
 export class Rollouts {
   readonly #api: Api;
   readonly #patience: Patience;
+  readonly #postponeAfterMs: number;
   /** Nodes that were down before anything changed. One that goes down later may do so because of the installation, so it is waited for. */
   readonly #excused: ReadonlySet<string>;
   readonly #finished: Rollout[] = [];
+  /** How often the containers of each pod of Open vSwitch had been restarted when this command first saw it. */
+  readonly #switchRestarts = new Map<string, number>();
+  /** The nodes' programs that run, and may need the agents to become ready. The next call of `waitFor` waits for them. */
+  readonly #postponed: Manifest[] = [];
 
-  constructor(api: Api, before: readonly NodeObject[], patience: Patience) {
+  /** @param postponeAfterMs for how long a node's program may run without being ready before the agents are installed */
+  constructor(api: Api, before: readonly NodeObject[], patience: Patience, postponeAfterMs = 30_000) {
+    this.#postponeAfterMs = postponeAfterMs;
     this.#api = api;
     this.#patience = patience;
     this.#excused = new Set(before.filter(isDown).map(({ metadata }) => metadata.name));
@@ -60,12 +70,15 @@ export class Rollouts {
 
   /** Waits for the programs among the objects, one after the other. @throws UsageError with the cause */
   async waitFor(manifests: readonly Manifest[]): Promise<void> {
-    const workloads = manifests.filter(({ kind }) => workloadKinds.includes(kind));
+    const workloads = [...this.#postponed.splice(0), ...manifests.filter(({ kind }) => workloadKinds.includes(kind))];
     const central = workloads.find(({ metadata }) => metadata.name === ovnPrograms.central);
     // The nodes' programs need the databases, and the databases are replaced after them.
     for (const manifest of workloads) {
-      const rollout = await this.#wait(manifest, manifest === central ? 'ready' : 'current');
-      if (isIdle(rollout)) continue;
+      const rollout = (await this.#lacksAgents(manifest))
+        ? await this.#waitOrPostpone(manifest)
+        : await this.#wait(manifest, manifest === central ? 'ready' : 'current');
+      if (rollout === 'postponed') this.#postponed.push(manifest);
+      if (rollout === 'postponed' || isIdle(rollout)) continue;
       progress('ok', stateOf(rollout));
       this.#finished.push(rollout);
     }
@@ -76,6 +89,34 @@ export class Rollouts {
   #wait(manifest: Manifest, goal: Goal): Promise<Rollout> {
     const restarts = new Map<string, number>();
     return waitUntil(manifest.metadata.name, this.#patience, () => this.#observe(manifest, goal, restarts));
+  }
+
+  /** Whether the agents configure this program, and are not installed yet. */
+  async #lacksAgents({ metadata }: Manifest): Promise<boolean> {
+    return (
+      configuredByAgents.includes(metadata.name) &&
+      (await this.#api.find(daemonSets, 'agent', systemNamespace)) === undefined
+    );
+  }
+
+  /**
+   * A node may have the settings of an earlier installation, which only its agent corrects. So this wait also ends when all containers keep
+   * running without becoming ready. It goes on while one exits, because an agent must not start beside a node's own Open vSwitch.
+   */
+  #waitOrPostpone(manifest: Manifest): Promise<Rollout | 'postponed'> {
+    const { name } = manifest.metadata;
+    const restarts = new Map<string, number>();
+    let runningSince = performance.now();
+    return waitUntil<Rollout | 'postponed'>(name, this.#patience, async () => {
+      const observed = await this.#observe(manifest, 'current', restarts);
+      if ('result' in observed) return observed;
+      const selection = { namespace: systemNamespace, labelSelector: `${componentLabel}=${name}` };
+      const pods = await this.#api.listAll<PodState>(sources.Pod.type, selection);
+      const allRun =
+        pods.length > 0 && pods.every((pod) => this.#excused.has(pod.spec.nodeName ?? '') || runsAllContainers(pod));
+      if (!allRun) runningSince = performance.now();
+      return performance.now() - runningSince >= this.#postponeAfterMs ? { result: 'postponed' } : observed;
+    });
   }
 
   /** @param restarts how often each container had been restarted when this wait first saw it */
@@ -94,7 +135,7 @@ export class Rollouts {
     const [all, nodeList] = await Promise.all([
       api.listAll<PodState>(sources.Pod.type, {
         namespace: systemNamespace,
-        labelSelector: `${componentLabel} in (${programs.join(',')})`,
+        labelSelector: `${componentLabel} in (${[...programs, ovnPrograms.openVSwitch].join(',')})`,
       }),
       api.listAll<NodeObject>(nodes),
     ]);
@@ -105,6 +146,7 @@ export class Rollouts {
       withoutSuccessors(all.filter(({ metadata }) => metadata.labels?.[componentLabel] === program));
     const stranded = podsOf(name).filter(isExcused);
     const others = podsOf(name).filter((pod) => !isExcused(pod));
+    if (all.some((pod) => conditionOf(pod, 'PodScheduled')?.status === 'False')) await placeOnCordonedNodes(api);
     if (workload.kind === 'Deployment') await releaseStranded(api, workload, stranded);
     else rollout = await advance(api, workload, goal, others, new Set(stranded.map(({ spec }) => spec.nodeName)).size);
     if (workload.kind !== 'Deployment' && rollout.done) return { result: rollout };
@@ -116,13 +158,21 @@ export class Rollouts {
           gravity: 'wrong',
           message: `node ${lost.spec.nodeName} went down during the installation: see its kubelet and its network`,
         }
-      : withActivity(await troubleOf(api, workload, suspects, restarts), activitiesOf(summaries));
+      : (missingModule(podsOf(ovnPrograms.openVSwitch), this.#switchRestarts) ??
+        withActivity(await troubleOf(api, workload, suspects, restarts), activitiesOf(summaries)));
     const replaced = workload.status?.updatedNumberScheduled ?? 0;
     const state =
       replaced > 0 && replaced < rollout.wanted ? `${stateOf(rollout)}, ${replaced} replaced` : stateOf(rollout);
-    return { state, trouble, steps: replaced };
+    // A DaemonSet wants no pods until Kubernetes has looked at it, and those of BGP and DPDK often want none at all.
+    return { state: rollout.wanted === 0 ? '' : state, trouble, steps: replaced };
   }
 }
+
+const configuredByAgents: readonly string[] = [ovnPrograms.openVSwitch, ovnPrograms.controller];
+
+const runsAllContainers = (pod: PodState): boolean =>
+  reached.running(pod) &&
+  (pod.status?.containerStatuses ?? []).every(({ state }) => !state?.waiting && !state?.terminated);
 
 const needsDatabases: readonly string[] = [ovnPrograms.central, ovnPrograms.openVSwitch, ovnPrograms.controller];
 
@@ -130,7 +180,8 @@ const needsDatabases: readonly string[] = [ovnPrograms.central, ovnPrograms.open
 const withActivity = (trouble: Trouble | undefined, [message]: readonly string[]): Trouble | undefined =>
   message === undefined || (trouble && trouble.gravity !== 'usual') ? trouble : { gravity: 'usual', message };
 
-const stateOf = ({ name, ready, wanted }: Rollout): string => `${name}: ${ready} of ${wanted} ready`;
+/** While a pod is replaced, it and its successor can both count as ready. */
+const stateOf = ({ name, ready, wanted }: Rollout): string => `${name}: ${Math.min(ready, wanted)} of ${wanted} ready`;
 
 /** Whether that many pods have been ready for as long as the DaemonSet asks. */
 const hasSettled = ({ spec, status }: Workload, count: number): boolean =>

@@ -1,4 +1,5 @@
 /** `subnetes uninstall`: asks first, runs the uninstallation in the cluster, and then deletes what was applied. */
+
 import { createInterface } from 'node:readline/promises';
 import { setTimeout as delay } from 'node:timers/promises';
 import { inUseFinalizer, kinds, systemNamespace } from '../../../src/api/index.ts';
@@ -11,6 +12,7 @@ import { Api, resourceOf, unlessMissing } from '../cluster/api.ts';
 import { type NodeObject, nodes } from '../cluster/cluster-facts.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
 import { isOwn } from '../cluster/node-states.ts';
+import { Retries } from '../cluster/retries.ts';
 import { UsageError } from '../errors.ts';
 import { kindSchemas } from '../kind-schemas.ts';
 import { type Format, progress, result } from '../report.ts';
@@ -36,6 +38,7 @@ export async function uninstall(flags: UninstallFlags, signal: AbortSignal): Pro
       progress('ok', `Subnetes is not installed in this cluster (${api.server})`);
       return result(flags.output, { removed: false }, '');
     }
+    api.retries = new Retries(flags.timeout, signal);
     const settings = merged(await settingsInForce(api), settingsOfFlags(flags));
     const all = await api.listAll<NodeObject>(nodes);
     const allAreForeign = all.length > 0 && !all.some(isOwn);
@@ -115,8 +118,9 @@ async function removeOwnObjects(api: Api, { ovn }: InstallSettings): Promise<voi
   for (const type of Object.values(kinds))
     for (const { metadata } of await api.listAll<KubeObject>(type)) {
       const finalizers = metadata.finalizers?.filter((name) => name !== inUseFinalizer);
-      if (finalizers) await unlessMissing(api.client.patch(type, metadata, { metadata: { finalizers } }));
-      await unlessMissing(api.client.delete(type, metadata));
+      if (finalizers)
+        await unlessMissing(api.retrying(() => api.client.patch(type, metadata, { metadata: { finalizers } })));
+      await unlessMissing(api.retrying(() => api.client.delete(type, metadata)));
     }
   progress('ok', 'all nodes are foreign, so none needs cleaning');
   if (!isBundled(ovn)) progress('warning', 'rows that Subnetes wrote into your OVN databases stay');
@@ -141,7 +145,9 @@ async function removeTheRest(api: Api, settings: InstallSettings, signal: AbortS
 async function deleteAll(api: Api, manifests: readonly Manifest[], signal: AbortSignal): Promise<void> {
   for (const manifest of manifests)
     await unlessMissing(
-      api.client.delete(resourceOf(manifest), manifest.metadata, { propagationPolicy: 'Background' }),
+      api.retrying(() =>
+        api.client.delete(resourceOf(manifest), manifest.metadata, { propagationPolicy: 'Background' }),
+      ),
     );
   for (const manifest of manifests) {
     const { name, namespace } = manifest.metadata;

@@ -15,7 +15,9 @@ export async function deleteUninstallation(api: Api): Promise<boolean> {
   // The programs first: their roles go last.
   for (const manifest of [...objects].reverse())
     await unlessMissing(
-      api.client.delete(resourceOf(manifest), manifest.metadata, { propagationPolicy: 'Background' }),
+      api.retrying(() =>
+        api.client.delete(resourceOf(manifest), manifest.metadata, { propagationPolicy: 'Background' }),
+      ),
     );
   return true;
 }

@@ -142,6 +142,8 @@ function spelt(shape: Shape | undefined, value: unknown): unknown {
   if (Array.isArray(value)) return value.map((item) => spelt(shape?.items, item));
   if (isTree(value))
     return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, spelt(fieldOf(shape, key), each)]));
+  // Without quotes, YAML reads a version such as 26.03 as a number.
+  if (typeof value === 'number' && shape?.enum?.includes(String(value))) return String(value);
   if (typeof value !== 'string') return value;
   if (shape?.type === 'boolean' && /^(y|yes|on|true|n|no|off|false)$/i.test(value)) return /^(y|on|t)/i.test(value);
   return shape?.enum?.find((word) => String(word).toLowerCase() === value.toLowerCase()) ?? value;

@@ -1,9 +1,11 @@
 /** `subnetes move`: leads one node from Flannel to Subnetes, or back. Without a node it shows how far the cluster is. */
+
 import { defaultName, kinds, type NetworkConfig } from '../../../src/api/index.ts';
 import { Api } from '../cluster/api.ts';
 import { type DaemonSetObject, type NodeObject, nodes } from '../cluster/cluster-facts.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
 import { isOwn, nodeNames } from '../cluster/node-states.ts';
+import { Retries } from '../cluster/retries.ts';
 import { UsageError } from '../errors.ts';
 import { isConfined, nameOfSet, predecessors } from '../install/flannel.ts';
 import { settingsInForce } from '../install/installed-settings.ts';
@@ -31,6 +33,7 @@ export async function move(name: string | undefined, flags: MoveFlags, signal: A
       throw new UsageError(
         'Subnetes is not installed beside Flannel in this cluster: run "subnetes install --from-flannel"',
       );
+    api.retries = new Retries(flags.timeout, signal);
     const [settings, { flannel, all: sets }] = await Promise.all([settingsInForce(api), predecessors(api)]);
     const needs = await needsOf(api, settings);
     const loose = flannel && sets.find((set) => !isConfined(set));

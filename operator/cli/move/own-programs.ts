@@ -1,4 +1,5 @@
 /** What a move does for the controllers and the bundled databases, which have few nodes to choose from meanwhile. */
+
 import { systemNamespace } from '../../../src/api/index.ts';
 import { sources } from '../../../src/model/sources.ts';
 import { componentLabel } from '../../install/programs.ts';
@@ -10,6 +11,7 @@ import { type NodeObject, nodes } from '../cluster/cluster-facts.ts';
 import { controllerReplicas, isOwn, isReady, mayHoldDatabases } from '../cluster/node-states.ts';
 import type { PodState } from '../cluster/pod-trouble.ts';
 import { type Patience, waitUntil } from '../cluster/waiting.ts';
+import { bindPod } from '../install/cordoned-nodes.ts';
 import { isInstalledByCommand } from '../install/installed-settings.ts';
 import type { Need } from './course.ts';
 
@@ -51,14 +53,7 @@ export async function placeController(api: Api, node: NodeObject): Promise<void>
   const live = pods.filter((pod) => pod.metadata.deletionTimestamp === undefined);
   const [first] = live;
   if (first === undefined || live.some(({ spec }) => spec.nodeName !== undefined) || !fits(first.spec, node)) return;
-  const { name } = first.metadata;
-  const binding = {
-    apiVersion: 'v1',
-    kind: 'Binding',
-    metadata: { name },
-    target: { kind: 'Node', name: node.metadata.name },
-  };
-  await api.post(`/api/v1/namespaces/${systemNamespace}/pods/${name}/binding`, binding);
+  await bindPod(api, first.metadata.name, node.metadata.name);
 }
 
 /**
@@ -72,8 +67,8 @@ export async function fitControllers(api: Api, settings: InstallSettings, uncord
     return node.metadata.name === uncordoned ? { ...node, spec: { taints } } : node;
   });
   const replicas = controllerReplicas(all, settings);
-  await api.client.patch(deployments, metadata, { spec: { replicas } });
-  await api.client.patch(budgets, metadata, { spec: { minAvailable: replicas === 1 ? 0 : 1 } });
+  await api.retrying(() => api.client.patch(deployments, metadata, { spec: { replicas } }));
+  await api.retrying(() => api.client.patch(budgets, metadata, { spec: { minAvailable: replicas === 1 ? 0 : 1 } }));
 }
 
 /** The keeper takes the members off a cordoned node if another node is as good. This waits for that. */

@@ -1,4 +1,5 @@
 /** The steps of a move. Each can run again, and ends with a write to the Node that leads to the next (course.ts). */
+
 import { execFile } from 'node:child_process';
 import {
   defaultName,
@@ -21,6 +22,7 @@ import { podTrouble } from '../cluster/pod-trouble.ts';
 import { reached, temporaryLabel } from '../cluster/temporary-pods.ts';
 import { type Observation, type Patience, waitUntil } from '../cluster/waiting.ts';
 import { UsageError } from '../errors.ts';
+import { placeOnCordonedNodes } from '../install/cordoned-nodes.ts';
 import { foreignValues, moveAnnotation } from '../install/flannel.ts';
 import { reportedProblem } from '../install/own-conditions.ts';
 import { kubeletCause } from '../install/ready-nodes.ts';
@@ -61,7 +63,7 @@ export const steps: Readonly<Record<Exclude<Step, 'done'>, (run: Run, node: Node
 
 /** Reads a Node. @throws KubeError */
 export const readNode = async (api: Api, name: string): Promise<NodeObject> =>
-  api.client.get<NodeObject & KubeObject>(nodes, { name });
+  api.retrying(() => api.client.get<NodeObject & KubeObject>(nodes, { name }));
 
 /** Writes how far the move is, and the label if one is given. */
 async function record(
@@ -73,7 +75,7 @@ async function record(
   const move: Move = { to, wasCordoned, ...(bootID === undefined ? {} : { bootID }) };
   const labels = label === undefined ? {} : { [foreignLabel]: label };
   const metadata = { labels, annotations: { [moveAnnotation]: JSON.stringify(move) } };
-  await api.client.patch(nodes, node.metadata, { metadata, spec: { unschedulable: true } });
+  await api.retrying(() => api.client.patch(nodes, node.metadata, { metadata, spec: { unschedulable: true } }));
 }
 
 async function drain(run: Run, node: NodeObject): Promise<void> {
@@ -149,7 +151,7 @@ async function clear(run: Run, node: NodeObject): Promise<void> {
     const left = (await podsOn(api, name)).filter((pod) => isOurs(pod) || sets.some((set) => isOf(set, pod)));
     // Kubernetes checks the affinity of other pods only when it schedules them.
     for (const pod of left.filter((each) => ownerOf(each)?.kind !== 'DaemonSet' && !each.metadata.deletionTimestamp))
-      await unlessMissing(api.client.delete(sources.Pod.type, pod.metadata));
+      await unlessMissing(api.retrying(() => api.client.delete(sources.Pod.type, pod.metadata)));
     if (left.length === 0) return { result: undefined };
     return {
       state: 'the pods of the old network are ending',
@@ -157,7 +159,7 @@ async function clear(run: Run, node: NodeObject): Promise<void> {
     };
   });
   await nodeFiles(api, name, to, settings, patience);
-  if (to === 'Flannel') await unlessMissing(api.client.delete(kinds.NodeNetwork, { name }));
+  if (to === 'Flannel') await unlessMissing(api.retrying(() => api.client.delete(kinds.NodeNetwork, { name })));
   progress('ok', `${to === 'Flannel' ? 'Subnetes' : 'Flannel'} is off node ${name}, with its CNI configuration`);
   await record(run, node, { bootID: bootOf(await readNode(api, name)) });
 }
@@ -234,10 +236,12 @@ async function test(run: Run, before: NodeObject): Promise<void> {
   }
   const staysCordoned = moveOf(before)?.wasCordoned === true;
   await fitControllers(api, settings, staysCordoned ? undefined : name);
-  await api.client.patch(
-    nodes,
-    { name },
-    { metadata: { annotations: { [moveAnnotation]: null } }, spec: { unschedulable: staysCordoned || null } },
+  await api.retrying(() =>
+    api.client.patch(
+      nodes,
+      { name },
+      { metadata: { annotations: { [moveAnnotation]: null } }, spec: { unschedulable: staysCordoned || null } },
+    ),
   );
   progress('ok', staysCordoned ? `node ${name} stays cordoned, as it was` : `node ${name} takes pods again`);
 }
@@ -251,6 +255,7 @@ const firstTrouble = (pods: readonly NodePod[]): string | undefined =>
 async function awaitedOfSubnetes({ api, settings }: Run, node: NodeObject): Promise<Awaited> {
   const { name } = node.metadata;
   const pods = (await podsOn(api, name)).filter(isOurs);
+  await placeOnCordonedNodes(api);
   const obstacle = await databaseObstacle(api, settings);
   if (obstacle !== undefined) return ["waiting for OVN's databases", firstTrouble(pods) ?? obstacle];
   await placeController(api, node);
@@ -270,6 +275,7 @@ async function awaitedOfFlannel({ api, sets, settings }: Run, node: NodeObject):
   }
   if (!isReady(node)) return [`waiting until node ${name} is Ready`, conditionOf(node, 'Ready')?.message];
   if (!(await api.listAll<NodeObject>(nodes)).some(isOwn)) return undefined;
+  await placeOnCordonedNodes(api);
   const obstacle = await databaseObstacle(api, settings);
   if (obstacle !== undefined) return ["waiting for OVN's databases", obstacle];
   const config = (await api.find(kinds.NetworkConfig, defaultName)) as NetworkConfig | undefined;

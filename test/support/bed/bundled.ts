@@ -1,6 +1,8 @@
 // The product with the bundled OVN and Open vSwitch, installed on nodes that have none.
+
 import { installation, type Manifest, toYaml } from '../../../operator/install/install.ts';
 import { type BundledOvnSettings, bundledDatabase, ovnPrograms } from '../../../operator/install/ovn.ts';
+import { newInstallationOvnVersion } from '../../../operator/install/ovn-versions.ts';
 import { componentLabel } from '../../../operator/install/programs.ts';
 import { loadKindSchemas } from '../../../src/generate/json-schema.ts';
 import { ovnImage } from '../../../tools/ovn-image.ts';
@@ -10,12 +12,16 @@ import { systemNamespace } from './bed-kubernetes.ts';
 import { kernelDatapath } from './datapath.ts';
 import { removePlugins } from './installed.ts';
 
+/** The OVN image that a first installation runs. */
+export const newOvnImage = (log?: (line: string) => void) => ovnImage(log, undefined, newInstallationOvnVersion);
+
 /** What the nodes of such a bed must have: `preloaded` of its options. */
-export const bundledImages = [productImage, ovnImage] as const;
+export const bundledImages = [productImage, newOvnImage] as const;
 
 /** Settings of an OVN whose databases are on the first nodes of the bed. */
 export const ovnSettings = (bed: Bed, databases: 1 | 3): BundledOvnSettings => ({
   databaseNodes: bed.nodes.slice(0, databases).map(({ name, address }) => ({ name, address: address.ipv4 })),
+  version: newInstallationOvnVersion,
   datapath: kernelDatapath ? 'Kernel' : 'Userspace',
 });
 

@@ -1,4 +1,5 @@
 // The Helm chart gives the same objects as the command, by Helm itself, and can be installed, upgraded and installed again.
+
 import assert from 'node:assert/strict';
 import { copyFile, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -7,6 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { parseAllDocuments, stringify } from 'yaml';
 import { settingsOfFile } from '../../../../operator/cli/install/values.ts';
 import { installation, type Manifest } from '../../../../operator/install/install.ts';
+import packageFile from '../../../../package.json' with { type: 'json' };
 import { loadKindSchemas } from '../../../../src/generate/json-schema.ts';
 import { run } from '../../../../tools/command.ts';
 import { GoBuildError } from '../../../../tools/go-build.ts';
@@ -85,6 +87,17 @@ describe('the Helm chart', function () {
       networkConfig: { podCidrs: ['10.1.0.0/16'] },
     },
     'OVN as pods on nodes that a selector chooses': { ovn: { databaseSelector: 'example.com/pool=true,ssd' } },
+    'the maintained OVN, written as a number': { ovn: { databaseSelector: 'a', version: 26.03 } },
+    'a tuned OVN from a mirror': {
+      ovn: {
+        databaseSelector: 'a',
+        image: 'mirror.example:5000/subnetes-ovn:0.2.0',
+        version: '26.03',
+        electionTimerSeconds: 12,
+        tolerations: [{ key: 'dedicated', operator: 'Exists' }],
+        resources: { northd: { requests: { cpu: '2' } }, relay: { limits: { memory: '1Gi' } } },
+      },
+    },
     'DPDK with large pages': {
       ovn: { databaseSelector: 'a' },
       dpdk: { image: 'dpdk:1', hugePageSize: '1Gi', memoryGiB: 8 },
@@ -102,6 +115,26 @@ describe('the Helm chart', function () {
       const expected = installation(schemas, await settingsOfFile(file));
       assert.deepEqual(byName(rendered), byName(expected.filter(({ kind }) => kind !== 'Namespace')));
     });
+
+  it('keeps OVN 25.03 for the values of an earlier release, as Argo CD renders them, until they name a version', async () => {
+    const served = ['apps/v1/Deployment', 'subnetes.io/v1alpha1/NetworkConfig'].flatMap((name) => [
+      '--api-versions',
+      name,
+    ]);
+    const imagesWith = async (ovn: object): Promise<string> => {
+      // An earlier release has none of these values.
+      const absent = { version: null, tolerations: null, resources: null, electionTimerSeconds: null };
+      const file = await valuesFile({ ovn: { databaseNodes: [{ name: 'n1' }], ...absent, ...ovn } });
+      const text = await helm('template', 'subnetes', chart, '--values', file, ...served);
+      return [...new Set(text.match(/(?<=image: )\S*subnetes-ovn\S*/g))].join();
+    };
+    const plain = `subnetes-ovn:${packageFile.version}`;
+    assert.equal(await imagesWith({}), plain);
+    assert.equal(await imagesWith({ image: '', version: '' }), plain);
+    assert.equal(await imagesWith({ image: `mirror/${plain}-26.03` }), `mirror/${plain}-26.03`);
+    assert.equal(await imagesWith({ image: `mirror/${plain}`, version: '26.03' }), `mirror/${plain}-26.03`);
+    await assert.rejects(imagesWith({ image: 'mine:latest', version: '26.03' }), /leave ovn.version out/);
+  });
 
   it('refuses another namespace, with the flags to use', async () => {
     const other = run(program, ['template', 'subnetes', chart, '--namespace', 'default'], { env: { HOME: folder } });

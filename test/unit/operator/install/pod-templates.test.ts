@@ -59,12 +59,19 @@ describe('every pod template', () => {
     }
   });
 
-  it('of a Deployment leaves a node that is down', () => {
+  it('of a Deployment leaves a node that is down or drained', () => {
     for (const { name, pod } of pods.filter(({ kind }) => kind === 'Deployment'))
       assert.ok(
-        pod.tolerations.every(({ key, effect }) => key !== undefined || effect === 'NoSchedule'),
+        pod.tolerations.every(({ key }) => key !== undefined && key !== 'node.kubernetes.io/unschedulable'),
         name,
       );
+  });
+
+  it('of a program that stays has a liveness probe for each container', () => {
+    for (const { name, pod } of pods.filter(
+      (each) => !each.name.includes('uninstall') && each.name !== 'DaemonSet/bgp',
+    ))
+      for (const container of pod.containers) assert.ok('livenessProbe' in container, name);
   });
 
   it('may write the folders of the node that it mounts under SELinux', () => {

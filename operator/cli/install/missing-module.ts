@@ -1,0 +1,25 @@
+/** Recognises a node without the kernel module of Open vSwitch, whichever program the installer is waiting for. */
+import type { PodState } from '../cluster/pod-trouble.ts';
+import type { Trouble } from '../cluster/waiting.ts';
+
+/**
+ * The trouble of the first pod of Open vSwitch that has exited for lack of the module. Only a new exit counts, because the admin may have
+ * installed the module or chosen another datapath since an earlier one.
+ * @param firstSeen the restarts of each container when the command first saw it; new containers are added
+ */
+export function missingModule(pods: readonly PodState[], firstSeen: Map<string, number>): Trouble | undefined {
+  for (const { metadata, spec, status } of pods)
+    for (const { name, restartCount, state, lastState } of status?.containerStatuses ?? []) {
+      const key = `${metadata.uid}/${name}`;
+      const earlierRestarts = firstSeen.get(key) ?? restartCount;
+      firstSeen.set(key, earlierRestarts);
+      const exit = state?.terminated ?? (state?.waiting && lastState?.terminated);
+      if (restartCount === earlierRestarts || !exit?.message?.includes('cannot load the module openvswitch')) continue;
+      return {
+        gravity: 'final',
+        message: `the kernel of node ${spec.nodeName} cannot load the module openvswitch`,
+        cure: 'Install the module (on Ubuntu: linux-modules-extra) and run the command again. For a trial without it, add --datapath userspace; with --dry-run you can read its warnings first',
+      };
+    }
+  return undefined;
+}
