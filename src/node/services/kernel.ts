@@ -3,6 +3,7 @@
  * maps, so that a packet costs the same whatever their number; the maps stand in the rules, without names, so that every change of one
  * changes a rule, which the agent notices.
  */
+
 import { cables, chain, ipOf, quoted, set } from '../../kernel/nft.ts';
 import { type KernelObject, sysctl, type Table, table } from '../../kernel/objects.ts';
 import type { Protocol } from '../../model/kubernetes/kubernetes.ts';
@@ -20,6 +21,7 @@ import {
   type Target,
   type Way,
 } from './node-services.ts';
+import { addressesWithoutFib, withoutFib } from './without-fib.ts';
 
 /** Name of the table. */
 export const servicesTable = 'subnetes-services';
@@ -38,10 +40,12 @@ export function servicesKernel(world: World<AgentInputs>, node: string): readonl
   const services = world.derive(nodeServices, node);
   if (!services) return undefined;
   const { interfaces, forwards } = services;
+  const addresses = world.derive(addressesWithoutFib, '');
+  const forThisKernel = addresses ? withoutFib(services, addresses) : services;
   // Ports of containers on the node's loopback need route_localnet (ip-sysctl). The reconciler sets it after the table, whose rules guard it.
   const usesLoopback = forwards.some(({ address }) => address !== undefined && isLoopback(address));
   return [
-    ...(forwards.length === 0 ? [] : [servicesTableOf(services, familyOf(tunnelAddressOf(world, node) ?? ''))]),
+    ...(forwards.length === 0 ? [] : [servicesTableOf(forThisKernel, familyOf(tunnelAddressOf(world, node) ?? ''))]),
     ...interfaces.map((device) => sysctl(`net/ipv4/conf/${device}/route_localnet`, usesLoopback ? 1 : 0)),
   ];
 }

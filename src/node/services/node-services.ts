@@ -72,10 +72,15 @@ export const nodeServices: Derivation<AgentInputs, NodeServices | undefined> = {
 };
 
 /** Identifies what a connection is sent to. Of two forwards with the same key the first one counts. */
-const keyOfForward = ({ family, protocol, address, port }: Pick<Forward, 'family' | 'protocol' | 'address' | 'port'>) =>
-  `${family} ${protocol} ${address ?? ''} ${port}`;
+export const keyOfForward = ({
+  family,
+  protocol,
+  address,
+  port,
+}: Pick<Forward, 'family' | 'protocol' | 'address' | 'port'>) => `${family} ${protocol} ${address ?? ''} ${port}`;
 
-function eachOnce<T>(all: readonly T[], key: (each: T) => string): readonly T[] {
+/** The first item of each key. */
+export function eachOnce<T>(all: readonly T[], key: (each: T) => string): readonly T[] {
   const first = new Map<string, T>();
   for (const each of all) if (!first.has(key(each))) first.set(key(each), each);
   return [...first.values()];

@@ -1,4 +1,5 @@
 /** What a node does for Services as text, and that nftables takes it; which flows are found among those of the kernel; health checks. */
+
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -9,6 +10,7 @@ import { transactionOf } from '../../../../src/kernel/objects.ts';
 import { silentLog } from '../../../../src/log.ts';
 import { servicesTableOf } from '../../../../src/node/services/kernel.ts';
 import type { Forward, NodeServices, Way } from '../../../../src/node/services/node-services.ts';
+import { withoutFib } from '../../../../src/node/services/without-fib.ts';
 import { makeNetns } from '../../../support/operator/agent/netns.ts';
 
 const to = (hidden: boolean, affine: boolean, ...targets: readonly string[]): Way => ({
@@ -145,6 +147,26 @@ table inet subnetes-services {
 }
 `,
     );
+  });
+
+  it("forwards a node port at the node's addresses on a kernel without fib", () => {
+    const netns = makeNetns();
+    try {
+      const nodePort = { ...four, port: 30090, inside: to(false, false, '192.0.2.11') };
+      const all = { ...several, forwards: [...several.forwards, nodePort] };
+      const rules = transactionOf(
+        servicesTableOf(withoutFib(all, ['127.0.0.1', '192.0.2.11', '198.51.100.1', 'fd00::11'])),
+      );
+      assert.doesNotMatch(rules, /fib|127\.0\.0\.1/);
+      netns.exec('nft', rules);
+      netns.exec('ip', 'link', 'set', 'lo', 'up');
+      for (const address of ['192.0.2.11', '198.51.100.1']) netns.exec('ip', 'address', 'add', address, 'dev', 'lo');
+      const talk = `net.createServer((socket) => socket.end('reached')).unref()
+        .listen(8080, '192.0.2.11', () => net.connect(30090, '198.51.100.1').pipe(process.stdout))`;
+      assert.equal(netns.exec(process.execPath, '-e', talk), 'reached');
+    } finally {
+      netns.remove();
+    }
   });
 
   it('is accepted by nftables repeatedly, and the number of rules does not grow with the Services', () => {

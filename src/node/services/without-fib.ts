@@ -1,0 +1,33 @@
+/** Node ports and host ports on kernels whose nftables cannot ask whether an address is the node's own. */
+import { familyOf } from '../../net/address.ts';
+import { canonicalAddress } from '../../net/loose.ts';
+import type { Derivation } from '../../store/store.ts';
+import { type AgentInputs, local } from '../facts.ts';
+import { isLoopback } from './host-ports.ts';
+import { eachOnce, keyOfForward, type NodeServices } from './node-services.ts';
+
+/** The addresses of the node's interfaces if its kernel lacks `fib`. On other kernels, a change of the host must not rebuild the table. */
+export const addressesWithoutFib: Derivation<AgentInputs, readonly string[] | undefined> = {
+  name: 'addressesWithoutFib',
+  compute(world) {
+    const host = world.get('Host', local);
+    return host?.lacksFib ? host.addresses.map(({ address }) => address) : undefined;
+  },
+};
+
+/** Replaces each forward for all addresses of the node with one for each address. A forward that names its address still comes first. */
+export function withoutFib(services: NodeServices, hostAddresses: readonly string[]): NodeServices {
+  const addresses = [...services.own, ...hostAddresses]
+    .map((address) => canonicalAddress(address))
+    .filter((address) => !isLoopback(address));
+  const exact = services.forwards.filter(({ address }) => address !== undefined);
+  const expanded = services.forwards
+    .filter(({ address }) => address === undefined)
+    .flatMap((forward) =>
+      addresses.filter((address) => familyOf(address) === forward.family).map((address) => ({ ...forward, address })),
+    );
+  // An exact forward may serve only one side. The port of the node then serves the other, as it does with `fib`.
+  const byKey = new Map(expanded.map((forward) => [keyOfForward(forward), forward]));
+  const completed = exact.map((forward) => ({ ...byKey.get(keyOfForward(forward)), ...forward }));
+  return { ...services, forwards: eachOnce([...completed, ...expanded], keyOfForward) };
+}
