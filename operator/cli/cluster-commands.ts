@@ -90,6 +90,9 @@ export function addClusterCommands({ command, run, runTidily, timeout, seconds, 
     );
 
   command('bundle', 'write an archive for a bug report: objects, states and logs, without secrets')
+    .option('--nodes <names>', 'nodes whose network settings it reads (default: ten, those in trouble first)', (text) =>
+      text.split(','),
+    )
     .option('-w, --write <file>', 'file to write (default: subnetes-bundle-TIME.tar.gz)')
     .action(run<BundleFlags>(async (flags) => (await import('./bundle/bundle.ts')).writeBundle(flags)));
 }

@@ -131,6 +131,15 @@ export class Transport implements HttpTransport {
     return { status: response.statusCode ?? 0, retryAfterSeconds: retryAfter(response), chunks: chunks() };
   }
 
+  /** What a client of another protocol, such as WebSocket, needs to reach a path with the same certificates, proxy and token. */
+  async accessTo(
+    path: string,
+  ): Promise<{ readonly url: string; readonly agent: HttpAgent; readonly headers: Record<string, string> }> {
+    const token = await this.#connection.token?.();
+    const headers = token === undefined ? {} : { authorization: `Bearer ${token}` };
+    return { url: this.#url.href.replace(/\/$/, '') + path, agent: this.#streams, headers };
+  }
+
   /** Closes all connections; calls in flight fail. */
   close(): void {
     for (const pool of [this.#calls, this.#streams, ...this.#former]) pool.destroy();

@@ -1,6 +1,9 @@
 // One command on a cluster whose nodes have neither OVN nor Open vSwitch: pods reach each other, a second run changes nothing, and the
 // uninstallation leaves the nodes as they were.
+
 import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { run } from '../../tools/command.ts';
 import { bundledImages } from '../support/bed/bundled.ts';
 import { Cluster } from '../support/bed/cluster.ts';
 import { kernelDatapath } from '../support/bed/datapath.ts';
@@ -43,7 +46,7 @@ describe('subnetes install on nodes without OVN', function () {
     assert.equal(code, 0, stderr);
     assert.match(stderr, /controller: 2 of 2 ready/);
     assert.match(stderr, /test pods ran on nodes n1, n2, and reached each other and a Service/);
-    assert.match(stderr, /^✔ OVN 26\.03$/m);
+    assert.match(stderr, /^. OVN 26\.03/m);
     if (!kernelDatapath) assert.match(stderr, /carries all traffic of its node.*objects are applied/s);
     const installed = seconds();
     const [a, b] = await Promise.all([cluster.runPod('a', { node: 'n1' }), cluster.runPod('b', { node: 'n2' })]);
@@ -55,6 +58,22 @@ describe('subnetes install on nodes without OVN', function () {
   it('traces a packet through the relay of the southbound database', async () => {
     const { code, stdout, stderr } = await subnetes('trace', 'default/a', 'default/b', '80');
     assert.equal(code, 0, stdout + stderr);
+  });
+
+  it('names its OVN, and bundles the state of nodes and databases', async () => {
+    assert.match((await subnetes('version')).stdout, /^ovn: +\d\d\.03$/m);
+    const file = join(cluster.bed.directory, 'bundle.tar.gz');
+    const { code, stderr } = await subnetes('bundle', '-w', file, '--nodes', 'n2');
+    assert.equal(code, 0, stderr);
+    for (const [path, content] of Object.entries({
+      'nodes/n2/addresses.txt': /ovn0/,
+      'nodes/n2/nftables.txt': /table inet subnetes/,
+      'nodes/n2/openvswitch-bridges.txt': /Bridge br-int/,
+      'databases/northbound.txt': /Logical_Switch_Port table/,
+      'databases/southbound.txt': /Port_Binding table/,
+      'settings/ovn-databases.json': /summaries/,
+    }))
+      assert.match((await run('tar', ['-xzOf', file, `subnetes-bundle/${path}`])).stdout, content, stderr);
   });
 
   it('changes nothing when it is run again, and its test pods pass a default deny', async () => {

@@ -1,4 +1,5 @@
 /** `subnetes bundle`: an archive that helps others to find a fault, without secrets. */
+
 import { writeFile } from 'node:fs/promises';
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
@@ -7,17 +8,19 @@ import { systemNamespace } from '../../../src/api/index.ts';
 import type { KubeObject, ResourceType } from '../../../src/kube/index.ts';
 import { type SourceKind, sources } from '../../../src/model/sources.ts';
 import { Api } from '../cluster/api.ts';
-import { daemonSets } from '../cluster/cluster-facts.ts';
+import { configMaps, daemonSets } from '../cluster/cluster-facts.ts';
 import { clusterObjects } from '../cluster/cluster-objects.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
 import { readStatus, screen } from '../commands/status.ts';
 import { type Format, progress, result } from '../report.ts';
+import { dataPlaneFiles } from './data-plane.ts';
 import { redacted, withoutSecrets } from './redact.ts';
 import { type ArchivedFile, tar } from './tar.ts';
 
 /** Flags of the command. */
 export interface BundleFlags extends ClusterFlags {
   readonly write?: string;
+  readonly nodes?: readonly string[];
   readonly output: Format;
 }
 
@@ -29,12 +32,15 @@ const type = (group: string, version: string, plural: string, kind: string): Res
   namespaced: true,
 });
 const events = type('events.k8s.io', 'v1', 'events', 'Event');
-/** What else the system's namespace has that explains a fault. Secrets and ConfigMaps are never read. */
+/** What else the system's namespace has that explains a fault. Secrets are never read. */
 const systemKinds = [
   daemonSets,
   type('apps', 'v1', 'deployments', 'Deployment'),
   type('coordination.k8s.io', 'v1', 'leases', 'Lease'),
 ];
+
+/** The ConfigMaps that Subnetes writes itself. Others may hold anything. */
+const ownConfigMaps = ['install-settings', 'ovn-databases', 'api-server'];
 
 /** Lines of each log. */
 const logLines = '5000';
@@ -49,6 +55,8 @@ export async function writeBundle(flags: BundleFlags): Promise<void> {
       await part('state', () => stateFiles(api)),
       await part('objects', () => objectFiles(api)),
       await part('events', () => eventFiles(api)),
+      await part('settings', () => settingsFiles(api)),
+      await part('data-plane', () => dataPlaneFiles(api, flags.nodes)),
       await part('logs', () => logFiles(api)),
     ].flat();
     const files = parts.map(({ path, text }) => ({ path: `subnetes-bundle/${path}`, text: withoutSecrets(text) }));
@@ -116,6 +124,11 @@ async function objectFiles(api: Api): Promise<readonly ArchivedFile[]> {
       path: `objects/${kind}.json`,
       text: json(items.map((item) => redacted(item as unknown as Readonly<Record<string, unknown>>))),
     }));
+}
+
+async function settingsFiles(api: Api): Promise<readonly ArchivedFile[]> {
+  const maps = await Promise.all(ownConfigMaps.map((name) => api.find(configMaps, name, systemNamespace)));
+  return maps.flatMap((map) => (map ? [{ path: `settings/${map.metadata.name}.json`, text: json(map.data) }] : []));
 }
 
 async function eventFiles(api: Api): Promise<readonly ArchivedFile[]> {

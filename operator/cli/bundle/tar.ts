@@ -1,6 +1,6 @@
 /** A tar archive in memory (POSIX.1-1988, ustar). */
 
-/** One file: its path of at most 100 bytes, and its text. */
+/** One file: its path, with at most 155 bytes of folders and 100 of name, and its text. */
 export interface ArchivedFile {
   readonly path: string;
   readonly text: string;
@@ -20,14 +20,19 @@ export function tar(files: readonly ArchivedFile[], seconds: number): Buffer {
 }
 
 function header(path: string, size: number, seconds: number): Buffer {
-  if (Buffer.byteLength(path) > 100) throw new RangeError(`${path} is too long for an archive`);
+  const slash = Buffer.byteLength(path) > 100 ? path.lastIndexOf('/') : -1;
+  const prefix = path.slice(0, Math.max(0, slash));
+  const name = path.slice(slash + 1);
+  if (Buffer.byteLength(name) > 100 || Buffer.byteLength(prefix) > 155)
+    throw new RangeError(`${path} is too long for an archive`);
   const result = Buffer.alloc(block);
   const fields = [
-    ...[path.padEnd(100, '\0'), octal(0o644, 8), octal(0, 8), octal(0, 8), octal(size, 12), octal(seconds, 12)],
+    ...[name.padEnd(100, '\0'), octal(0o644, 8), octal(0, 8), octal(0, 8), octal(size, 12), octal(seconds, 12)],
     // The checksum counts its own field as blanks.
     ...[' '.repeat(8), '0', '\0'.repeat(100), 'ustar\0', '00'],
   ];
   result.write(fields.join(''), 'latin1');
+  result.write(prefix, 345, 'latin1');
   const sum = result.reduce((total, byte) => total + byte, 0);
   result.write(`${sum.toString(8).padStart(6, '0')}\0 `, 148, 'latin1');
   return result;

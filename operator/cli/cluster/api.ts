@@ -48,6 +48,11 @@ export class Api {
     return JSON.parse(await this.retrying(() => this.#send('GET', path))) as T;
   }
 
+  /** The address and the credentials for a WebSocket to a path. */
+  accessTo(path: string): ReturnType<Transport['accessTo']> {
+    return this.#transport.accessTo(path);
+  }
+
   /** What a pod's container has logged. */
   log(namespace: string, pod: string, options: Readonly<Record<string, string>> = {}): Promise<string> {
     return this.#send('GET', `/api/v1/namespaces/${namespace}/pods/${pod}/log?${new URLSearchParams(options)}`);

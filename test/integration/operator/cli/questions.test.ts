@@ -107,6 +107,11 @@ describe('subnetes trace', () => {
 });
 
 describe('subnetes bundle', () => {
+  it('holds the files of a node with a long name', () => {
+    const path = `subnetes-bundle/nodes/${'n'.repeat(128)}/routes.txt`;
+    assert.equal(execFileSync('tar', ['-t'], { input: tar([{ path, text: '' }], 0), encoding: 'utf8' }), `${path}\n`);
+  });
+
   it('leaves out whatever may be a secret', () => {
     const secret = 'hunter2hunter2';
     const pod = {

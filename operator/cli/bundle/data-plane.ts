@@ -1,0 +1,108 @@
+/** The part of a bundle that only the nodes have: their network settings, Open vSwitch, and the rows of the bundled databases. */
+import { kinds, type NodeNetwork, systemNamespace as namespace } from '../../../src/api/index.ts';
+import { sources } from '../../../src/model/sources.ts';
+import { ovnPrograms } from '../../install/ovn.ts';
+import { componentLabel } from '../../install/programs.ts';
+import { socketOf } from '../../ovn/databases/listeners.ts';
+import { type Database, databases } from '../../ovn/databases/plan.ts';
+import { Semaphore } from '../../process/semaphore.ts';
+import type { Api } from '../cluster/api.ts';
+import { conditionOf } from '../cluster/cluster-facts.ts';
+import { exec } from '../cluster/exec.ts';
+import type { PodState } from '../cluster/pod-trouble.ts';
+import { reached } from '../cluster/temporary-pods.ts';
+import { progress } from '../report.ts';
+import type { ArchivedFile } from './tar.ts';
+
+/** The commands for one container, by the names of their files. None changes anything or prints a key. */
+interface Reading {
+  readonly container: string;
+  readonly commands: Readonly<Record<string, string>>;
+}
+
+const readingsByProgram: Readonly<Record<string, Reading>> = {
+  agent: {
+    container: 'agent',
+    commands: {
+      addresses: 'ip -details -statistics address',
+      routes: 'ip route show table all',
+      'rules-ipv4': 'ip -4 rule',
+      'rules-ipv6': 'ip -6 rule',
+      neighbours: 'ip neighbour',
+      nftables: 'nft list ruleset',
+    },
+  },
+  [ovnPrograms.openVSwitch]: {
+    container: 'ovsdb-server',
+    commands: {
+      'openvswitch-bridges': 'ovs-vsctl --timeout=10 show',
+      'openvswitch-settings': 'ovs-vsctl --timeout=10 list Open_vSwitch',
+    },
+  },
+};
+
+const rowsOf = (database: Database): Reading => ({
+  container: database,
+  commands: { [database]: `ovsdb-client --timeout=50 --no-leader-only --format=csv dump unix:${socketOf(database)}` },
+});
+
+const MAX_NODES = 10;
+/** A node's name can be longer than a tar archive allows for a folder. */
+const MAX_FOLDER_NAME = 128;
+
+/** Reads the files. @param named the nodes to read; by default the first few, beginning with those in trouble */
+export async function dataPlaneFiles(api: Api, named?: readonly string[]): Promise<readonly ArchivedFile[]> {
+  const pods = (await api.listAll<PodState>(sources.Pod.type, { namespace })).filter(reached.running);
+  const nodes = named ?? (await firstNodes(api, pods));
+  for (const node of nodes.filter((name) => !pods.some((pod) => nodeOf(pod) === name)))
+    progress('warning', `no pod of Subnetes runs on a node with the name ${node}`);
+  const connections = new Semaphore(4);
+  const read = (pod: PodState, reading: Reading, folder: string) =>
+    connections.run(() => readContainer(api, pod, reading, folder));
+  const ofNodes = pods.flatMap((pod) => {
+    const reading = readingsByProgram[programOf(pod)];
+    return reading && nodes.includes(nodeOf(pod))
+      ? [read(pod, reading, `nodes/${nodeOf(pod).slice(0, MAX_FOLDER_NAME)}`)]
+      : [];
+  });
+  const members = pods.filter((pod) => programOf(pod) === ovnPrograms.central);
+  const member = members.find(reached.ready) ?? members[0];
+  const ofDatabases = member ? databases.map((database) => read(member, rowsOf(database), 'databases')) : [];
+  return (await Promise.all([...ofNodes, ...ofDatabases])).flat();
+}
+
+const nodeOf = ({ spec }: PodState): string => spec.nodeName ?? '';
+const programOf = ({ metadata }: PodState): string => metadata.labels?.[componentLabel] ?? '';
+
+async function firstNodes(api: Api, pods: readonly PodState[]): Promise<readonly string[]> {
+  const networks = await api.listAll<NodeNetwork>(kinds.NodeNetwork);
+  const ready = new Set(
+    networks.filter((each) => conditionOf(each, 'Ready')?.status === 'True').map(({ metadata }) => metadata.name),
+  );
+  const troubled = pods.filter((pod) => !reached.ready(pod) || !ready.has(nodeOf(pod)));
+  const all = [...new Set([...troubled, ...pods].map(nodeOf))];
+  if (all.length > MAX_NODES) progress('warning', `reading ${MAX_NODES} of ${all.length} nodes; --nodes names others`);
+  return all.slice(0, MAX_NODES);
+}
+
+/** A container that is not reached leaves one file that says why, and is not asked again. */
+async function readContainer(
+  api: Api,
+  { metadata }: PodState,
+  { container, commands }: Reading,
+  folder: string,
+): Promise<readonly ArchivedFile[]> {
+  const files: ArchivedFile[] = [];
+  try {
+    for (const [name, command] of Object.entries(commands))
+      files.push({
+        path: `${folder}/${name}.txt`,
+        text: await exec(api, { namespace, pod: metadata.name, container }, command.split(' ')),
+      });
+  } catch (error) {
+    const text = `pod ${metadata.name} was not read, which needs its kubelet and the right to use "kubectl exec": ${(error as Error).message}`;
+    progress('warning', text);
+    files.push({ path: `${folder}/${container}-missing.txt`, text: `${text}\n` });
+  }
+  return files;
+}

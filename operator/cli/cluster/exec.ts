@@ -1,0 +1,45 @@
+/** Runs a program in a container, as `kubectl exec` does. */
+import { once } from 'node:events';
+import { WebSocket } from 'ws';
+import type { Status } from '../../../src/kube/errors.ts';
+import type { Api } from './api.ts';
+
+export interface ContainerRef {
+  readonly namespace: string;
+  readonly pod: string;
+  readonly container: string;
+}
+
+/** The first byte of each message is its channel. This one carries the result, and the others the output. */
+const STATUS_CHANNEL = 3;
+const MAX_BYTES = 32 * 1024 * 1024;
+const DEADLINE_MS = 60_000;
+
+/** What the program printed on both streams, with a last line if it failed or was cut off. @throws Error if the container is not reached */
+export async function exec(
+  api: Api,
+  { namespace, pod, container }: ContainerRef,
+  command: readonly string[],
+): Promise<string> {
+  const query = new URLSearchParams({ container, stdout: 'true', stderr: 'true' });
+  for (const word of command) query.append('command', word);
+  const { url, ...options } = await api.accessTo(`/api/v1/namespaces/${namespace}/pods/${pod}/exec?${query}`);
+  const socket = new WebSocket(url, ['v5.channel.k8s.io', 'v4.channel.k8s.io'], options);
+  const output: Buffer[] = [];
+  let bytes = 0;
+  let result = '';
+  socket.on('message', (message: Buffer) => {
+    if (message[0] === STATUS_CHANNEL) result += message.subarray(1).toString();
+    else output.push(message.subarray(1));
+    bytes += message.length;
+    if (bytes > MAX_BYTES) socket.terminate();
+  });
+  const timer = setTimeout(() => socket.terminate(), DEADLINE_MS);
+  try {
+    await once(socket, 'close');
+  } finally {
+    clearTimeout(timer);
+  }
+  const { status, message = 'the output is cut off' } = JSON.parse(result || '{}') as Status;
+  return Buffer.concat(output).toString() + (status === 'Success' ? '' : `\n[${message}]\n`);
+}
