@@ -2,7 +2,9 @@
  * The typed calls to the API server: get, list, watch, create, replace, patch, delete. All writes of this project to
  * Kubernetes pass through this file, so it checks the fence of law 8.
  */
+
 import type { KubeConnection } from './connection.ts';
+import { otherVersion } from './discovery.ts';
 import { errorFromStatus, KubeError, type Status } from './errors.ts';
 import type { HttpRequest, HttpResponse, HttpTransport, TransportOptions } from './http.ts';
 import { parseLean } from './lean-json.ts';
@@ -127,6 +129,8 @@ const EXECUTION_MS = 60_000;
 export class KubeClient {
   readonly #transport: HttpTransport;
   readonly #options: KubeClientOptions;
+  /** The resources that the server was found to serve in another version, each with that version. */
+  readonly #otherVersions = new WeakMap<ResourceType, ResourceType>();
   #closed = false;
   #writes = 0;
   /** When a write last ended without an answer that says whether it was executed. */
@@ -154,12 +158,27 @@ export class KubeClient {
 
   /** Reads one object, from the quorum. @throws KubeError, `notFound` when it does not exist */
   async get<T extends KubeObject>(type: ResourceType, ref: ObjectRef, options: CallOptions = {}): Promise<T> {
-    return (await this.#call('get', type, { method: 'GET', path: resourcePath(type, ref) }, options)) as T;
+    return (await this.#call(
+      'get',
+      type,
+      { method: 'GET', path: resourcePath(this.#served(type), ref) },
+      options,
+    )) as T;
   }
 
   /** Reads one page of a collection; the items carry `apiVersion` and `kind`, which the server leaves out. */
   async list<T extends KubeObject>(type: ResourceType, options: ListOptions = {}): Promise<KubeList<T>> {
-    const path = `${resourcePath(type, { namespace: options.namespace })}${query({
+    const tried = this.#served(type);
+    try {
+      return await this.#list<T>(type, options);
+    } catch (error) {
+      await this.#switchVersion(type, tried, error, options);
+      return this.#list<T>(type, options);
+    }
+  }
+
+  async #list<T extends KubeObject>(type: ResourceType, options: ListOptions): Promise<KubeList<T>> {
+    const path = `${resourcePath(this.#served(type), { namespace: options.namespace })}${query({
       fieldSelector: options.fieldSelector,
       labelSelector: options.labelSelector,
       limit: options.limit,
@@ -179,7 +198,7 @@ export class KubeClient {
 
   /** The version of the object that changed last, from the quorum. Undefined unless the kind has the printer column `Version`. */
   async newestVersion(type: ResourceType, options: CallOptions = {}): Promise<string | undefined> {
-    const path = `${resourcePath(type)}${query({ includeObject: 'None' })}`;
+    const path = `${resourcePath(this.#served(type))}${query({ includeObject: 'None' })}`;
     const table = await this.#call('list', type, { method: 'GET', path, accept: tableType }, options);
     return newestVersionIn(table as Table);
   }
@@ -188,13 +207,13 @@ export class KubeClient {
   async create<T extends KubeObject>(type: ResourceType, object: T, options: WriteOptions = {}): Promise<T> {
     const at = { namespace: object.metadata.namespace };
     if (type.namespaced && !at.namespace) throw new Error(`create ${type.plural}: metadata.namespace is missing`);
-    const path = resourcePath(type, at) + this.#writeQuery(options);
+    const path = resourcePath(this.#served(type), at) + this.#writeQuery(options);
     return (await this.#call('create', type, { method: 'POST', path, body: JSON.stringify(object) }, options)) as T;
   }
 
   /** Replaces an object. With `metadata.resourceVersion` set, only that version; `conflict` otherwise. */
   async replace<T extends KubeObject>(type: ResourceType, object: T, options: WriteOptions = {}): Promise<T> {
-    const path = resourcePath(type, object.metadata, options.subresource) + this.#writeQuery(options);
+    const path = resourcePath(this.#served(type), object.metadata, options.subresource) + this.#writeQuery(options);
     return (await this.#call('replace', type, { method: 'PUT', path, body: JSON.stringify(object) }, options)) as T;
   }
 
@@ -205,7 +224,7 @@ export class KubeClient {
     patch: Readonly<Record<string, unknown>>,
     options: PatchOptions = {},
   ): Promise<T> {
-    const path = resourcePath(type, ref, options.subresource) + this.#writeQuery(options);
+    const path = resourcePath(this.#served(type), ref, options.subresource) + this.#writeQuery(options);
     const body =
       options.resourceVersion === undefined
         ? patch
@@ -224,7 +243,7 @@ export class KubeClient {
 
   /** Deletes an object (or marks it, while it has finalizers). @throws KubeError, `notFound`, or `conflict` when a precondition fails */
   async delete(type: ResourceType, ref: ObjectRef, options: DeleteOptions = {}): Promise<void> {
-    const path = resourcePath(type, ref) + query({ dryRun: options.dryRun ? 'All' : undefined });
+    const path = resourcePath(this.#served(type), ref) + query({ dryRun: options.dryRun ? 'All' : undefined });
     const body = JSON.stringify({
       apiVersion: 'v1',
       kind: 'DeleteOptions',
@@ -244,9 +263,22 @@ export class KubeClient {
     type: ResourceType,
     options: WatchOptions = {},
   ): AsyncGenerator<readonly WatchEvent<T>[]> {
+    const tried = this.#served(type);
+    try {
+      yield* this.#watch<T>(type, options);
+    } catch (error) {
+      await this.#switchVersion(type, tried, error, { signal: options.signal });
+      yield* this.#watch<T>(type, options);
+    }
+  }
+
+  async *#watch<T extends KubeObject>(
+    type: ResourceType,
+    options: WatchOptions,
+  ): AsyncGenerator<readonly WatchEvent<T>[]> {
     const what = `watch ${type.plural}`;
     if (this.#closed) throw new KubeError('the client is closed', { reason: 'Closed', executed: 'no' });
-    const path = `${resourcePath(type, { namespace: options.namespace })}${query({
+    const path = `${resourcePath(this.#served(type), { namespace: options.namespace })}${query({
       watch: 1,
       allowWatchBookmarks: 'true',
       fieldSelector: options.fieldSelector,
@@ -297,6 +329,18 @@ export class KubeClient {
   close(): void {
     this.#closed = true;
     this.#transport.close();
+  }
+
+  #served(type: ResourceType): ResourceType {
+    return this.#otherVersions.get(type) ?? type;
+  }
+
+  /** Uses another version from now on if the error means that the tried one is not served. @throws the error otherwise */
+  async #switchVersion(type: ResourceType, tried: ResourceType, error: unknown, options: CallOptions): Promise<void> {
+    if (type.readableVersions === undefined || !(error instanceof KubeError && error.notFound)) throw error;
+    const version = await otherVersion((path) => this.#call('get', type, { method: 'GET', path }, options), tried);
+    if (version === undefined) throw error;
+    this.#otherVersions.set(type, { ...type, version });
   }
 
   /** One call with its retries. */

@@ -8,6 +8,11 @@ export interface ResourceType {
   /** API group; empty for the core group. */
   readonly group: string;
   readonly version: string;
+  /**
+   * All versions that have the same fields. With this list, a client follows the server to another of them, and a kind that is served in none
+   * of them is an error instead of a missing kind.
+   */
+  readonly readableVersions?: readonly string[];
   /** The name in URLs, for example `leases`. */
   readonly plural: string;
   readonly kind: string;

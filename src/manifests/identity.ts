@@ -16,6 +16,7 @@ export function identityMistake(
     return { field: '', message: `apiVersion is missing: ${known ? `write ${known.apiVersion}` : 'add it'}` };
   const group = groupOf(object);
   if (known) {
+    if (known.readableVersions?.some((version) => apiVersion === `${known.group}/${version}`)) return undefined;
     // KubeVirt serves an earlier version, too.
     if (apiVersion === known.apiVersion || (kind === 'VirtualMachine' && group === known.group)) return undefined;
     // The group of a custom resource has a dot. Some have a NetworkPolicy or a Service of their own.

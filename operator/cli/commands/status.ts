@@ -41,6 +41,7 @@ import { type HybridStatus, hybridLines, hybridOf, hybridRefusalOf } from './hyb
 import { ovnAdvice } from './ovn-advice.ts';
 import { processesOf } from './processes.ts';
 import { type StaleReports, staleReports } from './stale-reports.ts';
+import { unreadableKinds } from './unreadable-kinds.ts';
 
 /** The flags of `subnetes status`. */
 export interface StatusFlags extends ClusterFlags {
@@ -83,6 +84,8 @@ export interface Status {
   readonly ovn?: OvnRelease | undefined;
   /** Absent without the Service of cluster DNS. It does not count for `ready`. */
   readonly dns?: ClusterDns | undefined;
+  /** Kinds of other projects that are installed in no version that Subnetes reads. */
+  readonly unreadableKinds?: readonly string[] | undefined;
   /** Absent while it is off. */
   readonly encryption?: EncryptionStatus;
   /** Absent without one. */
@@ -188,6 +191,7 @@ export async function readStatus(api: Api): Promise<Status> {
     leader: holder || undefined,
     database,
     ovn: ovnReleaseOf(settings ?? {}, database.schema),
+    unreadableKinds: await unlessForbidden(unreadableKinds(api)),
     dns: await unlessForbidden(clusterDns(api, (config as NetworkConfig | undefined)?.spec)),
     ...(encryption ? { encryption } : {}),
     ...(hybridOverlay ? { hybridOverlay } : {}),
@@ -296,6 +300,7 @@ export function screen(status: Status): string {
     ...remoteClusterLines(status.remoteClusters ?? []),
     ...dpdkLines(status.dpdk ?? []),
     ...(status.dns?.ready === false ? [marked('warning', `cluster DNS: ${dnsAdvice(status.dns)}`)] : []),
+    ...(status.unreadableKinds ?? []).map((text) => marked('warning', text)),
     ...nodesNotReady.map(({ name, message }) => line(false, `node ${name} is not Ready: ${message}`)),
     line(
       objects.notReady === 0,

@@ -1,0 +1,13 @@
+/** Finds the kinds of other projects that are installed in versions which Subnetes does not read. Their objects have no effect. */
+import { servedVersions, versionMismatch } from '../../../src/kube/discovery.ts';
+import { isOptional, type SourceKind, sources } from '../../../src/model/sources.ts';
+import type { Api } from '../cluster/api.ts';
+
+/** A sentence with cause and cure for each such kind. */
+export async function unreadableKinds(api: Api): Promise<readonly string[]> {
+  const types = (Object.keys(sources) as SourceKind[]).filter(isOptional).map((kind) => sources[kind].type);
+  const mismatches = await Promise.all(
+    types.map(async (type) => versionMismatch(type, await servedVersions((path) => api.read(path), type))),
+  );
+  return mismatches.filter((mismatch) => mismatch !== undefined);
+}

@@ -1,0 +1,56 @@
+/** Asks the API server in which versions it serves a resource. A 404 alone does not say whether a kind is missing, or only one of its versions. */
+import { KubeError } from './errors.ts';
+import type { ResourceType } from './resource.ts';
+
+/** Reads a path of the API server as JSON. */
+export type ReadPath = (path: string) => Promise<unknown>;
+
+interface Discovered {
+  readonly versions?: readonly { readonly version: string }[];
+  readonly resources?: readonly { readonly name: string }[];
+}
+
+/** The versions of a custom resource; none if it is not installed. */
+export async function servedVersions(read: ReadPath, { group, plural }: ResourceType): Promise<readonly string[]> {
+  const served: string[] = [];
+  for (const { version } of (await discover(read, `/apis/${group}`)).versions ?? []) {
+    const { resources = [] } = await discover(read, `/apis/${group}/${version}`);
+    if (resources.some(({ name }) => name === plural)) served.push(version);
+  }
+  return served;
+}
+
+async function discover(read: ReadPath, path: string): Promise<Discovered> {
+  try {
+    return (await read(path)) as Discovered;
+  } catch (error) {
+    if (error instanceof KubeError && error.notFound) return {};
+    throw error;
+  }
+}
+
+/** Cause and cure if the kind is installed, but in no version that this release reads. */
+export function versionMismatch(type: ResourceType, served: readonly string[]): string | undefined {
+  const { readableVersions = [type.version] } = type;
+  if (served.length === 0 || served.some((version) => readableVersions.includes(version))) return undefined;
+  return `the cluster serves ${type.kind} only as ${served.join(', ')}, and this release of Subnetes reads ${readableVersions.join(', ')}: install a CustomResourceDefinition that serves such a version, or upgrade Subnetes`;
+}
+
+/**
+ * The version to use after the server has answered 404 for the collection in `type.version`; `undefined` if the kind is not installed.
+ * @throws KubeError, never `notFound`, if there may be objects that can't be read
+ */
+export async function otherVersion(read: ReadPath, type: ResourceType): Promise<string | undefined> {
+  const served = await servedVersions(read, type);
+  if (served.length === 0) return undefined;
+  const other = type.readableVersions?.find((version) => version !== type.version && served.includes(version));
+  if (other !== undefined) return other;
+  const mismatch = versionMismatch(type, served);
+  if (mismatch !== undefined)
+    throw new KubeError(mismatch, { status: 406, reason: 'UnsupportedVersion', executed: 'no' });
+  throw new KubeError(`the definition of ${type.kind} is being changed`, {
+    status: 503,
+    reason: 'ServiceUnavailable',
+    executed: 'no',
+  });
+}
