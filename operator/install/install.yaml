@@ -10901,8 +10901,9 @@ spec:
               host: 127.0.0.1
               port: 9460
               path: /healthz
+            initialDelaySeconds: 240
             periodSeconds: 10
-            timeoutSeconds: 5
+            timeoutSeconds: 10
             failureThreshold: 6
           readinessProbe:
             httpGet:
@@ -11009,8 +11010,9 @@ spec:
               host: 127.0.0.1
               port: 9461
               path: /healthz
+            initialDelaySeconds: 240
             periodSeconds: 10
-            timeoutSeconds: 5
+            timeoutSeconds: 10
             failureThreshold: 6
           readinessProbe:
             httpGet:

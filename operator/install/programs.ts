@@ -329,7 +329,14 @@ export function container(name: keyof typeof healthPorts, settings: InstallSetti
   const probe = (path: string) => ({ httpGet: { host: '127.0.0.1', port: healthPorts[name], path } });
   return {
     ...programContainer(name, settings),
-    livenessProbe: { ...probe('/healthz'), periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6 },
+    // On a crowded node a start can take minutes, and a restart would only begin it again.
+    livenessProbe: {
+      ...probe('/healthz'),
+      initialDelaySeconds: 240,
+      periodSeconds: 10,
+      timeoutSeconds: 10,
+      failureThreshold: 6,
+    },
     // An agent is ready when it can attach pods, a controller when it leads or could lead at once.
     readinessProbe: { ...probe('/readyz'), periodSeconds: 5, timeoutSeconds: 5 },
   };

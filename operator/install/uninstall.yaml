@@ -223,8 +223,9 @@ spec:
               host: 127.0.0.1
               port: 9462
               path: /healthz
+            initialDelaySeconds: 240
             periodSeconds: 10
-            timeoutSeconds: 5
+            timeoutSeconds: 10
             failureThreshold: 6
           readinessProbe:
             httpGet:
