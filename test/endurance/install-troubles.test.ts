@@ -78,6 +78,12 @@ describe('subnetes install in trouble', function () {
     await cluster.kubectl('delete', 'clusternetworkpolicy/closed');
   });
 
+  it('warns if cluster DNS does not answer', async () => {
+    await cluster.kubectl('-n', 'kube-system', 'create', 'service', 'clusterip', 'kube-dns', '--tcp=53');
+    assert.match(await install(0, {}), /a test pod could not resolve .*kube-dns has no ready pod/);
+    await cluster.kubectl('-n', 'kube-system', 'delete', 'service/kube-dns');
+  });
+
   it('replaces all programs on the one node that is up, and lets it be drained', async () => {
     await cluster.powerOff('n2');
     await cluster.kubectl('wait', '--for=condition=Ready=unknown', '--timeout=90s', 'node/n2');
@@ -93,5 +99,6 @@ describe('subnetes install in trouble', function () {
       programs.map(() => 'Never'),
     );
     await cluster.kubectl('drain', 'n1', '--ignore-daemonsets', '--delete-emptydir-data', '--timeout=60s');
+    assert.doesNotMatch(await cluster.kubectl('get', 'pods', ...onNode, '-o', 'name'), /ovn-keeper|ovn-certificates/);
   });
 });

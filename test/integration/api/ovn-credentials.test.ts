@@ -1,11 +1,17 @@
 // What the tokens on a node get of the bundled OVN's credentials, with the shipped roles and the real issuer.
+
 import assert from 'node:assert/strict';
 import { createPrivateKey, X509Certificate } from 'node:crypto';
+import { once } from 'node:events';
 import { readFile, stat } from 'node:fs/promises';
+import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { connect, createServer } from 'node:tls';
 import { installation, toYaml } from '../../../operator/install/install.ts';
 import { CertificateKeeper } from '../../../operator/ovn/certificate-keeper.ts';
 import { ChassisSigner } from '../../../operator/ovn/chassis-signer.ts';
+import { createAuthorities, issue } from '../../../operator/ovn/issue.ts';
 import { stateOf } from '../../../operator/ovn/steps/chassis-certificate.ts';
 import { obtain } from '../../../operator/ovn/steps/chassis-request.ts';
 import { systemNamespace } from '../../../src/api/group.ts';
@@ -119,5 +125,39 @@ describe('the credentials of the bundled OVN', function () {
       [200, 403, 403],
     );
     assert.match(JSON.stringify(podOf('ovn-certificates').affinity?.nodeAffinity), /requiredDuring.*"db"/);
+  });
+
+  it('become valid, with the same keys, if they were issued by a clock that was a year ahead', async () => {
+    const ahead = Date.now() + 365 * 86_400_000;
+    const { central, nodes } = await createAuthorities(ahead);
+    const early = await issue({ central, nodes }, 'ovn', ahead);
+    const put = (name: string, stringData: object) =>
+      api.kubectl(['-n', systemNamespace, 'patch', 'secret', name, '-p', JSON.stringify({ stringData })]);
+    await put('ovn-authority', {
+      'central.crt': central.certificate,
+      'central.key': central.key,
+      'nodes.crt': nodes.certificate,
+      'nodes.key': nodes.key,
+    });
+    await put('ovn', { 'ca.crt': central.certificate, 'tls.crt': early.certificate, 'tls.key': early.key });
+    // A deletion makes the issuer look at all Secrets.
+    await api.kubectl(['-n', systemNamespace, 'delete', 'secret', 'ovn-central']);
+    await eventually('the issuer has looked', 30, async () => keeper.authorities?.central.key === central.key);
+    const [own, ofServer] = [await keeper.materialOf('ovn'), await keeper.materialOf('ovn-central')];
+    assert.equal(new X509Certificate(String(own.cert)).validTo, new X509Certificate(early.certificate).validTo);
+    const server = createServer({ ...ofServer, requestCert: true }, (socket) => socket.end('welcome')).listen(
+      0,
+      '127.0.0.1',
+    );
+    try {
+      await once(server, 'listening');
+      const { port } = server.address() as AddressInfo;
+      assert.equal(
+        await text(connect({ ...own, host: '127.0.0.1', port, checkServerIdentity: () => undefined })),
+        'welcome',
+      );
+    } finally {
+      server.close();
+    }
   });
 });

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseAllDocuments, stringify } from 'yaml';
 import { settingsOfFile } from '../../../../operator/cli/install/values.ts';
-import { installation, type Manifest } from '../../../../operator/install/install.ts';
+import { installation, type Manifest, toYaml } from '../../../../operator/install/install.ts';
 import packageFile from '../../../../package.json' with { type: 'json' };
 import { loadKindSchemas } from '../../../../src/generate/json-schema.ts';
 import { run } from '../../../../tools/command.ts';
@@ -175,6 +175,43 @@ describe('the Helm chart', function () {
     const own = Object.fromEntries(env.map(({ name, value = '' }) => [name, value]));
     await run(process.execPath, command.slice(1), { env: { ...own, ...place } });
   }
+
+  it("tolerates the taints of the cluster's database nodes, and refuses values that lose its OVN", async () => {
+    const api = await ApiServer.start();
+    try {
+      const node = (name: string, ...keys: readonly string[]): Manifest => ({
+        apiVersion: 'v1',
+        kind: 'Node',
+        metadata: { name, labels: { pool: name } },
+        spec: { taints: keys.map((key) => ({ key, effect: 'NoSchedule' })) },
+      });
+      await api.kubectl(
+        ['create', '-f', '-'],
+        toYaml([node('db', 'dedicated', 'node.kubernetes.io/unschedulable'), node('web', 'gpu')]),
+      );
+      const common = [
+        'subnetes',
+        chart,
+        '--kubeconfig',
+        api.kubeconfig,
+        '--set',
+        'crds.enabled=false,ovn.databaseSelector=pool=db',
+      ];
+      await helm('install', ...common, '--create-namespace', '--set', 'ovn.version=26.03');
+      const keys = await api.kubectl([
+        '-n',
+        'subnetes-system',
+        'get',
+        'deployment/ovn-keeper',
+        '-o',
+        'jsonpath={..tolerations[*].key}',
+      ]);
+      assert.deepEqual(keys.match(/dedicated|gpu|unschedulable/g), ['dedicated']);
+      await assert.rejects(helm('upgrade', ...common), /this cluster has OVN 26\.03.*set ovn\.version to 26\.03/);
+    } finally {
+      await api.stop();
+    }
+  });
 
   it('is installed and upgraded without replacing the NetworkConfig, and uninstalled without the networks', async () => {
     const api = await ApiServer.start();

@@ -43,6 +43,7 @@ describe('certificates of the bundled OVN', () => {
       stateOf(own, nodes.certificate, node, Date.now() + days * day);
     assert.deepEqual([state(59), state(61), state(91)], ['good', 'due', 'unusable']);
     assert.deepEqual([state(0, 'n2'), state(0, 'n1', others)], ['unusable', 'due']);
+    assert.equal(state(-1), 'unusable');
     assert.equal(state(0, 'n1', authorities, ''), 'unusable');
   });
 });

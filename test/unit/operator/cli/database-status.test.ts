@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
+import { ovnReleaseOf } from '../../../../operator/cli/cluster/ovn-release.ts';
 import { ovnAdvice } from '../../../../operator/cli/commands/ovn-advice.ts';
+import { staleReports } from '../../../../operator/cli/commands/stale-reports.ts';
 import { placementTrouble, screen } from '../../../../operator/cli/commands/status.ts';
 
 describe('the bundled databases in "subnetes status"', () => {
@@ -23,6 +25,37 @@ describe('the bundled databases in "subnetes status"', () => {
       'northbound and southbound: removing the member on n3',
       'southbound: waiting for a leader',
     ]);
+  });
+
+  it('are not shown as well by reports that their pods contradict, or whose author does not run', () => {
+    const summary = { serves: true, members: ['n1'], leader: 'n1', activities: [] };
+    const marksWith = (name: string, ready: number): string | undefined => {
+      const stale = staleReports([{ kind: 'DaemonSet', name, ready, wanted: 3, done: false }], undefined);
+      const clusters = { northbound: summary, southbound: summary };
+      const database = { ready: true, schema: undefined, message: '', lag: {}, clusters, stale };
+      const objects = { total: 0, notReady: 0, expired: 0 };
+      const text = screen({
+        ready: false,
+        programs: [],
+        leader: undefined,
+        database,
+        nodesNotReady: [],
+        objects,
+        problems: [],
+      });
+      return text.match(/^.(?= (databases|\w+bound))/gm)?.join('');
+    };
+    assert.equal(marksWith('ovn-central', 2), '✔✔✔');
+    assert.equal(marksWith('ovn-central', 1), '!!!');
+    assert.equal(marksWith('ovn-keeper', 0), '✔!!');
+    assert.equal(marksWith('controller', 0), '!✔✔');
+  });
+
+  it('are out of support after one year, or after three for a long-term release', () => {
+    const isSupported = (schema: string, day: string) => ovnReleaseOf({}, schema, new Date(day))?.supported;
+    assert.deepEqual([isSupported('7.11.0', '2026-03-31'), isSupported('7.11.0', '2026-04-01')], [true, false]);
+    assert.deepEqual([isSupported('7.18.0', '2029-03-31'), isSupported('7.18.0', '2029-04-01')], [true, false]);
+    assert.equal(isSupported('99.0.0', '2026-01-01'), undefined);
   });
 
   it('come with advice only if the cluster is large and its OVN old', () => {
