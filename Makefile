@@ -87,10 +87,13 @@ demo-down: node_modules/.package-lock.json ## remove the demo
 kind: ## build the images with Docker, create a kind cluster and install Subnetes there; "kind delete cluster --name subnetes" removes it
 	@sh tools/kind/up.sh
 
-release: ## build the last commit into dist/release: package, chart, plugin for krew, images for both architectures, checksums, SBOM; publishes nothing
+release: ## build the last commit into dist/release: package, chart, plugin for krew, images for both architectures, their sources, checksums, SBOM; publishes nothing
 	@sh tools/release/release.sh
 
-image: build ## write the container image to dist/subnetes-image.tar, without Docker (about ten seconds)
+lock: node_modules/.package-lock.json ## write the newest versions of Debian's packages and the other inputs into tools/lock/inputs.lock; ONLY='agent node' chooses some
+	@$(RUN) tools/lock/main.ts $(ONLY)
+
+image: build ## write the container images to dist/, without Docker; the first time it compiles OVN
 	@$(RUN) tools/write-image.ts
 
 bench: build ## measure the main figures against baselines of the same run, into docs/bench (under 40 minutes); ONLY=all or ONLY=pods,change chooses items, sizes stand in bench/main.ts
@@ -104,4 +107,4 @@ sweep: node_modules/.package-lock.json ## remove test beds that crashed runs or 
 clean: ## remove what make built in this folder (the cache outside stays)
 	@rm -rf dist
 
-.PHONY: help kind release endurance image setup build generate golden lint format verify test test-all test-unit test-e2e test-kernel test-lifecycle conformance demo demo-down bench sweep clean
+.PHONY: help kind lock release endurance image setup build generate golden lint format verify test test-all test-unit test-e2e test-kernel test-lifecycle conformance demo demo-down bench sweep clean

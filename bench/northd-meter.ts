@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { allocator, allocatorSettings } from '../operator/ovn/databases/northd.ts';
 import type { Northd } from '../test/support/bed/northd.ts';
-import { ovnPackages } from '../tools/ovn-image.ts';
+import { ovnPackages } from '../tools/ovn-packages.ts';
 import { OvnUnavailableError, type OvnVersion, ovnRoot } from '../tools/ovn-root.ts';
 import { type Cost, costOf } from './runner.ts';
 
@@ -14,8 +14,7 @@ const restMs = 150;
 /** The version that docs/operate/scale.md names for large clusters, as long as Debian has it. */
 export async function largeClusterOvn(): Promise<OvnVersion> {
   try {
-    await Promise.all([ovnRoot('26.03'), ovnPackages('26.03')]);
-    return '26.03';
+    return (await ovnRoot('26.03')).version;
   } catch (error) {
     if (!(error instanceof OvnUnavailableError)) throw error;
     console.log(`  ${error.message}`);

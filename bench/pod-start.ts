@@ -7,7 +7,7 @@ import { Cluster } from '../test/support/bed/cluster.ts';
 import type { KubeObject } from '../test/support/bed/kube-api.ts';
 import { cpuTimes, cpuUsed } from '../test/support/expect/cpu-time.ts';
 import { eventually } from '../test/support/packets/traffic.ts';
-import { DebianPrograms, ownArchitecture } from '../tools/debian-programs.ts';
+import { DebianPrograms } from '../tools/debian-programs.ts';
 import { type Finding, paired } from './measurement.ts';
 import { interleave, size, step } from './runner.ts';
 import { kubernetesVersions, ovsdbVersions } from './versions.ts';
@@ -67,7 +67,7 @@ export async function podStart(): Promise<readonly Finding[]> {
 
 async function useReferencePlugins(cluster: Cluster): Promise<void> {
   const { binDirectory, confDirectory } = cluster.bed.node('n1');
-  const { tree } = await DebianPrograms.unpack(['containernetworking-plugins'], ownArchitecture, step, 'bookworm');
+  const { tree } = await DebianPrograms.of('cni-plugins', step);
   for (const name of ['ptp', 'host-local']) await copyFile(join(tree, 'usr/lib/cni', name), join(binDirectory, name));
   // IPv4 only: with IPv6, ptp waits a second or two for duplicate address detection, which would flatter us.
   const ipam = { type: 'host-local', ranges: [[{ subnet: '10.244.0.0/24' }]], routes: [{ dst: '0.0.0.0/0' }] };

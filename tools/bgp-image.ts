@@ -4,7 +4,10 @@ import { join } from 'node:path';
 import { speakerImage, speakerScript } from '../operator/install/speaker.ts';
 import { type Architecture, DebianPrograms, ownArchitecture } from './debian-programs.ts';
 import { type BuiltImage, cachedImage } from './image-cache.ts';
+import { imageLabels } from './image-labels.ts';
+import { listPackages } from './image-packages.ts';
 import { makeRoot } from './image-root.ts';
+import { writeLicences } from './licences.ts';
 
 /** What of the packages is in the image. */
 const programs: Readonly<Record<string, readonly string[]>> = {
@@ -20,7 +23,7 @@ const commands = ['sh', 'cat', 'grep', 'kill', 'ls', 'ps', 'rm', 'sed', 'seq', '
 const script = new URL('../operator/bgp/speaker.sh', import.meta.url);
 
 /** Finds or makes the image. */
-export const bgpImage = (
+export const bgpImage = async (
   log: (line: string) => void = () => {},
   architecture: Architecture = ownArchitecture,
 ): Promise<BuiltImage> =>
@@ -28,7 +31,8 @@ export const bgpImage = (
     name: speakerImage({}),
     architecture,
     log,
-    versions: [],
+    options: { labels: imageLabels('subnetes-bgp') },
+    versions: [(await DebianPrograms.of('bgp', log, architecture)).key],
     sources: [script, new URL(import.meta.url)],
     fill: (root) => fillBgpRoot(root, architecture, log),
   });
@@ -39,7 +43,7 @@ export async function fillBgpRoot(
   architecture: Architecture = ownArchitecture,
   log: (line: string) => void = () => {},
 ): Promise<void> {
-  const debian = await DebianPrograms.unpack(Object.keys(programs), architecture, log);
+  const debian = await DebianPrograms.of('bgp', log, architecture);
   await makeRoot(root);
   await debian.copyPrograms(root, Object.values(programs).flat(), 'frr');
   for (const name of commands) await symlink('busybox', join(root, 'usr/bin', name));
@@ -56,4 +60,6 @@ export async function fillBgpRoot(
   await writeFile(join(root, 'etc/frr/zebra.conf'), 'no zebra nexthop kernel enable\n');
   await copyFile(script, join(root, speakerScript));
   await chmod(join(root, speakerScript), 0o755);
+  await writeLicences(root);
+  await listPackages(root, [debian.tree]);
 }

@@ -4,6 +4,7 @@ import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { embedded, embeddedPrograms } from '../operator/cli/embedded.ts';
+import { npmLicences } from './licences.ts';
 
 const root = fileURLToPath(new URL('../', import.meta.url));
 const folder = join(root, 'dist/cli');
@@ -36,6 +37,7 @@ export async function bundleCommand(): Promise<readonly string[]> {
     files.set(name, await readFile(join(root, 'operator/cli/topology', name)));
   for (const name of Object.keys(embeddedPrograms) as (keyof typeof embeddedPrograms)[])
     files.set(name, Buffer.from(await embedded(name)));
+  files.set('LICENSE.npm', Buffer.from(await npmLicences(Object.keys(metafile.inputs))));
   await mkdir(folder, { recursive: true });
   await Promise.all([...files].map(([name, contents]) => replace(name, contents)));
   const old = (await readdir(folder)).filter((name) => !files.has(name));

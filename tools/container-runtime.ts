@@ -4,12 +4,11 @@
 //
 // CONTAINERD=1.7 chooses that version instead. Its CNI plugins are in /usr/lib/cni, as on Debian.
 
-import { access, readFile, rm, symlink, writeFile } from 'node:fs/promises';
-import { basename, join } from 'node:path';
-import { cachePath, madeOnce } from './cached-folder.ts';
-import { run, searchPath } from './command.ts';
+import { access, symlink } from 'node:fs/promises';
+import { join } from 'node:path';
+import { searchPath, succeeds } from './command.ts';
 import { oldContainerd } from './containerd/build.ts';
-import { DebianSuite } from './debian-suite.ts';
+import { DebianPrograms } from './debian-programs.ts';
 
 /** Where the programs of a real node are. */
 export interface ContainerRuntime {
@@ -17,7 +16,7 @@ export interface ContainerRuntime {
   readonly bin: string;
   /** Path of runc. */
   readonly runc: string;
-  /** Names of the packages that were unpacked; another containerd has other names. */
+  /** Another containerd has another text here. */
   readonly version: string;
   /** Where it looks for CNI plugins, on the node. */
   readonly plugins: string;
@@ -33,25 +32,23 @@ export class ContainerRuntimeUnavailableError extends Error {
   }
 }
 
-const suite = 'sid';
-const packages = ['containerd', 'etcd-server'];
-
 /**
  * Finds or makes the container runtime; it is kept in the user's cache folder (about 190 MB, 10 s once).
  * @throws ContainerRuntimeUnavailableError when the packages can't be had or do not run here
  */
 export async function containerRuntime(log: (line: string) => void = () => {}): Promise<ContainerRuntime> {
-  const root = await madeOnce(cachePath('containerd'), async (unpacked, work) => {
-    const started = performance.now();
-    log(`containerd, etcd: unpacking Debian ${suite}'s packages into the cache (once, about 10 s) …`);
-    await unpack(unpacked, work);
-    log(`containerd, etcd: ready after ${((performance.now() - started) / 1000).toFixed(1)} s`);
-  });
-  const bin = join(root, 'usr', 'bin');
-  const runc = await findRunc();
   const chosen = process.env.CONTAINERD || '2';
-  if (chosen === '2') return { bin, runc, version: await readVersions(root), plugins: '/opt/cni/bin' };
-  if (chosen !== '1.7') throw new Error(`CONTAINERD=${chosen} is not known; set CONTAINERD to 1.7 or 2`);
+  if (chosen !== '2' && chosen !== '1.7')
+    throw new Error(`CONTAINERD=${chosen} is not known; set CONTAINERD to 1.7 or 2`);
+  const debian = await runnablePackages(log).catch((error: unknown) => {
+    throw new ContainerRuntimeUnavailableError(String(error), error);
+  });
+  const bin = join(debian.tree, 'usr', 'bin');
+  const runc = await findRunc();
+  if (chosen === '2') {
+    if (await exists(join(bin, 'containerd'))) return { bin, runc, version: debian.key, plugins: '/opt/cni/bin' };
+    log('containerd: using 1.7 instead, because Debian has no containerd 2 that runs on this machine');
+  }
   const old = await oldContainerd(log);
   await symlink(join(bin, 'etcd'), join(old.bin, 'etcd')).catch((error: NodeJS.ErrnoException) => {
     if (error.code !== 'EEXIST') throw error;
@@ -59,19 +56,14 @@ export async function containerRuntime(log: (line: string) => void = () => {}): 
   return { ...old, runc, plugins: '/usr/lib/cni', loopback: join(old.bin, 'loopback') };
 }
 
-async function unpack(unpacked: string, work: string): Promise<void> {
-  try {
-    const debian = await DebianSuite.open(suite, work);
-    const files = await debian.download(packages);
-    for (const file of files) await run('dpkg', ['-x', file, unpacked]);
-    const { stdout } = await run(join(unpacked, 'usr', 'bin', 'containerd'), ['--version']);
-    if (!/ v?2\.\d+\.\d+/.test(stdout)) throw new Error(`Debian ${suite} now carries ${stdout.trim()}`);
-    await run(join(unpacked, 'usr', 'bin', 'etcd'), ['--version']);
-    await rm(join(unpacked, 'usr', 'share'), { recursive: true, force: true });
-    await writeFile(join(unpacked, 'VERSIONS'), `${files.map((file) => basename(file)).join('\n')}\n`);
-  } catch (error) {
-    throw new ContainerRuntimeUnavailableError(String(error), error);
+/** containerd and etcd of Debian unstable. If they are gone, or need a newer C library than this machine's, only etcd of Debian stable. */
+async function runnablePackages(log: (line: string) => void): Promise<DebianPrograms> {
+  const debian = await DebianPrograms.of('containerd', log);
+  for (const name of ['containerd', 'etcd']) {
+    const program = join(debian.tree, 'usr', 'bin', name);
+    if (!(await exists(program)) || !(await succeeds(program, ['--version']))) return DebianPrograms.of('etcd', log);
   }
+  return debian;
 }
 
 async function findRunc(): Promise<string> {
@@ -79,10 +71,6 @@ async function findRunc(): Promise<string> {
     if (folder !== '' && (await exists(join(folder, 'runc')))) return join(folder, 'runc');
   }
   throw new ContainerRuntimeUnavailableError('runc is not installed; run "make setup"');
-}
-
-async function readVersions(root: string): Promise<string> {
-  return (await readFile(join(root, 'VERSIONS'), 'utf8')).trim().replaceAll('\n', ' ');
 }
 
 async function exists(path: string): Promise<boolean> {

@@ -2,11 +2,13 @@
 // an image for arm64 can be made on an amd64 machine.
 
 import { createHash } from 'node:crypto';
-import { copyFile, lstat, mkdir, readdir, readlink } from 'node:fs/promises';
+import { appendFile, copyFile, lstat, mkdir, readdir, readlink } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import { cachePath, madeOnce } from './cached-folder.ts';
 import { run } from './command.ts';
 import { archiveOf, DebianSuite } from './debian-suite.ts';
+import { debianPackages } from './lock/debian.ts';
+import type { DebianSetName } from './lock/wanted.ts';
 
 /** Architectures of container images, by the names that Debian and container runtimes share. */
 export type Architecture = 'amd64' | 'arm64';
@@ -20,7 +22,8 @@ export type ImageSuite = 'bookworm' | 'trixie' | 'sid';
 /** Within unpacked packages: has a folder for each package, with its version and the checksums of its files. */
 export const controlFolder = '.control';
 
-const tuples = { amd64: 'x86_64-linux-gnu', arm64: 'aarch64-linux-gnu' } as const;
+/** The GNU names of the architectures. */
+export const tuples = { amd64: 'x86_64-linux-gnu', arm64: 'aarch64-linux-gnu' } as const;
 
 /** Dependencies that can hold a shared library which a program loads. Interpreters are left out: no program of the images is a script. */
 const isLibrary = (name: string): boolean => /^(lib|zlib)/.test(name) && !/perl|python/.test(name);
@@ -33,6 +36,26 @@ export class DebianPrograms {
   constructor(tree: string, architecture: Architecture) {
     this.#tree = tree;
     this.#libraries = join('usr/lib', tuples[architecture]);
+  }
+
+  /** Finds or unpacks a set of the lock; it stays in the user's cache folder. */
+  static async of(
+    name: DebianSetName,
+    log: (line: string) => void = () => {},
+    architecture: Architecture = ownArchitecture,
+  ): Promise<DebianPrograms> {
+    const { suite, files, key } = await debianPackages(name, log, architecture);
+    const tree = await madeOnce(cachePath('debian', `${suite}-${architecture}-${key}`), async (unpacked) => {
+      log(`Debian ${suite}, ${architecture}: unpacking ${files.length} packages for ${name} into the cache (once) …`);
+      await mkdir(join(unpacked, controlFolder));
+      for (const file of files) {
+        const control = join(unpacked, controlFolder, basename(file));
+        await run('dpkg-deb', ['--extract', file, unpacked], { timeout: 600_000 });
+        await run('dpkg-deb', ['--control', file, control]);
+        await appendFile(join(control, 'control'), `Suite: ${suite}\n`);
+      }
+    });
+    return new DebianPrograms(tree, architecture);
   }
 
   /** Finds or makes the unpacked packages; they stay in the user's cache folder. */
@@ -76,6 +99,11 @@ export class DebianPrograms {
   /** The folder with the content of all packages. */
   get tree(): string {
     return this.#tree;
+  }
+
+  /** Changes when a package does. */
+  get key(): string {
+    return basename(this.#tree);
   }
 
   /** The folder of the shared libraries, within the packages and within an image. */

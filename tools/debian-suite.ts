@@ -1,9 +1,10 @@
 // Packages of another Debian release than the machine's own, downloaded by an apt of its own beside the system's: nothing is installed.
 import { mkdtempSync, rmSync } from 'node:fs';
-import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, writeFile } from 'node:fs/promises';
 import { tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import { run } from './command.ts';
+import { archiveOf, debianMirror } from './lock/debian-archives.ts';
 
 /** The package lists that this process has fetched, by release and architecture: the options with which apt uses them. */
 const fetchedLists = new Map<string, Promise<readonly string[]>>();
@@ -96,32 +97,4 @@ async function fetchLists(suite: string, architecture: string): Promise<readonly
   return apt;
 }
 
-/**
- * A mirror of Debian: that of DEBIAN_MIRROR, else on Debian the first of the machine's apt sources, else Debian's own.
- * @param etc the folder of the machine's configuration
- */
-export async function debianMirror(etc = '/etc', environment: NodeJS.ProcessEnv = process.env): Promise<string> {
-  const read = (file: string): Promise<string> => readFile(join(etc, file), 'utf8').catch(() => '');
-  if (environment.DEBIAN_MIRROR) return environment.DEBIAN_MIRROR;
-  // The mirrors of Ubuntu have no release of Debian.
-  const own = /^ID="?debian"?$/m.test(await read('os-release'))
-    ? (/^URIs:\s*(\S+)/m.exec(await read('apt/sources.list.d/debian.sources')) ??
-      /^deb\s+(?:\[[^\]]*\]\s+)?((?!cdrom:)[a-z]\S+)/m.exec(await read('apt/sources.list')))
-    : null;
-  return own?.[1] ?? 'http://deb.debian.org/debian';
-}
-
-/** The earlier state of Debian unstable that DEBIAN_UNSTABLE names. Unstable deletes a version of OVN when the next one arrives. */
-export function archiveOf(suite: string, environment: NodeJS.ProcessEnv = process.env): string | undefined {
-  const archive = suite === 'sid' ? environment.DEBIAN_UNSTABLE?.trim() : undefined;
-  if (!archive) return undefined;
-  if (!/^(https?|file):\S+$/.test(archive))
-    throw new Error(
-      `DEBIAN_UNSTABLE=${archive}: write the URL of a Debian archive, the folder that has dists and pool`,
-    );
-  return archive;
-}
-
-/** Says that a release has another package than the wanted one, and what to do. */
-export const movedOn = (suite: string, found = 'none'): string =>
-  `Debian ${suite} now carries ${found}${suite === 'sid' ? '. Set DEBIAN_UNSTABLE to an archive of an earlier day (docs/decisions/bundled-ovn.md)' : ''}`;
+export { archiveOf, debianMirror };

@@ -46,7 +46,7 @@ export async function downloadVerified(url: string, file: string): Promise<void>
 export interface Source {
   readonly name: string;
   /** Puts the programs into `folder`; `work` is for what it needs only meanwhile. */
-  readonly fetch: (folder: string, work: string) => Promise<void>;
+  readonly fetch: (folder: string, work: string, log: (line: string) => void) => Promise<void>;
 }
 
 /** Programs of packages of conda-forge, if micromamba is in the search path. It checks what it downloads against the channel's index. */
@@ -79,7 +79,7 @@ export async function fetchedOnce(
       return await madeOnce(folder, async (result, work) => {
         const started = performance.now();
         log(`${what}: downloading from ${name} (once) …`);
-        await fetch(result, work);
+        await fetch(result, work, log);
         log(`${what}: ready after ${((performance.now() - started) / 1000).toFixed(1)} s`);
       });
     } catch (error) {

@@ -2,24 +2,20 @@
 import { copyFile, mkdir, readdir, symlink } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { dpdkImageName } from '../operator/install/ovn-dpdk.ts';
+import { defaultOvnVersion } from '../operator/install/ovn-versions.ts';
 import { nodePaths } from '../operator/install/programs.ts';
 import { type Architecture, DebianPrograms, ownArchitecture } from './debian-programs.ts';
 import { type BuiltImage, cachedImage } from './image-cache.ts';
+import { imageLabels } from './image-labels.ts';
+import { listPackages } from './image-packages.ts';
+import { dpdkAbi } from './lock/wanted.ts';
 import { fillOvnRoot, ovnImage } from './ovn-image.ts';
-
-/** The version of DPDK's libraries in the Debian release of the images. */
-const abi = '25';
-
-/** Debian's package of one of DPDK's libraries. */
-export const dpdkPackage = (name: string): string => `librte-${name}${/\d$/.test(name) ? '-' : ''}${abi}`;
-
-/** docs/guides/dpdk.md lists them. */
-const nicDrivers = ['af-packet', 'bnxt', 'e1000', 'ena', 'i40e', 'iavf', 'ice', 'ixgbe', 'mlx5', 'virtio', 'vmxnet3'];
+import { ovnPackages } from './ovn-packages.ts';
 
 const daemon = 'usr/lib/openvswitch-switch-dpdk/ovs-vswitchd-dpdk';
 
 /** Beside the libraries: DPDK loads every driver in it. */
-export const driverFolder = `dpdk/pmds-${abi}.0`;
+export const driverFolder = `dpdk/pmds-${dpdkAbi}.0`;
 
 /** Finds or makes the image. */
 export const dpdkImage = async (
@@ -32,7 +28,8 @@ export const dpdkImage = async (
     name: dpdkImageName({}),
     architecture,
     log,
-    versions: [base],
+    options: { labels: imageLabels('subnetes-dpdk') },
+    versions: [base, (await DebianPrograms.of('dpdk', log, architecture)).key],
     sources: [new URL(import.meta.url)],
     fill: (root) => fillDpdkRoot(root, architecture, log),
   });
@@ -45,12 +42,7 @@ export async function fillDpdkRoot(
   log: (line: string) => void = () => {},
 ): Promise<void> {
   await fillOvnRoot(root, architecture, log);
-  const drivers = ['mempool-ring', ...nicDrivers.map((name) => `net-${name}`)].map(dpdkPackage);
-  const debian = await DebianPrograms.unpack(
-    ['openvswitch-switch-dpdk', 'ibverbs-providers', ...drivers],
-    architecture,
-    log,
-  );
+  const debian = await DebianPrograms.of('dpdk', log, architecture);
   // Under the usual name, by which the agent knows the process.
   const usual = join(root, 'usr/lib/openvswitch-switch/ovs-vswitchd');
   await copyFile(join(debian.tree, daemon), usual);
@@ -60,13 +52,14 @@ export async function fillDpdkRoot(
   await mkdir(join(root, nodePaths.state));
   for (const path of [`${nodePaths.state}/vhost`, '/lib/firmware'])
     await symlink(`/proc/1/root${path}`, join(root, path));
+  await listPackages(root, [(await ovnPackages(defaultOvnVersion, architecture, log)).tree, debian.tree]);
 }
 
 /** Copies DPDK's drivers among the packages. A program must find one that it links itself in the same file, or it would register twice. */
 export async function copyDrivers(debian: DebianPrograms, root: string, only = /./): Promise<void> {
   const libraries = debian.libraryFolder;
   const files = (await readdir(join(debian.tree, libraries, driverFolder))).filter(
-    (name) => name.endsWith(`.so.${abi}`) && only.test(name),
+    (name) => name.endsWith(`.so.${dpdkAbi}`) && only.test(name),
   );
   await debian.copyPrograms(
     root,

@@ -16,6 +16,7 @@ export interface ImageOptions {
   readonly entrypoint?: readonly string[];
   readonly command?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
+  readonly labels?: Readonly<Record<string, string>>;
   /** As container runtimes name it: amd64, arm64; this machine's when absent. */
   readonly architecture?: string;
 }
@@ -72,6 +73,7 @@ function imageConfig(image: ImageOptions, digest: string): unknown {
       ),
       ...(image.entrypoint === undefined ? {} : { Entrypoint: image.entrypoint }),
       ...(image.command === undefined ? {} : { Cmd: image.command }),
+      ...(image.labels === undefined ? {} : { Labels: image.labels }),
       WorkingDir: '/',
     },
     rootfs: { type: 'layers', diff_ids: [`sha256:${digest}`] },

@@ -25,7 +25,7 @@ export interface ImageRecipe {
   readonly versions: readonly string[];
   /** Fills an empty folder with the content of the image. */
   readonly fill: (root: string) => Promise<void>;
-  readonly options?: Pick<ImageOptions, 'env'>;
+  readonly options?: Pick<ImageOptions, 'env' | 'labels'>;
   readonly log?: ((line: string) => void) | undefined;
 }
 
@@ -68,10 +68,18 @@ async function removeUnused(cache: string): Promise<void> {
   }
 }
 
-async function keyOf({ name, architecture, sources, versions }: ImageRecipe): Promise<string> {
-  const code = ['image-cache.ts', 'image-archive.ts', 'image-root.ts', 'debian-programs.ts'];
+async function keyOf({ name, architecture, sources, versions, options }: ImageRecipe): Promise<string> {
+  const code = [
+    'image-cache.ts',
+    'image-archive.ts',
+    'image-root.ts',
+    'debian-programs.ts',
+    'image-packages.ts',
+    'licences.ts',
+    'node-binary.ts',
+  ];
   const files = [...sources, ...code.map((file) => new URL(file, import.meta.url))];
-  const hash = createHash('sha256').update(JSON.stringify([name, architecture, ownArchitecture, versions]));
+  const hash = createHash('sha256').update(JSON.stringify([name, architecture, ownArchitecture, versions, options]));
   for (const text of await Promise.all(files.map((file) => readFile(file)))) hash.update(text);
   return hash.digest('hex').slice(0, 16);
 }

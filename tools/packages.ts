@@ -1,8 +1,8 @@
 // Installs the Debian packages that the test bed needs, when they are missing: "make setup" runs this file.
 import { setTimeout as delay } from 'node:timers/promises';
+import { agentPrograms } from './agent-programs.ts';
 import { CommandError, run } from './command.ts';
 import { findProgram } from './download.ts';
-import { agentPrograms } from './product-image.ts';
 
 /** Packages that the demo needs, by the names that Debian and Ubuntu share: what the agent calls, runc, and tools. */
 export const demoPackages: readonly string[] = [

@@ -3,12 +3,12 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { cachePath } from '../cached-folder.ts';
 import { run, searchPath } from '../command.ts';
 import { ownArchitecture } from '../debian-programs.ts';
-import { condaForge, downloadVerified, fetchedOnce, findProgram, type Source } from '../download.ts';
+import { downloadVerified, fetchedOnce, findProgram, type Source } from '../download.ts';
 import { goProgram } from '../go-build.ts';
 import { type Places, wantsPrebuilt } from '../kubernetes/prebuilt.ts';
+import { condaFolder, condaForge } from '../lock/conda.ts';
 
 const module = fileURLToPath(new URL('.', import.meta.url));
 
@@ -23,7 +23,7 @@ export async function corednsBinary(log: (line: string) => void = console.error)
   )?.[1];
   if (version === undefined) throw new Error('go.mod requires no CoreDNS');
   const releases = process.env.COREDNS_RELEASES || 'https://github.com/coredns/coredns/releases/download';
-  const places = { path: searchPath, cache: cachePath('prebuilt', 'coredns'), releases, version };
+  const places = { path: searchPath, cache: condaFolder('coredns'), releases, version };
   return (
     (wantsPrebuilt() ? await prebuiltCoredns(places, log) : undefined) ??
     goProgram({ name: 'coredns', module, cache: 'coredns', source: 'subnetes.io/test/coredns', version }, log)
@@ -40,8 +40,7 @@ export async function prebuiltCoredns(places: Places, log: (line: string) => voi
     await downloadVerified(`${releases}/${version}/${name}`, join(work, name));
     await run('tar', ['-C', folder, '--no-same-owner', '-xzf', join(work, name), 'coredns']);
   };
-  // Older ones ask for EndpointSlices in a version that Kubernetes has removed.
-  const sources = [...condaForge(['coredns>=1.8.4'], ['coredns'], path), { name: releases, fetch }];
+  const sources = [...condaForge('coredns', ['coredns'], path), { name: releases, fetch }];
   const folder = await fetchedOnce('CoreDNS', cache, sources, log);
   return folder && join(folder, 'coredns');
 }

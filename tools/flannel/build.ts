@@ -46,15 +46,7 @@ export const flannelPlugins = ['bridge', 'host-local', 'loopback'] as const;
 /** Finds or makes the image. @throws GoBuildError when the programs can't be built on this machine */
 export async function flannelImage(log: (line: string) => void = console.error): Promise<BuiltImage> {
   const fill = async (root: string): Promise<void> => {
-    const [paths, debian] = await Promise.all([
-      buildPrograms(log),
-      DebianPrograms.unpack(
-        ['containernetworking-plugins', 'coreutils', 'dash', 'iptables'],
-        ownArchitecture,
-        log,
-        'bookworm',
-      ),
-    ]);
+    const [paths, debian] = await Promise.all([buildPrograms(log), DebianPrograms.of('cni-plugins', log)]);
     await makeRoot(root);
     const plugins = flannelPlugins.map((name) => `usr/lib/cni/${name}`);
     await debian.copyPrograms(root, [...plugins, 'usr/bin/cp', 'usr/bin/dash', 'usr/sbin/xtables-nft-multi']);
@@ -68,5 +60,12 @@ export async function flannelImage(log: (line: string) => void = console.error):
     }
   };
   const sources = ['build.ts', 'go.mod', 'go.sum'].map((name) => join(folder, name));
-  return cachedImage({ name: flannelImageName, architecture: ownArchitecture, sources, versions: [], fill, log });
+  return cachedImage({
+    name: flannelImageName,
+    architecture: ownArchitecture,
+    sources,
+    versions: [(await DebianPrograms.of('cni-plugins', log)).key],
+    fill,
+    log,
+  });
 }

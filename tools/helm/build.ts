@@ -2,9 +2,9 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { cachePath } from '../cached-folder.ts';
-import { condaForge, fetchedOnce } from '../download.ts';
+import { fetchedOnce } from '../download.ts';
 import { goProgram } from '../go-build.ts';
+import { condaFolder, condaForge } from '../lock/conda.ts';
 
 const module = fileURLToPath(new URL('.', import.meta.url));
 
@@ -15,8 +15,8 @@ const module = fileURLToPath(new URL('.', import.meta.url));
  */
 export async function helmBinary(log: (line: string) => void = console.error): Promise<string> {
   if (process.env.HELM) return process.env.HELM;
-  const sources = condaForge(['kubernetes-helm>=4,<5'], ['helm']);
-  const folder = await fetchedOnce('Helm', cachePath('prebuilt', 'helm'), sources, log);
+  const sources = condaForge('helm', ['helm']);
+  const folder = await fetchedOnce('Helm', condaFolder('helm'), sources, log);
   if (folder !== undefined) return join(folder, 'helm');
   const version = /^\s*(?:require )?helm\.sh\/helm\/v4 (v\S+)/m.exec(
     await readFile(join(module, 'go.mod'), 'utf8'),

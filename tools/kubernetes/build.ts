@@ -5,9 +5,9 @@ import { access, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { cachePath } from '../cached-folder.ts';
 import { run, searchPath } from '../command.ts';
 import { GoBuildError, type GoModule, type GoProgram, goPrograms, isBuilt } from '../go-build.ts';
+import { condaFolder } from '../lock/conda.ts';
 import { prebuiltKubernetes, wantsPrebuilt } from './prebuilt.ts';
 
 /** The packages of the programs that the module in this folder can build. */
@@ -112,7 +112,7 @@ let prebuilt: Promise<string | undefined> | undefined;
 
 async function findPrebuilt(log: (line: string) => void): Promise<string | undefined> {
   const releases = process.env.KUBERNETES_RELEASES || 'https://dl.k8s.io/release';
-  const cache = cachePath('prebuilt', 'kubernetes');
+  const cache = condaFolder('kubernetes');
   return prebuiltKubernetes({ path: searchPath, cache, releases, version: await kubernetesVersion() }, log);
 }
 

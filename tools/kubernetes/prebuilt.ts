@@ -3,7 +3,8 @@ import { chmod } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { run } from '../command.ts';
 import { ownArchitecture } from '../debian-programs.ts';
-import { condaForge, downloadVerified, fetchedOnce, findProgram, type Source } from '../download.ts';
+import { downloadVerified, fetchedOnce, findProgram, type Source } from '../download.ts';
+import { condaForge } from '../lock/conda.ts';
 
 /** What a cluster of real nodes runs. */
 export const clusterPrograms = ['kube-apiserver', 'kubelet', 'kube-controller-manager', 'kube-scheduler'] as const;
@@ -44,12 +45,11 @@ export async function prebuiltKubernetes(places: Places, log: (line: string) => 
       log(`Kubernetes: not from ${folder}: ${error instanceof Error ? error.message : String(error)}`);
     }
   }
-  const packages = [`kubernetes-server>=1.${oldestMinor}`, 'kubernetes-node', 'kubernetes-client'];
-  const sources = [...condaForge(packages, programs, places.path), release(places)].map(
+  const sources = [...condaForge('kubernetes', programs, places.path), release(places)].map(
     ({ name, fetch }): Source => ({
       name,
       fetch: async (folder, work) => {
-        await fetch(folder, work);
+        await fetch(folder, work, log);
         await requireOneVersion(folder);
       },
     }),

@@ -8,12 +8,15 @@ output=$PWD/dist/release
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 trap 'exit 130' INT TERM
-# The user's cache would keep Debian's packages of months ago.
+# The user's cache could hold what other compilers or an edited working tree made.
 XDG_CACHE_HOME=$(realpath -m "${RELEASE_CACHE:-$work/cache}")
-export XDG_CACHE_HOME
+REVISION=$(git rev-parse HEAD)
+export XDG_CACHE_HOME REVISION INPUTS=locked
+[ -z "${DEBIAN_FILES:-}" ] || DEBIAN_FILES=$(realpath "$DEBIAN_FILES")
 mkdir "$work/sources"
 git -c tar.umask=022 archive HEAD | tar -x -C "$work/sources"
 cd "$work/sources"
 npm ci --loglevel=error
+node --import tsx tools/release/check-inputs.ts
 node --import tsx tools/build.ts
 node --import tsx tools/release/main.ts "$output"

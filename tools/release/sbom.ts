@@ -1,19 +1,21 @@
-// The bill of materials of a release. It is read from what was built: a program of unknown origin in an image is an error.
-// Format: CycloneDX 1.6, without a time or a serial number, so that the same release has the same bill.
-import { createHash } from 'node:crypto';
-import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join, relative } from 'node:path';
+import { join } from 'node:path';
 import { pluginInImage } from '../../operator/install/programs.ts';
 import { run } from '../command.ts';
-import { controlFolder } from '../debian-programs.ts';
+import { filesIn, md5Of } from '../image-packages.ts';
+import { npmPackagesOf } from '../licences.ts';
+import { debianComponents } from './debian-components.ts';
 
 /** Software of another project. */
 export interface Component {
   readonly name: string;
   readonly version: string;
   readonly purl: string;
-  readonly licenses?: readonly [{ readonly expression: string }];
+  readonly licenses?:
+    | readonly [{ readonly expression: string }]
+    | readonly { readonly license: { readonly name: string } }[];
+  readonly properties?: readonly { readonly name: string; readonly value: string }[];
 }
 
 /** A file of the release. */
@@ -23,26 +25,19 @@ export interface Artifact {
   readonly components: readonly Component[];
 }
 
-/** Where the programs of images come from. */
+/** Where the programs of images come from that belong to no Debian package. */
 export interface Origins {
-  /** The folder in which `DebianPrograms` has unpacked its packages. */
-  readonly debian: string;
   /** The versions of Node.js and Go. */
   readonly node: string;
   readonly go: string;
 }
 
 /** The npm packages that the sources of a bundle belong to. */
-export function npmComponents(sources: readonly string[]): Promise<readonly Component[]> {
-  const folders = sources.flatMap((path) => /node_modules\/(?:.*node_modules\/)?(?:@[^/]+\/)?[^/]+/.exec(path) ?? []);
-  return Promise.all(
-    [...new Set(folders)].map(async (folder): Promise<Component> => {
-      const text = await readFile(new URL(`../../${folder}/package.json`, import.meta.url), 'utf8');
-      const { name, version, license } = JSON.parse(text) as { name: string; version: string; license?: unknown };
-      const purl = `pkg:npm/${name.replace('@', '%40')}@${version}`;
-      return { name, version, purl, ...(typeof license === 'string' ? { licenses: [{ expression: license }] } : {}) };
-    }),
-  );
+export async function npmComponents(sources: readonly string[]): Promise<readonly Component[]> {
+  return (await npmPackagesOf(sources)).map(({ name, version, license }) => {
+    const purl = `pkg:npm/${name.replace('@', '%40')}@${version}`;
+    return { name, version, purl, ...(license === undefined ? {} : { licenses: [{ expression: license }] as const }) };
+  });
 }
 
 /**
@@ -57,48 +52,37 @@ export async function imageComponents(archive: string, origins: Origins): Promis
     const [{ Layers }] = JSON.parse(await readFile(join(root, 'manifest.json'), 'utf8')) as [{ Layers: string[] }];
     for (const layer of Layers) await run('tar', ['-C', root, '-xf', join(root, layer)]);
     await Promise.all(Layers.map((layer) => rm(join(root, layer))));
-    const owners = await debianFiles(origins.debian);
+    const owners = await debianComponents(root);
     const ofOthers: Readonly<Record<string, Component>> = {
-      '/usr/bin/node': { name: 'node', version: origins.node, purl: `pkg:generic/node@${origins.node}` },
-      [pluginInImage]: { name: 'stdlib', version: origins.go, purl: `pkg:golang/stdlib@${origins.go}` },
+      '/usr/bin/node': {
+        name: 'node',
+        version: origins.node,
+        purl: `pkg:generic/node@${origins.node}`,
+        licenses: [{ expression: 'MIT' }],
+      },
+      [pluginInImage]: {
+        name: 'stdlib',
+        version: origins.go,
+        purl: `pkg:golang/stdlib@${origins.go}`,
+        licenses: [{ expression: 'BSD-3-Clause' }],
+      },
     };
-    const found: Component[] = [];
-    for (const entry of await readdir(root, { recursive: true, withFileTypes: true })) {
-      if (!entry.isFile()) continue;
-      const file = join(entry.parentPath, entry.name);
-      const path = `/${relative(root, file)}`;
-      const bytes = await readFile(file);
+    const found: Component[] = [...owners.values()];
+    for (const file of await filesIn(root)) {
+      const path = `/${file}`;
+      const bytes = await readFile(join(root, file));
       // A bundle that is not minified names its sources in comments.
       if (path.endsWith('.js'))
         found.push(...(await npmComponents(bytes.toString().match(/^\/\/ node_modules\/.+$/gm) ?? [])));
       if (bytes.toString('latin1', 0, 4) !== '\x7fELF') continue;
-      const component = ofOthers[path] ?? owners.get(createHash('md5').update(bytes).digest('hex'));
+      const component = ofOthers[path] ?? owners.get(md5Of(bytes));
       if (component === undefined) throw new Error(`the origin of ${path} in the image is unknown`);
       found.push(component);
     }
-    return found;
+    return [...new Set(found)];
   } finally {
     await rm(root, { recursive: true, force: true });
   }
-}
-
-/** The packages of all unpacked files, by the checksums that the packages list. */
-async function debianFiles(cache: string): Promise<ReadonlyMap<string, Component>> {
-  const owners = new Map<string, Component>();
-  for (const tree of (await readdir(cache)).sort()) {
-    const controls = join(cache, tree, controlFolder);
-    for (const folder of (await readdir(controls).catch(() => [])).sort()) {
-      const control = await readFile(join(controls, folder, 'control'), 'utf8');
-      const field = (name: string): string => new RegExp(`^${name}: (\\S+)`, 'm').exec(control)?.[1] ?? '';
-      const [name, version] = [field('Package'), field('Version')];
-      // Debian's security notices name the source package.
-      const qualifiers = `arch=${field('Architecture')}&distro=${tree.split('-')[0]}&upstream=${field('Source') || name}`;
-      const purl = `pkg:deb/debian/${encodeURIComponent(name)}@${encodeURIComponent(version)}?${qualifiers}`;
-      const sums = await readFile(join(controls, folder, 'md5sums'), 'utf8').catch(() => '');
-      for (const line of sums.split('\n')) owners.set(line.slice(0, 32), { name, version, purl });
-    }
-  }
-  return owners;
 }
 
 /** @param tools the versions of what built the release, by name */

@@ -20,10 +20,10 @@ export class OvnTraceError extends Error {
 }
 
 /**
- * Where the image has ovn-trace, by Debian release, each with the libraries and the loader that it was made for. The second is asked only
+ * Where the image has ovn-trace, by its version, each with the libraries and the loader that it was made for. The second is asked only
  * about flows that the first does not understand.
  */
-export const ovnTraceRoots = { trixie: '/usr/lib/subnetes/ovn', sid: '/usr/lib/subnetes/ovn-newest' } as const;
+export const ovnTraceRoots = { '25.03': '/usr/lib/subnetes/ovn', '26.03': '/usr/lib/subnetes/ovn-newest' } as const;
 
 /** Reading a large database takes a few seconds. */
 const timeoutMs = 60_000;

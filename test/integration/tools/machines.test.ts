@@ -8,7 +8,7 @@ import { defaultOvnImage } from '../../../operator/install/ovn-workloads.ts';
 import { defaultImage } from '../../../operator/install/settings.ts';
 import { speakerImage } from '../../../operator/install/speaker.ts';
 import { CommandError, run } from '../../../tools/command.ts';
-import { archiveOf, debianMirror } from '../../../tools/debian-suite.ts';
+import { archiveOf, debianMirror } from '../../../tools/lock/debian-archives.ts';
 
 const repository = fileURLToPath(new URL('../../../', import.meta.url));
 
@@ -116,7 +116,7 @@ describe('on another machine', () => {
       ]);
       const dockerfile = await readFile(join(repository, 'operator/install/Dockerfile'), 'utf8');
       for (const target of ['subnetes', 'subnetes-ovn', 'subnetes-bgp', 'subnetes-dpdk']) {
-        const stages = `image-folder.ts ${target} $TARGETARCH /image\n\nFROM scratch AS ${target}\nCOPY --from=${target}-files /image /\n`;
+        const stages = `image-folder.ts ${target} $TARGETARCH /image\n\nFROM labelled AS ${target}\nCOPY --from=${target}-files /image /\n`;
         assert.ok(dockerfile.includes(stages), target);
       }
     });

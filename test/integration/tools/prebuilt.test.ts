@@ -85,6 +85,16 @@ describe('prebuilt programs', () => {
     assert.deepEqual([await version(), requests], ['Kubernetes v1.34.3', 0]);
   });
 
+  it("are conda-forge's newest when the locked ones are gone, which is said", async () => {
+    await writeFile(join(folder, 'program'), program('v1.35.0'), { mode: 0o755 });
+    await micromamba(`case "$*" in *--file*) echo 404 >&2; exit 1; esac
+      while [ "$1" != --prefix ]; do shift; done; mkdir -p "$2/bin"
+      for name in kubectl ${clusterPrograms.join(' ')}; do cp ${folder}/program "$2/bin/$name"; done
+      echo '{"actions": {"LINK": [{"fn": "kubernetes-node-1.35.0-0.conda"}]}}'`);
+    assert.deepEqual([await version(), requests], ['Kubernetes v1.35.0', 0]);
+    assert.match(said, /using kubernetes-node-1\.35\.0-0\.conda instead of the locked packages/);
+  });
+
   it('come from a release when micromamba fails, and are downloaded once', async () => {
     await micromamba('echo no such package >&2; exit 1');
     assert.equal(await version(), 'Kubernetes v1.36.3');

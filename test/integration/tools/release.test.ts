@@ -10,8 +10,13 @@ import { controlFolder } from '../../../tools/debian-programs.ts';
 import { sha256Of } from '../../../tools/download.ts';
 import { helmBinary } from '../../../tools/helm/build.ts';
 import { writeImageArchive } from '../../../tools/image-archive.ts';
+import { type ImageTitle, imageLabels } from '../../../tools/image-labels.ts';
+import { listPackages } from '../../../tools/image-packages.ts';
 import { releaseNotes, writeChart } from '../../../tools/release/archives.ts';
-import { imageComponents } from '../../../tools/release/sbom.ts';
+import { licencesIn } from '../../../tools/release/debian-components.ts';
+import { type Component, imageComponents } from '../../../tools/release/sbom.ts';
+import { writeSources } from '../../../tools/release/sources.ts';
+import { releasedImages } from '../../../tools/released-images.ts';
 
 const { version } = packageFile;
 
@@ -58,28 +63,84 @@ describe('a release', function () {
     );
   });
 
-  it('lists the packages whose files an image has, and refuses a program of unknown origin', async () => {
+  /** Writes two unpacked packages, and an image with a program of one of them. */
+  const writeImage = async (suite: string): Promise<void> => {
     for (const name of ['used', 'unused']) {
-      const control = `debian/trixie-amd64-1/${controlFolder}/${name}.deb`;
-      await write(`${control}/control`, `Package: ${name}\nSource: all (1)\nVersion: 1:2+b1\nArchitecture: amd64\n`);
+      const control = `debian/${controlFolder}/${name}.deb`;
+      const fields = `Source: all (1)\nVersion: 1:2+b1\nArchitecture: amd64\nBuilt-Using: glibc (= 2.41-1)\nSuite: ${suite}`;
+      await write(`${control}/control`, `Package: ${name}\n${fields}\n`);
       await write(`${control}/md5sums`, `${createHash('md5').update(`\x7fELF${name}`).digest('hex')}  usr/bin/x\n`);
+      await write(`debian/usr/share/doc/${name}/copyright`, 'Files: *\nLicense: GPL-2+\n The text.\n');
     }
-    await write('root/elsewhere/x', '\x7fELFused');
+    await write('debian/usr/lib/os-release', 'ID=debian\n');
+    await write('debian/usr/share/common-licenses/GPL-2', 'The text.\n');
+    await write('root/etc/empty', '');
+    await write('root/usr/lib/elsewhere/x', '\x7fELFused');
+  };
+  const components = async (): Promise<readonly Component[]> => {
+    await listPackages(join(folder, 'root'), [join(folder, 'debian')]);
+    await writeImageArchive(join(folder, 'image.tar'), [{ names: ['a:1'], root: join(folder, 'root') }]);
+    return imageComponents(join(folder, 'image.tar'), { node: '24.1.0', go: '1.26' });
+  };
+
+  it('lists the packages whose files an image has, and refuses a program of unknown origin', async () => {
+    await writeImage('trixie');
     await write('root/usr/bin/node', '\x7fELFnode');
     await write('root/a.js', '// src/a.ts\n// node_modules/@grpc/grpc-js/b/c.js\n');
     await write('root/b.js', 'one();\n// node_modules/yaml/dist/index.js\ntwo();\n');
-    const components = async (): Promise<readonly string[]> => {
-      await writeImageArchive(join(folder, 'image.tar'), [{ names: ['a:1'], root: join(folder, 'root') }]);
-      const origins = { debian: join(folder, 'debian'), node: '24.1.0', go: '1.26' };
-      return (await imageComponents(join(folder, 'image.tar'), origins)).map(({ purl }) => purl).sort();
-    };
-    assert.deepEqual(await components(), [
+    const found = await components();
+    assert.deepEqual(found.map(({ purl }) => purl).sort(), [
       'pkg:deb/debian/used@1%3A2%2Bb1?arch=amd64&distro=trixie&upstream=all',
       'pkg:generic/node@24.1.0',
       `pkg:npm/%40grpc/grpc-js@${packageFile.devDependencies['@grpc/grpc-js']}`,
       `pkg:npm/yaml@${packageFile.devDependencies.yaml}`,
     ]);
+    assert.deepEqual(
+      found.filter(({ licenses }) => !licenses?.length),
+      [],
+    );
     await write('root/usr/bin/stray', '\x7fELFstray');
     await assert.rejects(components(), /the origin of \/usr\/bin\/stray in the image is unknown/);
+  });
+
+  it('names the licences of a package, its source, and the source of what is linked into it', async () => {
+    await writeImage('trixie');
+    const [used] = await components();
+    assert.deepEqual(used?.licenses, [{ license: { name: 'GPL-2+' } }]);
+    assert.deepEqual(
+      used?.properties?.map(({ value }) => value),
+      ['all_1_source', 'glibc_2.41-1_source'],
+    );
+    assert.equal(licencesIn('The text is in /usr/share/common-licenses/LGPL-2.1.\n')[0], 'LGPL-2.1');
+  });
+
+  it('refuses an image with a file of Debian unstable, or of a package without a licence', async () => {
+    await writeImage('sid');
+    await assert.rejects(components(), /has used of Debian unstable/);
+    await rm(join(folder, 'debian/usr/share/doc/used/copyright'));
+    await assert.rejects(components(), /used has no copyright file/);
+  });
+
+  it('has the sources in one archive, with a file that two packages share only once', async () => {
+    await write('a.orig.tar', 'the source');
+    const [source, archive] = [join(folder, 'a.orig.tar'), join(folder, 'sources.tar')];
+    await writeSources(archive, [source, source]);
+    assert.equal((await run('tar', ['-xOf', archive, 'sources/a.orig.tar'])).stdout, 'the source');
+  });
+
+  it('has the same images and labels as the Dockerfile', async () => {
+    const stages = (await readFile(new URL('../../../operator/install/Dockerfile', import.meta.url), 'utf8')).split(
+      /^FROM /m,
+    );
+    const stage = (name: string): string => stages.find((text) => text.includes(` AS ${name}\n`)) ?? '';
+    for (const target of Object.keys(releasedImages)) {
+      const text = (stage('labelled') + stage(target)).replace('$VERSION', version);
+      const labels = [...text.matchAll(/^LABEL (\S+)="(.*)"$/gm)].map(([, name, value]) => [name, value]);
+      const title = target.replace(/-[\d.]+$/, '') as ImageTitle;
+      assert.deepEqual(
+        Object.fromEntries(labels),
+        imageLabels(title, { REPOSITORY: '$REPOSITORY', REVISION: '$REVISION' }),
+      );
+    }
   });
 });

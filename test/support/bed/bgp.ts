@@ -8,7 +8,7 @@ import { speakerFolder } from '../../../src/node/bgp/frr-config.ts';
 import { fillBgpRoot } from '../../../tools/bgp-image.ts';
 import { cachePath, madeOnce } from '../../../tools/cached-folder.ts';
 import { run } from '../../../tools/command.ts';
-import { DebianPrograms, ownArchitecture } from '../../../tools/debian-programs.ts';
+import { DebianPrograms } from '../../../tools/debian-programs.ts';
 import { eventually } from '../packets/traffic.ts';
 import type { BedLedger } from './bed-ledger.ts';
 import type { BedNode } from './bed-node.ts';
@@ -22,9 +22,10 @@ export function speakerRoot(): Promise<string> {
     const hash = createHash('sha256');
     for (const file of ['../../../tools/bgp-image.ts', '../../../operator/bgp/speaker.sh'])
       hash.update(await readFile(new URL(file, import.meta.url)));
+    for (const name of ['bgp', 'bird'] as const) hash.update((await DebianPrograms.of(name)).key);
     return madeOnce(cachePath('bgp', hash.digest('hex').slice(0, 16)), async (folder) => {
       await fillBgpRoot(folder);
-      await (await DebianPrograms.unpack(['bird2'], ownArchitecture, () => {})).copyPrograms(folder, ['usr/sbin/bird']);
+      await (await DebianPrograms.of('bird')).copyPrograms(folder, ['usr/sbin/bird']);
     });
   })();
   return root;

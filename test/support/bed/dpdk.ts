@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { leastOrdinaryMiB } from '../../../operator/ovn/steps/dpdk-setup.ts';
 import { cachedFolder } from '../../../tools/cached-folder.ts';
 import { DebianPrograms, ownArchitecture } from '../../../tools/debian-programs.ts';
-import { copyDrivers, dpdkPackage, driverFolder, fillDpdkRoot } from '../../../tools/dpdk-image.ts';
+import { copyDrivers, driverFolder, fillDpdkRoot } from '../../../tools/dpdk-image.ts';
 import { type BuiltImage, cachedImage } from '../../../tools/image-cache.ts';
 import { makeRoot } from '../../../tools/image-root.ts';
 import { eventually } from '../packets/traffic.ts';
@@ -19,16 +19,14 @@ const imageName = 'testpmd:test';
 export const pollingCore = cpus().length - 1;
 
 /** The image of the pods. */
-export const testpmdImage = (): Promise<BuiltImage> =>
+export const testpmdImage = async (): Promise<BuiltImage> =>
   cachedImage({
     name: imageName,
     architecture: ownArchitecture,
-    versions: [],
+    versions: [(await DebianPrograms.of('testpmd')).key],
     sources: [new URL(import.meta.url), new URL('../../../tools/dpdk-image.ts', import.meta.url)],
     async fill(root) {
-      const drivers = ['mempool-ring', 'net-virtio', 'net-af-packet'].map(dpdkPackage);
-      const packages = ['dpdk-dev', 'ibverbs-providers', 'busybox-static', ...drivers];
-      const debian = await DebianPrograms.unpack(packages, ownArchitecture, () => {});
+      const debian = await DebianPrograms.of('testpmd');
       await makeRoot(root);
       await debian.copyPrograms(root, ['usr/bin/dpdk-testpmd', 'usr/bin/busybox']);
       await copyDrivers(debian, root, /_(mempool_ring|net_virtio|net_af_packet)\./);
@@ -105,7 +103,8 @@ export async function interfaceOf(cluster: Cluster, pod: string, ifname: string)
  */
 export async function startOwnDpdk(cluster: Cluster, name: string, last?: Daemon): Promise<Daemon> {
   const recipe = await readFile(new URL('../../../tools/dpdk-image.ts', import.meta.url), 'utf8');
-  const root = await cachedFolder('dpdk', recipe, (folder) => fillDpdkRoot(folder));
+  const { key } = await DebianPrograms.of('dpdk');
+  const root = await cachedFolder('dpdk', recipe + key, (folder) => fillDpdkRoot(folder));
   const libraries = join(root, 'usr/lib/x86_64-linux-gnu');
   const node = cluster.bed.node(name);
   await (last ?? node.daemon('ovs-vswitchd')).kill();

@@ -7,8 +7,10 @@ import { build } from 'esbuild';
 import { cniVersions } from '../../../../operator/cni/spec.ts';
 import { bundledOvnTraces } from '../../../../operator/controller/inspections/ovn-trace.ts';
 import { nodePaths, pluginInImage, programContainer } from '../../../../operator/install/programs.ts';
+import { agentPrograms, firewallPrograms } from '../../../../tools/agent-programs.ts';
 import { CommandError, run } from '../../../../tools/command.ts';
-import { agentPrograms, fillProductRoot, firewallPrograms } from '../../../../tools/product-image.ts';
+import { usedOvnVersion } from '../../../../tools/ovn-packages.ts';
+import { fillProductRoot } from '../../../../tools/product-image.ts';
 import { makeNetns } from '../../../support/operator/agent/netns.ts';
 
 const agentFolder = new URL('../../../../operator/agent/', import.meta.url);
@@ -55,6 +57,8 @@ describe('the image', function () {
       unshare: '-V',
       ping: '-V',
       conntrack: '-V',
+      wg: '--version',
+      tcpdump: '--version',
     }))
       assert.notEqual((await within([program, flag])).stdout, '', program);
     // Its parser is loaded, not only the program.
@@ -105,7 +109,7 @@ describe('the image', function () {
       ),
     );
     assert.equal(older, 25.03);
-    assert.ok(newer! >= 26.03, `the newest is ${newer}`);
+    assert.equal(newer, Number(usedOvnVersion('26.03')));
   });
 
   it('holds programs that start and say what they miss', async () => {
@@ -117,6 +121,22 @@ describe('the image', function () {
       assert.ok(failure instanceof CommandError);
       assert.match(failure.stderr, /not in a cluster .*operator\/.*main\.ts/s);
     }
+  });
+
+  it('says what it holds, and has the licences', async () => {
+    const read = (path: string): Promise<string> => readFile(join(root, path), 'utf8');
+    assert.match(await read('etc/os-release'), /^VERSION_CODENAME=bookworm$/m);
+    assert.match(await read('var/lib/dpkg/status.d/nftables'), /^Version: 1\.0\./m);
+    assert.match(await read('var/lib/dpkg/status.d/nftables_trixie'), /^Version: 1\.1\./m);
+    for (const [path, text] of Object.entries({
+      'doc/nftables/copyright': /GPL-2/,
+      'common-licenses/GPL-2': /GNU GENERAL PUBLIC LICENSE/,
+      'doc/node/LICENSE': /Node\.js/,
+      'doc/subnetes/LICENSE': /Apache License/,
+      'doc/subnetes/LICENSE.go': /The Go Authors/,
+      'doc/subnetes/LICENSE.npm': /= winston .*\n\nCopyright/,
+    }))
+      assert.match(await read(`usr/share/${path}`), text);
   });
 
   it('holds the CNI plugin', async () => {

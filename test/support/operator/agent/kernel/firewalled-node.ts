@@ -5,14 +5,9 @@ import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import type { KernelObject } from '../../../../../src/kernel/objects.ts';
-import { DebianPrograms, ownArchitecture } from '../../../../../tools/debian-programs.ts';
+import { DebianPrograms } from '../../../../../tools/debian-programs.ts';
 import { makeNetns, type TestNetns } from '../netns.ts';
 import type { Request, Status } from './reconciler-process.ts';
-
-const packages = [
-  'iptables ufw firewalld dbus-daemon gir1.2-glib-2.0 python3-firewall python3-nftables',
-  'python3-dbus python3-gi python3-jsonschema python3-attr python3-pyrsistent',
-].flatMap((line) => line.split(' '));
 
 /** Lays the packages in `$1` under the machine's own files. */
 const mounts = `
@@ -43,7 +38,7 @@ export class FirewalledNode {
   #enter: readonly string[] = [];
 
   async start(): Promise<void> {
-    const { tree } = await DebianPrograms.unpack(packages, ownArchitecture, () => {}, 'bookworm');
+    const { tree } = await DebianPrograms.of('firewalls');
     this.#connect('ovn0', addresses.router, this.pod, addresses.pod);
     this.#connect('eth0', addresses.node, this.outside, addresses.outside);
     this.node.exec('sysctl', '-qw', 'net.ipv4.ip_forward=1', 'net.ipv6.conf.all.forwarding=1');

@@ -1,0 +1,111 @@
+// Where this machine reaches Debian's archives, and how it downloads a locked file from them.
+import { existsSync } from 'node:fs';
+import { readFile, rm } from 'node:fs/promises';
+import { userInfo } from 'node:os';
+import { basename, join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { madeOnce } from '../cached-folder.ts';
+import { CommandError, run } from '../command.ts';
+import { type ArchiveFile, type DebianPackage, readLock } from './lock-file.ts';
+
+export interface DebianArchives {
+  readonly debian: string;
+  readonly 'debian-security': string;
+  /** An earlier state of Debian unstable. */
+  readonly unstable?: string | undefined;
+  /** A service that has the archives of earlier days at `ARCHIVE/TIME`. */
+  readonly snapshots: string;
+  /** A folder with files of the lock, such as the unpacked sources of a release. */
+  readonly folder?: string | undefined;
+  /** The option of sources.list by which apt trusts the package lists. */
+  readonly trust: string;
+}
+
+/** No place has a file with the locked checksum. */
+export class MissingInputError extends Error {
+  override readonly name = 'MissingInputError';
+}
+
+/** The archives that the variables name, else those of the machine or of the lock. */
+export async function machineArchives(environment: NodeJS.ProcessEnv = process.env): Promise<DebianArchives> {
+  const { places } = readLock();
+  const besideMirror = urlIn('DEBIAN_MIRROR', environment)?.concat('-security');
+  return {
+    debian: await debianMirror('/etc', environment),
+    'debian-security': urlIn('DEBIAN_SECURITY_MIRROR', environment) ?? besideMirror ?? places['debian-security'],
+    unstable: archiveOf('sid', environment),
+    snapshots: urlIn('DEBIAN_SNAPSHOTS', environment) ?? places['debian-snapshots'],
+    folder: environment.DEBIAN_FILES ? resolve(environment.DEBIAN_FILES) : undefined,
+    trust: 'signed-by=/usr/share/keyrings/debian-archive-keyring.gpg',
+  };
+}
+
+/**
+ * A mirror of Debian: that of DEBIAN_MIRROR, else on Debian the first of the machine's apt sources, else Debian's own.
+ * @param etc the folder of the machine's configuration
+ */
+export async function debianMirror(etc = '/etc', environment: NodeJS.ProcessEnv = process.env): Promise<string> {
+  const read = (file: string): Promise<string> => readFile(join(etc, file), 'utf8').catch(() => '');
+  // The mirrors of Ubuntu have no release of Debian.
+  const own = /^ID="?debian"?$/m.test(await read('os-release'))
+    ? (/^URIs:\s*(\S+)/m.exec(await read('apt/sources.list.d/debian.sources')) ??
+      /^deb\s+(?:\[[^\]]*\]\s+)?((?!cdrom:)[a-z]\S+)/m.exec(await read('apt/sources.list')))
+    : null;
+  return urlIn('DEBIAN_MIRROR', environment) ?? own?.[1]?.replace(/\/$/, '') ?? readLock().places.debian;
+}
+
+/** The earlier state of Debian unstable that DEBIAN_UNSTABLE names. Unstable deletes a version of OVN when the next one arrives. */
+export const archiveOf = (suite: string, environment: NodeJS.ProcessEnv = process.env): string | undefined =>
+  suite === 'sid' ? urlIn('DEBIAN_UNSTABLE', environment) : undefined;
+
+function urlIn(variable: string, environment: NodeJS.ProcessEnv): string | undefined {
+  const url = environment[variable]?.trim();
+  if (!url) return undefined;
+  if (!/^[a-z+]+:\S+$/.test(url)) throw new Error(`${variable}=${url}: write the URL of a Debian archive`);
+  return url.replace(/\/$/, '');
+}
+
+/**
+ * The path of a package's file in `cache`. It is downloaded from the first place that has it with its checksum.
+ * @throws MissingInputError with the answer of each place
+ */
+export async function downloadFile(
+  archives: DebianArchives,
+  { archive, day }: DebianPackage,
+  { path, sha256 }: ArchiveFile,
+  cache: string,
+): Promise<string> {
+  const name = basename(path);
+  const folder = await madeOnce(join(cache, `${sha256.slice(0, 16)}-${name}`), async (result) => {
+    const roots = [
+      await firstMirror(archives[archive]),
+      archives.unstable,
+      `${archives.snapshots}/${archive}/${day}T235959Z`,
+    ];
+    const urls = roots.flatMap((root) => (root === undefined ? [] : [`${root}/${path.replaceAll('+', '%2b')}`]));
+    if (archives.folder !== undefined && existsSync(join(archives.folder, name)))
+      urls.unshift(pathToFileURL(join(archives.folder, name)).href);
+    const answers: string[] = [];
+    for (const url of urls) {
+      // apt checks the checksum, retries, and knows the machine's proxy. For a file: URL it would make a link instead of a copy.
+      const download = ['download-file', url.replace(/^file:/, 'copy:'), join(result, name), `SHA256:${sha256}`];
+      try {
+        const user = `-oAPT::Sandbox::User=${userInfo().username}`;
+        await run('/usr/lib/apt/apt-helper', [user, ...download], { timeout: 1_800_000 });
+        return;
+      } catch (error) {
+        if (!(error instanceof CommandError)) throw error;
+        answers.push(/^E: (.+)/m.exec(error.stderr)?.[1] ?? error.message);
+        for (const left of [name, `${name}.FAILED`]) await rm(join(result, left), { force: true });
+      }
+    }
+    throw new MissingInputError(`no place has ${name} (${answers.join('; ')})`);
+  });
+  return join(folder, name);
+}
+
+/** Debian's cloud images name a file with a list of mirrors, which apt takes only for the sources that it has read. */
+async function firstMirror(url: string): Promise<string> {
+  const list = /^mirror\+file:(.+)/.exec(url)?.[1];
+  return list === undefined ? url : (/^[a-z]\S+/m.exec(await readFile(list, 'utf8'))?.[0] ?? url);
+}

@@ -1,0 +1,80 @@
+// Reads and writes inputs.lock, which names every input from other projects with its version, its checksum and its places.
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+
+/** A file in one of Debian's archives. */
+export interface ArchiveFile {
+  readonly path: string;
+  readonly sha256: string;
+}
+
+/** A binary package, which is one file, or a source package. */
+export interface DebianPackage {
+  readonly name: string;
+  readonly version: string;
+  readonly archive: 'debian' | 'debian-security';
+  /** A day on which the archive had it, as YYYYMMDD. Debian's snapshot service keeps the archives of each day. */
+  readonly day: string;
+  readonly files: readonly ArchiveFile[];
+}
+
+/** What one list of wanted.ts was resolved to. */
+export interface LockedSet {
+  /** The {@link fingerprint} of the list. */
+  readonly wanted: string;
+  /** Keys of `debianPackages`, or for conda-forge `PLATFORM/FILE#SHA256`. */
+  readonly packages: readonly string[];
+  /** Keys of the source packages that these were built from, if a release holds them. */
+  readonly sources?: readonly string[];
+}
+
+export interface Lock {
+  /** The public addresses. A machine's own mirrors come from its configuration. */
+  readonly places: Readonly<Record<'debian' | 'debian-security' | 'debian-snapshots' | 'conda-forge' | 'npm', string>>;
+  /** The lock files of npm and Go. */
+  readonly otherLocks: Readonly<Record<string, readonly string[]>>;
+  readonly npm: Readonly<Record<string, { readonly version: string; readonly integrity: string }>>;
+  readonly conda: Readonly<Record<string, LockedSet>>;
+  /** By `NAME/ARCHITECTURE`. */
+  readonly debianSets: Readonly<Record<string, LockedSet>>;
+  /** By `NAME_VERSION_ARCHITECTURE`; the architecture of a source package is `source`. */
+  readonly debianPackages: Readonly<Record<string, DebianPackage>>;
+}
+
+export const lockPath = new URL('inputs.lock', import.meta.url);
+
+let lock: Lock | undefined;
+
+export function readLock(): Lock {
+  lock ??= JSON.parse(readFileSync(lockPath, 'utf8')) as Lock;
+  return lock;
+}
+
+/** JSON with one sorted line for each entry, so that a difference shows which inputs changed. */
+export function formatLock(content: Lock): string {
+  const sections = Object.entries(content).map(([section, entries]: [string, object]) => {
+    const lines = Object.entries(entries).map(([key, value]) => `    ${JSON.stringify(key)}: ${JSON.stringify(value)}`);
+    return `  "${section}": {\n${lines.sort().join(',\n')}\n  }`;
+  });
+  return `{\n${sections.join(',\n')}\n}\n`;
+}
+
+/** A short hash of a value, which may hold regular expressions. */
+export function fingerprint(value: unknown): string {
+  const text = JSON.stringify(value, (_, each: unknown) => (each instanceof RegExp ? each.source : each));
+  return createHash('sha256').update(text).digest('hex').slice(0, 12);
+}
+
+/** @throws Error when wanted.ts has changed since the set was locked */
+export function requireFresh(name: string, wanted: unknown, locked: LockedSet | undefined): LockedSet {
+  if (locked?.wanted === fingerprint(wanted)) return locked;
+  throw new Error(`tools/lock/inputs.lock does not have ${name} as tools/lock/wanted.ts lists it; run "make lock"`);
+}
+
+/** Whether INPUTS=locked forbids every substitute for a locked input, as in a release. */
+export function wantsLockedOnly(environment: NodeJS.ProcessEnv = process.env): boolean {
+  const wanted = environment.INPUTS || 'available';
+  if (wanted !== 'locked' && wanted !== 'available')
+    throw new Error(`INPUTS=${wanted} is not known; set INPUTS to locked or available`);
+  return wanted === 'locked';
+}

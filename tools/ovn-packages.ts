@@ -1,0 +1,42 @@
+// Where the programs of a bundled OVN version come from: Debian's packages, or for 26.03 with OVN_BUILD=source the compiler.
+import type { BundledOvnVersion } from '../operator/install/ovn-versions.ts';
+import { type Architecture, DebianPrograms, ownArchitecture } from './debian-programs.ts';
+import { debianInputs } from './lock/debian.ts';
+import { compiledOvn } from './ovn-source/build.ts';
+
+/** The programs of OVN and Open vSwitch that images and test beds have. */
+export const ovnPrograms: readonly string[] = [
+  ...['ovs-appctl', 'ovs-dpctl', 'ovs-ofctl', 'ovs-vsctl', 'ovsdb-client', 'ovsdb-tool'].map(
+    (name) => `usr/bin/${name}`,
+  ),
+  ...['appctl', 'nbctl', 'sbctl', 'trace', 'northd', 'controller'].map((name) => `usr/bin/ovn-${name}`),
+  'usr/sbin/ovsdb-server',
+  'usr/lib/openvswitch-switch/ovs-vswitchd',
+];
+
+/** What the variable OVN_BUILD asks for. The packages of 26.03 are those of Debian unstable, so only tests and the demo take them. */
+export function chosenOvnBuild(environment: NodeJS.ProcessEnv = process.env): 'source' | 'packages' {
+  const wanted = environment.OVN_BUILD || 'packages';
+  if (wanted !== 'source' && wanted !== 'packages')
+    throw new Error(`OVN_BUILD=${wanted} is not known; set OVN_BUILD to source or packages`);
+  return wanted;
+}
+
+/** Finds or makes the programs of a version, among the other packages of its image. See {@link usedOvnVersion}. */
+export function ovnPackages(
+  version: BundledOvnVersion,
+  architecture: Architecture = ownArchitecture,
+  log: (line: string) => void = () => {},
+): Promise<DebianPrograms> {
+  if (version === '26.03' && chosenOvnBuild() === 'source') return compiledOvn(architecture, log);
+  return DebianPrograms.of(`ovn-${version}`, log, architecture);
+}
+
+/** The version that {@link ovnPackages} gives on this machine: 25.03 once it has found that the packages of 26.03 are gone. */
+export function usedOvnVersion(
+  version: BundledOvnVersion,
+  environment: NodeJS.ProcessEnv = process.env,
+): BundledOvnVersion {
+  if (version !== '26.03' || chosenOvnBuild(environment) === 'source') return version;
+  return debianInputs().usesFallback('ovn-26.03', 'amd64') ? '25.03' : version;
+}

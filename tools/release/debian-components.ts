@@ -1,0 +1,42 @@
+// The Debian packages that an image lists, as components of the bill of materials.
+import { readdir, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { parseStanzas, sourceKeysOf } from '../debian-control.ts';
+import { docFolder, statusFolder } from '../image-packages.ts';
+import type { Component } from './sbom.ts';
+
+/** The property of a component that names one of its source packages, by its key in the lock. */
+export const sourceProperty = 'subnetes:debian-source';
+
+/** The packages of an unpacked image, by the checksums of their files. @throws Error for a package of Debian unstable */
+export async function debianComponents(root: string): Promise<ReadonlyMap<string, Component>> {
+  const owners = new Map<string, Component>();
+  const read = (...path: readonly string[]): Promise<string> => readFile(join(root, ...path), 'utf8');
+  for (const entry of (await readdir(join(root, statusFolder))).sort()) {
+    if (entry.endsWith('.md5sums')) continue;
+    const [stanza = {}] = parseStanzas(await read(statusFolder, entry));
+    const { Package: name = '', Version: version = '', Architecture, Suite, Source = name } = stanza;
+    if (Suite === 'sid') throw new Error(`the image has ${name} of Debian unstable, which gets no security updates`);
+    // Debian's security notices name the source package.
+    const qualifiers = `arch=${Architecture}&distro=${Suite}&upstream=${Source.split(' ')[0]}`;
+    const copyright = join('/', docFolder, entry, 'copyright');
+    const component: Component = {
+      name,
+      version,
+      purl: `pkg:deb/debian/${encodeURIComponent(name)}@${encodeURIComponent(version)}?${qualifiers}`,
+      licenses: licencesIn(await read(copyright)).map((each) => ({ license: { name: each } })),
+      properties: sourceKeysOf(stanza).map((value) => ({ name: sourceProperty, value })),
+    };
+    for (const md5 of (await read(statusFolder, `${entry}.md5sums`)).match(/^\w{32}/gm) ?? [])
+      owners.set(md5, component);
+  }
+  return owners;
+}
+
+/** The licences of a copyright file, by Debian's names. Of a file in free text, only references to the common licences can be read. */
+export function licencesIn(copyright: string): readonly string[] {
+  const declared = parseStanzas(copyright).flatMap(({ Files, License }) => (Files && License?.split('\n', 1)) || []);
+  if (declared.length > 0) return [...new Set(declared)].sort();
+  const common = copyright.match(/(?<=\/usr\/share\/common-licenses\/)[\w.-]*\w/g) ?? [];
+  return [...[...new Set(common)].sort(), "see the package's copyright file"];
+}
