@@ -1,12 +1,13 @@
 // kubeadm and the programs of a cluster that it makes, all of one version, from conda-forge or from Kubernetes' releases.
 import { chmod } from 'node:fs/promises';
 import { join } from 'node:path';
-import { cachePath } from '../cached-folder.ts';
 import { ownArchitecture } from '../debian-programs.ts';
-import { condaForge, downloadVerified, fetchedOnce, type Source } from '../download.ts';
+import { downloadVerified, fetchedOnce, type Source } from '../download.ts';
+import { condaFolder, condaForge } from '../lock/conda.ts';
+import { kubeadmRelease } from '../lock/wanted.ts';
 
-/** The version of Kubernetes in clusters that kubeadm makes. Later kubelets refuse control groups of version 1 by default. */
-export const kubeadmVersion = 'v1.34.3';
+/** The version of Kubernetes in clusters that kubeadm makes, as kubeadm writes it. */
+export const kubeadmVersion = `v${kubeadmRelease}`;
 
 /** The programs that are installed on a node. */
 export const nodePrograms = ['kubeadm', 'kubelet', 'kubectl'] as const;
@@ -17,7 +18,6 @@ export const imagePrograms = ['kube-apiserver', 'kube-controller-manager', 'kube
 /** Returns the folder that has the {@link nodePrograms} and the {@link imagePrograms}, and downloads them first if it is missing. */
 export async function kubeadmPrograms(log: (line: string) => void): Promise<string> {
   const programs = [...nodePrograms, ...imagePrograms];
-  const packages = ['node', 'server', 'client'].map((part) => `kubernetes-${part}=${kubeadmVersion.slice(1)}`);
   const releases = process.env.KUBERNETES_RELEASES || 'https://dl.k8s.io/release';
   const fetch: Source['fetch'] = async (folder) => {
     for (const name of programs) {
@@ -25,8 +25,8 @@ export async function kubeadmPrograms(log: (line: string) => void): Promise<stri
       await chmod(join(folder, name), 0o755);
     }
   };
-  const sources = [...condaForge(packages, programs), { name: releases, fetch }];
-  const folder = await fetchedOnce('kubeadm', cachePath('prebuilt', `kubeadm-${kubeadmVersion}`), sources, log);
+  const sources = [...condaForge('kubeadm', programs), { name: releases, fetch }];
+  const folder = await fetchedOnce('kubeadm', condaFolder('kubeadm'), sources, log);
   if (folder === undefined)
     throw new Error(
       `kubeadm ${kubeadmVersion} could not be downloaded. Put micromamba into the search path, or set KUBERNETES_RELEASES to a mirror`,

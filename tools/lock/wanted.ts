@@ -81,6 +81,16 @@ export const debianSets = {
   },
   etcd: { suite: 'trixie', packages: ['etcd-server'] },
   'linux-source': { suite: 'sid', packages: ['linux-source'], dependencies: /^linux-source-\d/ },
+  // The systemd of Debian 12 still runs with control groups of both versions.
+  'kind-node': {
+    suite: 'bookworm',
+    packages: [
+      ...['base-files', 'bash', 'dash', 'coreutils', 'debianutils', 'dpkg', 'findutils', 'grep', 'sed', 'mawk'],
+      ...['hostname', 'libc-bin', 'util-linux', 'mount', 'kmod', 'procps', 'systemd', 'dbus', 'runc'],
+      ...['conntrack', 'iptables', 'nftables', 'iproute2', 'ethtool', 'curl', 'iputils-ping'],
+    ],
+    dependencies: 'all',
+  },
   bird: programs('trixie', ['bird2']),
   testpmd: programs('trixie', ['dpdk-dev', 'busybox-static', ...dpdkDrivers(['virtio', 'af-packet'])]),
   'cni-plugins': programs('bookworm', ['containernetworking-plugins', 'coreutils', 'dash', 'iptables']),
@@ -93,9 +103,13 @@ export const debianSets = {
 
 export type DebianSetName = keyof typeof debianSets;
 
+/** The version of Kubernetes in clusters that kubeadm makes. Later kubelets refuse control groups of version 1 by default. */
+export const kubeadmRelease = '1.34.3';
+
 /** Packages of conda-forge that are installed together, as micromamba takes them. */
 export const condaSets = {
   kubernetes: ['kubernetes-server>=1.32', 'kubernetes-node', 'kubernetes-client'],
+  kubeadm: ['node', 'server', 'client'].map((part) => `kubernetes-${part}=${kubeadmRelease}`),
   helm: ['kubernetes-helm>=4,<5'],
   // Older ones ask for EndpointSlices in a version that Kubernetes has removed.
   coredns: ['coredns>=1.8.4'],
