@@ -1,5 +1,6 @@
 /** What an agent needs to know of its node and of its surroundings. */
 
+import type { NeighbourTable } from '../../src/kernel/neighbour-tables.ts';
 import type { KubeClient, KubeConnection } from '../../src/kube/index.ts';
 import type { Log } from '../../src/log.ts';
 import type { LineObserver } from '../../src/reconcile/line.ts';
@@ -43,6 +44,8 @@ export type AgentOptions = {
   readonly observeKernel?: (kind: string) => void;
   /** Called with the packets that policies have dropped; they are not counted when absent. */
   readonly observeDrops?: (drops: Drops) => void;
+  /** Called with each reading of the kernel's neighbour tables; they are not read when absent. */
+  readonly observeNeighbours?: (tables: readonly NeighbourTable[]) => void;
   /** Called with the number of commands that changed the BGP speaker. */
   readonly observeSpeaker?: (commands: number) => void;
   /** Called with a bug of the agent: its state is unknown, so the process must end. */

@@ -13,6 +13,7 @@ import {
   dropMetrics,
   kernelMetrics,
   lineMetrics,
+  neighbourMetrics,
   probeMetrics,
 } from './metrics.ts';
 
@@ -72,6 +73,7 @@ const agent: Agent = new Agent({
   observeSpeaker: bgpMetrics(metrics.registry, () => agent.bgpSessions),
   observeKernel: kernelMetrics(metrics.registry, () => agent.kernelFailures),
   observeDrops: dropMetrics(metrics.registry),
+  observeNeighbours: neighbourMetrics(metrics.registry),
   onBug: (error) => {
     log.error('fatal error', { error });
     shutdown.end('a bug', 1);

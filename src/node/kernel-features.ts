@@ -14,6 +14,7 @@ import { evpnKernel } from './evpn/vteps.ts';
 import { type AgentInputs, leftovers, local } from './facts.ts';
 import { conntrackKernel, untrackedTunnelsKernel } from './firewall/conntrack.ts';
 import { firewallKernel, kubeProxyKernel } from './firewall/firewall.ts';
+import { sharedLimitsKernel } from './host/shared-limits.ts';
 import { tunnelsKernel } from './host/tunnels.ts';
 import { hybridOwner } from './hybrid/device.ts';
 import { hybridKernel } from './hybrid/kernel.ts';
@@ -60,6 +61,7 @@ export const kernelFeatures: readonly KernelFeature[] = [
   // Pods work without these two: the log and the metric of failures show them.
   { name: 'conntrack', kernel: conntrackKernel, reportsItself: true },
   { name: 'untracked-tunnels', kernel: untrackedTunnelsKernel, reportsItself: true },
+  { name: 'shared-limits', kernel: sharedLimitsKernel, note: String, isLocal: true },
   { name: 'probes', kernel: probesKernel, reportsItself: true },
   { name: 'mirrors', kernel: mirrorsKernel, reportsItself: true },
   { name: 'uplinks', kernel: uplinksKernel, reportsItself: true, isLocal: true },

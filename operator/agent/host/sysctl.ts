@@ -2,7 +2,7 @@
  * Settings of the agent's network namespace, through /proc/sys/net. They are written only if they differ, because writing the same value to a
  * forwarding switch makes the kernel flush its caches.
  */
-import { existsSync } from 'node:fs';
+import { accessSync, constants, existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 
 /** Sets one, given as a path below /proc/sys/net such as `ipv4/ip_forward`. A missing one (no IPv6, no such device) is ignored. */
@@ -22,4 +22,14 @@ export const hasIPv6 = (): boolean => existsSync('/proc/sys/net/ipv6');
 /** Returns if an error says that a file does not exist, and throws it otherwise. */
 export function ignoreMissing(error: unknown): undefined {
   if (!(error instanceof Error && 'code' in error && error.code === 'ENOENT')) throw error;
+}
+
+/** Whether this process can change a setting, given as a path below /proc/sys. */
+export function isWritable(path: string): boolean {
+  try {
+    accessSync(`/proc/sys/${path}`, constants.W_OK);
+    return true;
+  } catch {
+    return false;
+  }
 }

@@ -9,6 +9,7 @@ import { encryption } from './encryption.ts';
 import { dropCounts, flowReports } from './flows.ts';
 import { gateways } from './gateways.ts';
 import { hostWatch, ovnPrograms } from './host.ts';
+import { neighbourTables } from './neighbour-tables.ts';
 import { pods } from './pods.ts';
 import { routeRescue } from './route-rescue.ts';
 import { routedGateways } from './routed-gateways.ts';
@@ -36,5 +37,6 @@ export const tasks: readonly ((core: Core) => Task)[] = [
   tunnelProbes,
   flowReports,
   dropCounts,
+  neighbourTables,
   pods,
 ];

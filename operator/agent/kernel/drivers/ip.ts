@@ -1,11 +1,13 @@
 /** Single calls of `ip` for tasks: readings, and the steps of what is a protocol and not a state. */
+
 import { batchText, type IpCommand } from '../../../../src/kernel/batch.ts';
 import type { SeenNetwork } from '../../../../src/kernel/link-diff.ts';
 import { deviceOf, type ShownDevice } from '../../../../src/kernel/listings.ts';
+import { type NeighbourTable, parseNeighbourTables } from '../../../../src/kernel/neighbour-tables.ts';
 import { type Card, cardOf } from '../../../../src/kernel/nic.ts';
 import type { HostFacts } from '../../../../src/node/facts.ts';
 import { harmfulRoutes } from '../../../../src/node/host/harmful-routes.ts';
-import { type CommandOptions, isMissingDevice } from '../../host/command.ts';
+import { type CommandOptions, isMissingDevice, runCommand } from '../../host/command.ts';
 import { Place } from '../place.ts';
 
 /** The links and routes of the node. */
@@ -57,4 +59,9 @@ export async function runBatch(
   // `ip rule` means IPv4 unless it is told, whatever the address.
   const args = [...(family === 'ipv6' ? ['-6'] : []), '-batch', '-'];
   await new Place(netns).run('ip', args, { ...rest, input: batchText(commands) });
+}
+
+/** Reads the sizes and counters of the neighbour tables. /proc does not show them to a node that is a container. */
+export async function readNeighbourTables(): Promise<readonly NeighbourTable[]> {
+  return parseNeighbourTables(await runCommand('ip', ['-statistics', '-json', 'ntable', 'show']));
 }

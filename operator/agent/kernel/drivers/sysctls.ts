@@ -1,11 +1,11 @@
 /** Settings below /proc/sys. They are written only if they differ: writing the same value to a forwarding switch flushes the kernel's caches. */
 import { spawn } from 'node:child_process';
-import { accessSync, closeSync, constants, openSync, readFileSync, readSync, writeSync } from 'node:fs';
+import { closeSync, openSync, readFileSync, readSync, writeSync } from 'node:fs';
 import { readdir, readlink } from 'node:fs/promises';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Sysctl } from '../../../../src/kernel/objects.ts';
 import { CommandError } from '../../host/command.ts';
-import { hasIPv6, ignoreMissing, setSysctl, writeSysctl } from '../../host/sysctl.ts';
+import { hasIPv6, ignoreMissing, isWritable, setSysctl, writeSysctl } from '../../host/sysctl.ts';
 import type { Driver, Step } from '../driver.ts';
 import type { Place } from '../place.ts';
 
@@ -71,15 +71,6 @@ function read(path: string): string | undefined {
     return readFileSync(`/proc/sys/${path}`, 'utf8');
   } catch (error) {
     return ignoreMissing(error);
-  }
-}
-
-function isWritable(path: string): boolean {
-  try {
-    accessSync(`/proc/sys/${path}`, constants.W_OK);
-    return true;
-  } catch {
-    return false;
   }
 }
 

@@ -1,0 +1,48 @@
+/** Limits of the kernel that all pods of a node share. The connection table has its own file, firewall/conntrack.ts. */
+import type { NeighbourTable } from '../../kernel/neighbour-tables.ts';
+import { type KernelObject, sysctl } from '../../kernel/objects.ts';
+import type { Family } from '../../net/address.ts';
+import type { World } from '../../store/store.ts';
+import { type AgentInputs, local } from '../facts.ts';
+
+/** The least size of each neighbour table. A pod needs an entry for each peer in its Subnet, and Linux allows 1,024 for the whole machine. */
+export const MIN_NEIGHBOURS = 131_072;
+
+/** Before Linux 6.3, a node stops routing IPv6 at 4,096 cached routes. It caches one for each destination with a smaller path MTU. */
+const MIN_IPV6_ROUTES = 131_072;
+
+/** The path below /proc/sys of a table's limit. Only the machine's first network namespace has it. */
+export const neighbourLimitPath = (family: Family): string => `net/${family}/neigh/default/gc_thresh3`;
+
+/**
+ * Above `gc_thresh2`, Linux drops entries after five idle seconds. `gc_thresh1` limits nothing and stays as it is: below it no entry
+ * expires, so a greater value would keep the MAC addresses of neighbours that are long gone.
+ */
+const neighbourSettings = (family: Family, limit: number): readonly (readonly [path: string, value: number])[] => [
+  [neighbourLimitPath(family), limit],
+  [`net/${family}/neigh/default/gc_thresh2`, limit / 2],
+];
+
+/** The settings that raise these limits. Greater values stay. */
+export function sharedLimitsKernel(): readonly KernelObject[] {
+  return [
+    ...neighbourSettings('ipv4', MIN_NEIGHBOURS),
+    ...neighbourSettings('ipv6', MIN_NEIGHBOURS),
+    ['net/ipv6/route/max_size', MIN_IPV6_ROUTES] as const,
+  ].map(([path, value]) => ({ ...sysctl(path, value), atLeast: true, ifWritable: true }));
+}
+
+/** The command with which an admin enlarges these tables. */
+export function enlargeCommand(tables: readonly Pick<NeighbourTable, 'family' | 'limit'>[]): string {
+  const settings = tables.flatMap(({ family, limit }) =>
+    neighbourSettings(family, Math.max(MIN_NEIGHBOURS, 2 * limit)),
+  );
+  return `sysctl -w ${settings.map(([path, value]) => `${path.replaceAll('/', '.')}=${value}`).join(' ')}`;
+}
+
+/** The sentences for the condition Ready of a node whose neighbour table has overflowed lately. */
+export function neighboursNote(world: World<AgentInputs>, node: string): string | undefined {
+  const full = world.get('Host', local)?.fullNeighbourTables ?? [];
+  if (full.length === 0) return undefined;
+  return `The neighbour table of node ${node} has overflowed, so its pods lose packets to new peers. Run on its machine, outside any container: ${enlargeCommand(full)}.`;
+}
