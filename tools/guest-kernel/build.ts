@@ -5,7 +5,7 @@ import { availableParallelism } from 'node:os';
 import { basename, join } from 'node:path';
 import { cachedFolder } from '../cached-folder.ts';
 import { run } from '../command.ts';
-import { DebianSuite } from '../debian-suite.ts';
+import { debianPackages } from '../lock/debian.ts';
 import { installPackages } from '../packages.ts';
 
 /** A compiled kernel. */
@@ -18,22 +18,24 @@ export interface GuestKernel {
   readonly modules: string;
 }
 
-/** Linux 6.16 brought the seccomp mode, without which each system call of a guest takes several times as long. Debian 13 has 6.12. */
-const suite = 'sid';
-
 /** Returns the kernel from the cache, and compiles it first if it is missing. */
 export async function guestKernel(log: (line: string) => void = () => {}): Promise<GuestKernel> {
   if (process.arch !== 'x64') throw new Error(`User-Mode Linux does not run on ${process.arch}`);
   const text = await readFile(new URL('options.txt', import.meta.url), 'utf8');
   const options = (text.replace(/^#.*/gm, '').match(/\S+/g) ?? []).map((option) => `CONFIG_${option}`).sort();
-  const folder = await cachedFolder('guest-kernel', options.join(), (result, work) =>
-    compile(options, result, work, log),
+  // Linux 6.16 brought the seccomp mode, without which each system call of a guest takes several times as long. So the source is that of sid.
+  const { files, key } = await debianPackages('linux-source', log);
+  const deb = files.find((file) => /^linux-source-\d/.test(basename(file)));
+  if (deb === undefined) throw new Error(`none of these packages has the source of Linux: ${files.join(' ')}`);
+  const folder = await cachedFolder('guest-kernel', [key, ...options].join(), (result, work) =>
+    compile(deb, options, result, work, log),
   );
   const [release = ''] = await readdir(join(folder, 'lib/modules'));
   return { program: join(folder, 'linux'), release, modules: join(folder, 'lib/modules', release) };
 }
 
 async function compile(
+  deb: string,
   options: readonly string[],
   result: string,
   work: string,
@@ -45,7 +47,7 @@ async function compile(
   log('guest kernel: compiling Linux (once, 5 to 25 minutes on two cores) …');
   const progress = setInterval(() => log(`guest kernel: still compiling after ${seconds()} s …`), 60_000);
   try {
-    const source = await unpackSource(work);
+    const source = await unpackSource(deb, work);
     const make = (...args: readonly string[]) =>
       run('make', ['-s', 'ARCH=um', ...args], { cwd: source, timeout: 5_400_000 });
     await writeFile(join(source, 'wanted'), `${options.join('\n')}\n`);
@@ -64,11 +66,7 @@ async function compile(
   }
 }
 
-async function unpackSource(work: string): Promise<string> {
-  const debian = await DebianSuite.open(suite, work);
-  const names = [...(await debian.closure(['linux-source']))].filter((name) => /^linux-source-\d/.test(name));
-  const [deb] = await debian.download(names);
-  if (deb === undefined) throw new Error(`Debian ${suite} has no package with the source of Linux`);
+async function unpackSource(deb: string, work: string): Promise<string> {
   const [unpacked, source] = [join(work, 'package'), join(work, 'source')];
   await run('dpkg', ['-x', deb, unpacked], { timeout: 600_000 });
   await mkdir(source);

@@ -98,6 +98,23 @@ export const debianSets = {
     ...['iptables', 'ufw', 'firewalld', 'dbus-daemon', 'gir1.2-glib-2.0', 'python3-firewall', 'python3-nftables'],
     ...['python3-dbus', 'python3-gi', 'python3-jsonschema', 'python3-attr', 'python3-pyrsistent'],
   ]),
+  'debian-kernel': {
+    suite: 'bookworm',
+    packages: ['linux-image-amd64', 'busybox-static'],
+    dependencies: /^linux-image-\d.*64$/,
+  },
+  'server-disk': {
+    suite: 'trixie',
+    packages: [
+      // Debian's essential packages, on which no other package declares that it depends.
+      ...['base-files', 'base-passwd', 'bash', 'bsdutils', 'coreutils', 'dash', 'debianutils', 'diffutils', 'dpkg'],
+      ...['findutils', 'grep', 'gzip', 'hostname', 'init-system-helpers', 'libc-bin', 'mawk', 'ncurses-base'],
+      ...['ncurses-bin', 'perl-base', 'sed', 'sysvinit-utils', 'tar', 'util-linux'],
+      ...['systemd-sysv', 'systemd-resolved', 'udev', 'dbus', 'linux-sysctl-defaults', 'kmod', 'procps', 'iproute2'],
+      ...['ufw', 'firewalld', 'iptables', 'nftables', 'conntrack', 'runc', 'curl', 'iputils-ping'],
+    ],
+    dependencies: 'all',
+  },
   prometheus: { suite: 'bookworm', packages: ['prometheus'] },
 } as const satisfies Readonly<Record<string, DebianSet>>;
 
