@@ -1,5 +1,6 @@
 /** The agent program: flags, parts, start, stop. One per node. */
-import { join } from 'node:path';
+import { claimStoredState } from './stored-state.ts';
+import { dirname, join } from 'node:path';
 import { Gauge } from 'prom-client';
 import packageFile from '../../package.json' with { type: 'json' };
 import { loadConnection } from '../../src/kube/index.ts';
@@ -54,12 +55,20 @@ const node = values.node ?? process.env.NODE_NAME ?? usage('--node is missing: w
 // The usual 10 ms would be most of what an idle agent costs.
 const metrics = createMetrics('agent', 40);
 const intervalMs = probeInterval(values['probe-interval']);
+const connection = await loadConnection({ kubeconfig: values.kubeconfig, userAgent: 'subnetes-agent' });
+const cniSocket = values['cni-socket'] ?? join(values['state-dir'], 'cni.sock');
+await claimStoredState({
+  path: dirname(cniSocket),
+  connection,
+  onForeign: () => shutdown.end("the node has another cluster's state, which the next start sets aside", 1),
+  log,
+});
 const agent: Agent = new Agent({
   node,
-  connection: await loadConnection({ kubeconfig: values.kubeconfig, userAgent: 'subnetes-agent' }),
+  connection,
   ovs: values.ovs,
   southbound: values.southbound?.split(',').filter((part) => part !== ''),
-  cniSocket: values['cni-socket'] ?? join(values['state-dir'], 'cni.sock'),
+  cniSocket,
   cniConfDirectory: values['cni-conf-dir'],
   plugin: values.plugin === undefined ? undefined : { source: values.plugin, folder: values['cni-bin-dir'] },
   nodeRoot: values['node-root'],

@@ -10,7 +10,7 @@ export const ourRoutingTables = { fallback: 8300 } as const;
 export const isOurRoutingTable = (table: string | number | undefined): boolean =>
   Object.values<number>(ourRoutingTables).includes(Number(table));
 
-/** Whether a table of nftables on the node is the agent's. */
+/** Whether a table of nftables on the node is one of Subnetes. */
 export const isOurTable = (name: string): boolean => /^subnetes(-|$)/.test(name);
 
 /** How the names of the node's ends of a node link begin; a number follows. */
@@ -30,6 +30,12 @@ export const qdiscHandle = '5b4e:';
 
 /** The table for domain names. It belongs to a process of the agent, and ends with it. */
 export const namesTable = 'inet subnetes-names';
+
+/** The table that keeps the kernel off the node's NIC in the userspace datapath. It belongs to the bundled Open vSwitch, and not to the agent. */
+export const nicShieldTable = 'netdev subnetes-openvswitch';
+
+/** The agent's table that does the same for the NICs of ProviderNetworks. The bundled Open vSwitch deletes it when it gives them back. */
+export const uplinkShieldTable = 'subnetes-uplinks';
 
 /** Routing tables in a pod with several interfaces: each has one of these. */
 export const interfaceTables = { first: 1000, last: 1999 } as const;

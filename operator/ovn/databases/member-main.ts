@@ -1,4 +1,6 @@
 /** The program of the containers of `ovn-central`: `member.js northbound|southbound|northd`. */
+import { awaitClaim, claimState } from '../state/claim.ts';
+import { areForeignDatabases } from '../state/unmarked.ts';
 import { rmSync, writeFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { KubeClient, KubeError, loadConnection } from '../../../src/kube/index.ts';
@@ -64,6 +66,13 @@ async function memberOf(database: Database): Promise<Program> {
   };
 }
 
+/** The three containers share one folder. That of the northbound database claims it, because its rows tell whose unmarked files are. */
+function claimDatabases(name: string, signal: AbortSignal): Promise<void> {
+  const path = '/var/lib/ovn';
+  if (name !== 'northbound') return awaitClaim(path, signal);
+  return claimState({ path, name: 'ovn', isUnmarkedForeign: ({ cluster }) => areForeignDatabases(path, cluster) }, signal);
+}
+
 async function main(name: string): Promise<void> {
   // ready.sh looks at its age.
   const readyFile = `/tmp/${name}.ready`;
@@ -73,6 +82,7 @@ async function main(name: string): Promise<void> {
     throw new Error(`there is no program "${name}": write northbound, southbound or northd`);
   const stopping = new AbortController();
   for (const signal of ['SIGTERM', 'SIGINT']) process.on(signal, () => stopping.abort());
+  await claimDatabases(name, stopping.signal);
   const program = database ? await memberOf(database) : new Northd(log);
   try {
     while (!stopping.signal.aborted) {

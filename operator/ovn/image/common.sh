@@ -45,7 +45,12 @@ beside() {
     trap '[ $? = 0 ] || { echo "$task failed" >&2; kill -TERM $$; }' EXIT
     task=$*
     "$@"
-  ) &
+  ) 9>&- &
+}
+
+# guard: in a pod, starts the process that outlives this container. This shell and the daemon hold its pipe open.
+guard() {
+  [ -z "${POD_UID:-}" ] || exec 9> >(step start-guard)
 }
 
 terminate() {

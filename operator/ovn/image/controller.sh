@@ -13,7 +13,7 @@ renew() {
   done
 }
 
-step prepare-controller
+await prepare-controller
 beside step await-controller
 beside renew
 serve restart ovn-controller $logging -vacl_log:warn --private-key=$own --certificate=$own --ca-cert=$certificates/ca.crt --unixctl=$control unix:/run/openvswitch/db.sock

@@ -6,6 +6,6 @@ stop() {
   terminate
 }
 
-step prepare-database
+await prepare-database
 beside step configure-database
 serve stop ovsdb-server $logging --unixctl=/run/openvswitch/ovsdb-server.ctl --remote=punix:/run/openvswitch/db.sock /var/lib/openvswitch/conf.db

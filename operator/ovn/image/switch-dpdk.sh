@@ -6,5 +6,7 @@ stop() {
 }
 
 await prepare-dpdk 'step leave-dpdk'
+guard
+beside step watch-checksums
 beside step configure-dpdk
 serve stop ovs-vswitchd $logging --monitor --unixctl=/run/openvswitch/ovs-vswitchd.ctl unix:/run/openvswitch/db.sock

@@ -7,5 +7,7 @@ stop() {
 
 await prepare-switch
 /usr/lib/subnetes/encryption-guard.sh
+guard
+[ "$DATAPATH" != userspace ] || beside step watch-checksums
 beside step configure-switch
 serve stop ovs-vswitchd $logging --monitor --unixctl=/run/openvswitch/ovs-vswitchd.ctl unix:/run/openvswitch/db.sock

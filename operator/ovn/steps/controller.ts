@@ -1,4 +1,6 @@
 /** The steps around ovn-controller. */
+import { claimState } from '../state/claim.ts';
+import { isForeignCertificate } from '../state/unmarked.ts';
 import { rm, writeFile } from 'node:fs/promises';
 import { awaitCertificate } from './chassis-certificate.ts';
 import { hasFlows, isBeingReplaced } from './flows.ts';
@@ -31,6 +33,11 @@ export async function prepareController(): Promise<void> {
   await rm(installed, { force: true });
   await appears(databaseSocket);
   await refuseForeignSwitch();
+  await claimState({
+    path: '/var/lib/ovn-chassis',
+    name: 'chassis',
+    isUnmarkedForeign: () => isForeignCertificate('/var/lib/ovn-chassis/chassis.pem', '/etc/ovn-certificates/nodes.crt'),
+  });
   await awaitCertificate();
   // The replacement of ovs-vswitchd can begin or end between two of these questions.
   const isForwarding = (await isBeingReplaced()) || (await hasFlows()) || (await isBeingReplaced());
@@ -56,5 +63,5 @@ async function trouble(): Promise<string | undefined> {
   if (!(await isConfigured())) return undefined;
   return state === 'connected'
     ? 'ovn-controller has not installed its flows'
-    : 'ovn-controller does not reach OVN_Southbound: see the pods of ovn-central, and whether TCP 6642 is open on their nodes';
+    : 'ovn-controller does not reach OVN_Southbound: see the pods of ovn-central, whether TCP 6642 is open on their nodes, and whether the clocks of the nodes agree';
 }

@@ -2,14 +2,16 @@
  * Which of two pods runs a node's ovs-vswitchd. The usual pod always has the database. The pod with DPDK claims the daemon's place only when it has
  * checked the node, so a missing image or missing huge pages cost the node nothing. The usual pod takes the place back when the other stays away.
  */
+import { awaitLastGuard } from './guard.ts';
+import { returnProviderNics } from './provider-nics.ts';
 import { existsSync } from 'node:fs';
 import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
-import { type DpdkSettings, dpdkKeys, parsed } from '../../../src/model/dpdk.ts';
+import { dpdkKeys } from '../../../src/model/dpdk.ts';
 import { dpdkConfigKeys } from './dpdk-setup.ts';
 import { savedFlows } from './flows.ts';
-import { nicBridge, restoreOffloads, returnNic, unshieldNic } from './nic.ts';
+import { nicBridge, returnNic } from './nic.ts';
 import { appctl, bootFolder, controls, datapathType, kernelForwards, run, succeeds, vsctl } from './programs.ts';
 
 /** Holds the last claim that the usual pod has seen, and for which it waits. */
@@ -78,11 +80,8 @@ export async function awaitTurn(): Promise<void> {
     if (performance.now() - heard < seconds * 1000) await delay(500);
     else await vsctl('--no-wait', 'remove', 'Open_vSwitch', '.', 'external_ids', `${dpdkKeys.claim}=${claim}`);
   }
-  const running = ids.get(dpdkKeys.running);
-  if (running !== undefined) {
+  if (ids.has(dpdkKeys.running)) {
     await switchDatapath(datapathType(), {}, { [dpdkKeys.running]: undefined });
-    if (datapathType() === 'system' && !parsed<DpdkSettings>(running)?.nic)
-      await restoreOffloads(process.env.NODE_ADDRESS ?? '');
     console.log('this node forwards without DPDK again');
   }
   // The installation may have another datapath by now.
@@ -98,8 +97,9 @@ export async function switchDatapath(
   config: Readonly<Record<string, string>>,
   ids: Readonly<Record<string, string | undefined>>,
 ): Promise<void> {
+  await awaitLastGuard();
   await returnNic();
-  await unshieldNic();
+  await returnProviderNics();
   const names = async (...query: readonly string[]) =>
     (await vsctl('--no-wait', '--bare', '--columns=name', ...query)).match(/\S+/g) ?? [];
   // Its internal ports go with it. The devices of its tunnels would stay.

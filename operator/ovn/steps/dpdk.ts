@@ -5,10 +5,11 @@ import { type DpdkSettings, dpdkKeys, dpdkRestart, parsed } from '../../../src/m
 import { claimSwitch, entries, externalIds, note, switchDatapath, switchHasEnded } from './dpdk-handover.ts';
 import { linkNewDevices, readMachine } from './dpdk-machine.ts';
 import { type DpdkSetup, dpdkSetup, nicOptionsOf, type Refusal } from './dpdk-setup.ts';
-import { nicBridge, returnNic, shieldNic, stopOffloads, takeNic, unshieldNic } from './nic.ts';
-import { appctl, appears, controls, databaseSocket, outlast, run, setting, succeeds, vsctl } from './programs.ts';
+import { nicBridge, returnNic, shieldNic, takeNic } from './nic.ts';
+import { appctl, appears, booted, controls, databaseSocket, outlast, run, setting, succeeds, vsctl } from './programs.ts';
 import { configureSwitch, readySwitch } from './switch.ts';
-import { booted } from './switch-database.ts';
+import { stopOffloads } from './offloads.ts';
+import { rescueNode } from './guard.ts';
 
 /** In this container only: its readiness probe asks for it. */
 const started = '/tmp/started';
@@ -105,8 +106,8 @@ async function driveNic(nic: NonNullable<DpdkSettings['nic']>, cidr: string): Pr
 export async function stopDpdk(): Promise<void> {
   await rm(started, { force: true });
   await returnNic();
-  await unshieldNic();
   await switchHasEnded(() => succeeds(appctl(controls.switch, 'exit')));
+  await rescueNode();
   // The database may be gone, as in an uninstallation.
   if ((await setting('Open_vSwitch', '.', `external_ids:${dpdkKeys.wanted}`)) === '')
     await forget(dpdkKeys.claim, dpdkKeys.problem);

@@ -1,4 +1,6 @@
 /** What the start scripts of the OVN image do before, beside and after their daemons: `steps.js NAME`. A step exits when it is done, so no node pays for its memory. */
+import { watchChecksums } from './checksums.ts';
+import { rescueNode, startGuard } from './guard.ts';
 import { renewCertificate } from './chassis-certificate.ts';
 import { awaitController, prepareController } from './controller.ts';
 import { configureDpdk, leaveDpdk, prepareDpdk, stopDpdk } from './dpdk.ts';
@@ -13,6 +15,9 @@ const steps: Readonly<Record<string, () => Promise<unknown>>> = {
   'prepare-switch': prepareSwitch,
   'configure-switch': () => configureSwitch(),
   'stop-switch': stopSwitch,
+  'start-guard': startGuard,
+  'rescue-node': rescueNode,
+  'watch-checksums': watchChecksums,
   'prepare-dpdk': prepareDpdk,
   'configure-dpdk': configureDpdk,
   'stop-dpdk': stopDpdk,

@@ -1,13 +1,14 @@
 /** The node's NIC in the userspace datapath, whose tunnels need the node's address on a bridge that has the NIC as a port. */
+import { nicShieldTable as table } from '../../../src/kernel/marks.ts';
+import { restoreOffloads, stopOffloads } from './offloads.ts';
 import { existsSync } from 'node:fs';
 import { readFile, rm, writeFile } from 'node:fs/promises';
-import { bootFolder, run, succeeds, vsctl } from './programs.ts';
+import { bootFolder, run, succeeds, until, vsctl } from './programs.ts';
 
 export const nicBridge = 'br-phy';
 
 /** Holds the name of the NIC while the bridge has its addresses. */
 const taken = `${bootFolder}/card`;
-const table = 'netdev subnetes-openvswitch';
 
 /** Runs `ip` and returns what it printed. */
 type Ip = (args: readonly string[], input?: string) => Promise<string>;
@@ -51,10 +52,23 @@ const nicWith = async (nodeAddress: string): Promise<string | undefined> =>
     .map((line) => line.split(/\s+/))
     .find(([, , , address]) => address?.startsWith(`${nodeAddress}/`))?.[1];
 
-/** Makes the NIC that has the node's address a port of the bridge. */
+/**
+ * Makes the NIC that has the node's address a port of the bridge.
+ * @throws Error if none has it. After a reboot the kubelet may give a container the node's former address, and the next container the new one.
+ */
 export async function takeNic(nodeAddress: string): Promise<void> {
+  await until(async () => (await nicWith(nodeAddress)) !== undefined, 3);
   const nic = await nicWith(nodeAddress);
-  if (nic === undefined || nic === nicBridge) return;
+  if (nic === undefined)
+    throw new Error(
+      `No interface of this node has its address ${nodeAddress}. The container starts again with the address that the kubelet reports then. If this goes on, correct the kubelet's --node-ip.`,
+    );
+  if (nic === nicBridge) {
+    // The last container may have been killed before it had shielded the NIC.
+    const port = await takenNic();
+    if (port !== undefined) await shieldNic(port);
+    return;
+  }
   const mac = (await readFile(`/sys/class/net/${nic}/address`, 'utf8')).trim();
   await stopOffloads(nic);
   await vsctl(
@@ -76,18 +90,6 @@ export async function takeNic(nodeAddress: string): Promise<void> {
   console.log(`the addresses of ${nic} are on ${nicBridge}`);
 }
 
-/** The userspace datapath passes on unfinished checksums, and can't cut packets that the NIC has put together. */
-export async function stopOffloads(nic: string): Promise<void> {
-  for (const offload of ['tx', 'rx', 'gro', 'lro']) await succeeds(run('ethtool', ['-K', nic, offload, 'off']));
-}
-
-/** For the kernel's datapath, after {@link takeNic} and {@link returnNic}. LRO stays off, as on every node that forwards. */
-export async function restoreOffloads(nodeAddress: string): Promise<void> {
-  const nic = await nicWith(nodeAddress);
-  if (nic === undefined) return;
-  for (const offload of ['tx', 'rx', 'gro']) await succeeds(run('ethtool', ['-K', nic, offload, 'on']));
-}
-
 /** The kernel gets a copy of each packet of the NIC, and would answer it a second time. */
 export async function shieldNic(nic: string): Promise<void> {
   const chain = `chain card { type filter hook ingress device "${nic}" priority -500; policy drop; }`;
@@ -95,17 +97,23 @@ export async function shieldNic(nic: string): Promise<void> {
 }
 
 /** Lets the kernel hear the NIC again. */
-export const unshieldNic = (): Promise<boolean> => succeeds(run('nft', [`delete table ${table}`]));
+const unshieldNic = (): Promise<boolean> => succeeds(run('nft', [`delete table ${table}`]));
 
 /** Whether the bridge has the addresses of the node's NIC. */
 export const isNicTaken = (): boolean => existsSync(taken);
 
-/** Gives the NIC its addresses back. The database may have exited already. */
+/** The name of that NIC. */
+export const takenNic = async (): Promise<string | undefined> =>
+  (await readFile(taken, 'utf8').catch(() => '')).trim() || undefined;
+
+/** Gives the NIC its addresses and its offloads back. The database may have exited already. */
 export async function returnNic(): Promise<void> {
-  if (!isNicTaken()) return;
   await unshieldNic();
-  const nic = (await readFile(taken, 'utf8')).trim();
-  await moveAddresses(nicBridge, nic);
+  const nic = await takenNic();
+  if (nic !== undefined && existsSync(`/sys/class/net/${nicBridge}`)) {
+    await moveAddresses(nicBridge, nic);
+    console.log(`the addresses of ${nicBridge} are on ${nic}`);
+  }
   await rm(taken, { force: true });
-  console.log(`the addresses of ${nicBridge} are on ${nic}`);
+  await restoreOffloads();
 }

@@ -15,6 +15,9 @@ export const databaseSocket = '/run/openvswitch/db.sock';
 /** A folder of the node that a reboot empties. */
 export const bootFolder = '/run/subnetes-openvswitch';
 
+/** Exists once the database is fit for this boot of the node. Releases that did not note a NIC's offloads left it empty. */
+export const booted = `${bootFolder}/booted`;
+
 /** Runs a program without a shell, and returns what it printed. @throws Error with the program's message */
 export function run(program: string, args: readonly string[], input = ''): Promise<string> {
   return new Promise((resolve, reject) => {

@@ -2,17 +2,37 @@
  * Takes the bundled OVN and Open vSwitch off a node. It starts while they run, because a node with the userspace datapath has no network
  * without them; the rest follows when their pods have ended.
  */
-import { readdir, rm, writeFile } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
+import { StateFolder } from '../../process/state-folder.ts';
+import { areForeignDatabases } from '../state/unmarked.ts';
+import { awaitLastGuard } from './guard.ts';
+import { readdir, rm, rmdir, writeFile } from 'node:fs/promises';
 import { nicBridge, returnNic } from './nic.ts';
 import { answers, bootFolder, controls, hasForeignSwitch, kernelForwards, run, succeeds, until } from './programs.ts';
 
 export async function removeAll(): Promise<void> {
   if (await hasForeignSwitch()) console.log("the node's own Open vSwitch stays");
   else await removeSwitch();
-  await removeIn('/var/lib/subnetes', /^(ovn|openvswitch|chassis)$/);
-  await removeIn(bootFolder, /^(booted|flows|flows\.new|forwards|held|yielded)$/);
+  for (const name of ['ovn', 'openvswitch', 'chassis']) await removeOwnFiles(new StateFolder(`/var/lib/subnetes/${name}`));
+  await removeIn(bootFolder, /^(booted|flows|flows\.new|forwards|guard|held|yielded)$/);
   await writeFile('/tmp/done', '');
   console.log('the node is clean');
+}
+
+/** Another cluster's files stay. A node that was never a member here may still have that cluster's databases in their usual place. */
+async function removeOwnFiles(folder: StateFolder): Promise<void> {
+  if (!existsSync(folder.path)) return;
+  if (!(await isForeign(folder))) await folder.clear();
+  if (!(await succeeds(rmdir(folder.path)))) console.log(`files that are not this installation's stay in ${folder.path}`);
+}
+
+async function isForeign(folder: StateFolder): Promise<boolean> {
+  const cluster = process.env.CLUSTER_ID;
+  if (folder.isBeingSetAside) return true;
+  // The command line of an earlier release names no cluster.
+  if (!cluster) return false;
+  const owner = await folder.owner();
+  return owner ? owner.cluster !== cluster : areForeignDatabases(folder.path, cluster);
 }
 
 async function removeSwitch(): Promise<void> {
@@ -25,14 +45,21 @@ async function removeSwitch(): Promise<void> {
   }
   const central = (await namesIn('/run/ovn', /^ovn.*\.ctl$/)).map((name) => `/run/ovn/${name}`);
   for (const control of [...Object.values(controls), ...central]) await until(async () => !(await answers(control)));
-  // What is left of the datapaths.
+  await awaitLastGuard();
+  // If ovs-vswitchd was killed with its guard, the node's addresses are still on the bridge that is deleted next.
+  await returnNic();
+  await removeDatapaths();
+  await removeIn('/run/openvswitch', /^(db\.sock|ovsdb-server\.ctl|ovs-vswitchd\.ctl|br-.*\.(mgmt|snoop))$/);
+  await removeIn('/run/ovn', /^ovn/);
+}
+
+/** Deletes what is left of both datapaths when no ovs-vswitchd runs. @param taps further internal ports of the userspace datapath */
+export async function removeDatapaths(taps: readonly string[] = []): Promise<void> {
   if (kernelForwards()) await run('ovs-dpctl', ['del-dp', 'ovs-system']);
   // The devices of tunnels outlive the datapath, and would keep their UDP ports from the next network plugin.
   const tunnels = await namesIn('/sys/class/net', /^(genev|vxlan)_sys_/);
-  for (const device of ['br-int', nicBridge, 'ovs-netdev', ...tunnels])
-    await succeeds(run('ip', ['link', 'delete', device]));
-  await removeIn('/run/openvswitch', /^(db\.sock|ovsdb-server\.ctl|ovs-vswitchd\.ctl|br-.*\.(mgmt|snoop))$/);
-  await removeIn('/run/ovn', /^ovn/);
+  for (const device of ['br-int', nicBridge, 'ovs-netdev', ...tunnels, ...taps])
+    await succeeds(run('ip', ['link', 'delete', 'dev', device]));
 }
 
 const namesIn = async (folder: string, pattern: RegExp): Promise<readonly string[]> =>

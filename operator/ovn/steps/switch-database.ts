@@ -1,4 +1,6 @@
 /** The steps around the database server of a node's Open vSwitch. */
+import { switchFile as file } from './switch-file.ts';
+import { claimSwitchState } from './switch-state.ts';
 import { existsSync } from 'node:fs';
 import { rm, writeFile } from 'node:fs/promises';
 import { dpdkKeys } from '../../../src/model/dpdk.ts';
@@ -7,7 +9,7 @@ import {
   answers,
   appctl,
   appears,
-  bootFolder,
+  booted,
   controls,
   databaseSocket,
   datapathType,
@@ -19,16 +21,13 @@ import {
   vsctl,
 } from './programs.ts';
 
-const file = '/var/lib/openvswitch/conf.db';
 const schema = '/usr/share/openvswitch/vswitch.ovsschema';
-
-/** Exists once the database is fit for this boot of the node. */
-export const booted = `${bootFolder}/booted`;
 
 /** Before the server starts: the module, and a database file of this version. */
 export async function prepareDatabase(): Promise<void> {
   await refuseForeignSwitch();
   if (datapathType() === 'system') await loadModule();
+  await claimSwitchState();
   if (!existsSync(file)) await run('ovsdb-tool', ['create', file, schema]);
   else if ((await run('ovsdb-tool', ['needs-conversion', file, schema])) === 'yes')
     await run('ovsdb-tool', ['convert', file, schema]);
@@ -51,7 +50,7 @@ async function loadModule(): Promise<void> {
   if (await succeeds(run('ovs-dpctl', ['dump-dps']))) return;
   if (existsSync('/sys/module/openvswitch') || (await succeeds(run('modprobe', ['openvswitch'])))) return;
   throw new Error(
-    'The kernel of this node cannot load the module openvswitch. Install it (on Ubuntu: linux-modules-extra), or choose the userspace datapath.',
+    'The kernel of this node cannot load the module openvswitch. Install it (on Ubuntu: linux-modules-extra), or choose the userspace datapath with --datapath userspace.',
   );
 }
 
@@ -81,7 +80,7 @@ export async function configureDatabase(): Promise<void> {
     ...['remove', 'Open_vSwitch', '.', 'other_config', 'flow-restore-wait'],
     ...(ports.match(/\S+/g) ?? []).flatMap((port) => ['--', '--if-exists', 'del-port', port]),
   );
-  await writeFile(booted, '');
+  await writeFile(booted, 'booted\n');
 }
 
 /** Without its database ovs-vswitchd answers no OpenFlow request, so it could not save its flows. */

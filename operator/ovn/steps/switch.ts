@@ -7,6 +7,7 @@ import { returnNic, takeNic } from './nic.ts';
 import {
   appctl,
   appears,
+  booted,
   bootFolder,
   controls,
   databaseSocket,
@@ -18,7 +19,8 @@ import {
   run,
   vsctl,
 } from './programs.ts';
-import { booted } from './switch-database.ts';
+import { awaitLastGuard, rescueNode } from './guard.ts';
+import { connectProviderNics } from './provider-nics.ts';
 
 /** Exists once this ovs-vswitchd forwards; the readiness probe asks for it. */
 const forwards = `${bootFolder}/forwards`;
@@ -37,6 +39,7 @@ export async function prepareSwitch(): Promise<void> {
 
 /** When no other ovs-vswitchd runs. */
 export async function readySwitch(): Promise<void> {
+  await awaitLastGuard();
   for (const file of [forwards, held]) await rm(file, { force: true });
   const [version] = /\S+$/m.exec(await run('ovs-vswitchd', ['--version'])) ?? [];
   await vsctl('--no-wait', 'set', 'Open_vSwitch', '.', `ovs_version=${version}`);
@@ -58,7 +61,10 @@ export async function configureSwitch(connectNic = () => takeNic(process.env.NOD
     // This connection tracker, unlike the kernel's, drops the acknowledgement with which a server answers a reused port.
     await appctl(controls.switch, 'dpctl/ct-disable-tcp-seq-chk');
     await connectNic();
-  } else if (existsSync(held)) await takeOver();
+  } else {
+ await connectProviderNics();
+ if (existsSync(held)) await takeOver();
+}
   await outlast(trouble);
   await writeFile(forwards, '');
 }
@@ -92,4 +98,6 @@ export async function stopSwitch(): Promise<void> {
   else await saveFlows().catch((error: Error) => console.error(`the flows could not be saved: ${error.message}`));
   // Without --cleanup: the kernel's datapath goes on forwarding.
   await appctl(controls.switch, 'exit');
+  // The kubelet may kill the guard as soon as the container has ended.
+  await rescueNode();
 }

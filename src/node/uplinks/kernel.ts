@@ -2,7 +2,7 @@
  * The kernel's side of ProviderNetworks, apart from the steps of a move (operator/agent/uplinks). It follows from the local database alone:
  * after a reboot, the node may reach the API server only through such a bridge.
  */
-import { isRoutedDevice } from '../../kernel/marks.ts';
+import { isRoutedDevice, uplinkShieldTable } from '../../kernel/marks.ts';
 import { chain } from '../../kernel/nft.ts';
 import { deviceTable, type KernelObject, link, sysctl, type Table } from '../../kernel/objects.ts';
 import type { World } from '../../store/store.ts';
@@ -60,5 +60,5 @@ export function shieldTable(ports: readonly string[]): Table {
     // The agent watches only rules for changes, so the chain needs one.
     return [port, chain(`uplink${index}`, hook, ['drop'])] as const;
   });
-  return deviceTable('subnetes-uplinks', chains);
+  return deviceTable(uplinkShieldTable, chains);
 }

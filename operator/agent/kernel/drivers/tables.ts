@@ -1,5 +1,5 @@
 /** Tables of nftables. Each is written as one transaction when its content must change, or when another program changed it. */
-import { isOurTable, namesTable } from '../../../../src/kernel/marks.ts';
+import { isOurTable, namesTable, nicShieldTable } from '../../../../src/kernel/marks.ts';
 import { type Table, tableId, transactionOf } from '../../../../src/kernel/objects.ts';
 import { CommandError } from '../../host/command.ts';
 import type { Driver, Step } from '../driver.ts';
@@ -108,7 +108,7 @@ export class TableDriver implements Driver<Table> {
 export async function ourTables(): Promise<readonly string[]> {
   const text = await new Place().run('nft', ['list', 'tables']);
   return [...text.matchAll(/^table (\S+ (\S+))$/gm)].flatMap(([, id = '', name = '']) =>
-    isOurTable(name) && id !== namesTable ? id : [],
+    isOurTable(name) && id !== namesTable && id !== nicShieldTable ? id : [],
   );
 }
 

@@ -1,0 +1,84 @@
+/**
+ * The agent's folder in /run and its objects in the kernel outlive a cluster that is reset without a reboot. Another cluster's agent must not go on
+ * with them: they hold WireGuard keys, BGP sessions and the links of pods.
+ */
+import { existsSync } from 'node:fs';
+import { copyFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { KubeClient, type KubeConnection } from '../../src/kube/index.ts';
+import { Backoff } from '../../src/kube/pause.ts';
+import type { Log } from '../../src/log.ts';
+import { speakerFolder } from '../../src/node/bgp/frr-config.ts';
+import { clusterId, podAccount } from '../process/cluster-identity.ts';
+import { StateFolder } from '../process/state-folder.ts';
+import { SpeakerFolder } from './bgp/speaker-folder.ts';
+import { KernelReconciler } from './kernel/reconciler.ts';
+import { hostInterfaces } from './pods/orphans.ts';
+import { removeHostInterface } from './pods/pod-link.ts';
+import { disconnectVolumes, vhostFolder } from './pods/vhost-user.ts';
+
+const speakerFiles = ['bgpd.conf', 'bfdd.conf'];
+
+/** What is set aside. The files are named, because `--cni-socket` may lie in a folder that other programs use too. */
+const paths = ['sandboxes', 'served', 'holders.json', 'stand-ins.json', ...speakerFiles];
+
+export interface StoredStateOptions {
+  readonly path: string;
+  readonly connection: KubeConnection;
+  /** Called if the state turns out to be another cluster's after the agent has started with it. */
+  readonly onForeign: () => void;
+  readonly log: Log;
+}
+
+/**
+ * Resolves when the agent may start. It waits only briefly for the API server, because the agent may have to repair the way there first.
+ * Unmarked state is adopted: the agent compares all of it with the kernel and the cluster.
+ */
+export async function claimStoredState(options: StoredStateOptions): Promise<void> {
+  const { path, connection, onForeign, log } = options;
+  const folder = new StateFolder(path);
+  const account = await podAccount();
+  if (await folder.isClaimedBy(account)) return;
+  const found = await folder.owner();
+  const mayBeForeign = found !== undefined || folder.isBeingSetAside;
+  const cluster = mayBeForeign ? await askForCluster(connection) : undefined;
+  if (cluster !== undefined) {
+    const place = await folder.claim({ cluster, account }, { paths, release: () => release(path, log) });
+    if (place !== undefined) log.warn("another cluster's state was set aside", { folder: join(path, place) });
+    return;
+  }
+  awaitCluster(connection)
+    .then(async (late) => {
+      if (folder.isBeingSetAside || (found && found.cluster !== late)) onForeign();
+      else await folder.claim({ cluster: late, account });
+    })
+    .catch((error: unknown) => log.warn("cannot mark the agent's folder with its cluster", { error }));
+}
+
+/** `undefined` if the API server does not answer. The agent's watches report why. */
+function askForCluster(connection: KubeConnection): Promise<string | undefined> {
+  const client = new KubeClient(connection);
+  return clusterId(client, 5_000)
+    .catch(() => undefined)
+    .finally(() => client.close());
+}
+
+async function awaitCluster(connection: KubeConnection): Promise<string> {
+  for (const backoff = new Backoff(1_000, 30_000); ; await delay(backoff.next(), undefined, { ref: false })) {
+    const cluster = await askForCluster(connection);
+    if (cluster !== undefined) return cluster;
+  }
+}
+
+async function release(path: string, log: Log): Promise<void> {
+  // Ending the speaker deletes its files, so copies are set aside.
+  for (const name of speakerFiles) {
+    const [original, copy] = [join(path, speakerFolder, name), join(path, name)];
+    if (existsSync(original) && !existsSync(copy)) await copyFile(original, copy);
+  }
+  await new SpeakerFolder(path).endSpeaker();
+  for (const name of await hostInterfaces()) await removeHostInterface(name);
+  await new KernelReconciler({ onFacts: () => {}, log }).removeAll();
+  await disconnectVolumes(join(path, vhostFolder));
+}

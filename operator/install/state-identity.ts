@@ -1,0 +1,25 @@
+/** The rights by which the pods of the bundled OVN learn which installation the files on their node must belong to (operator/ovn/state). */
+import { kinds } from '../../src/api/generated/kinds.ts';
+import { defaultName, group, systemNamespace } from '../../src/api/group.ts';
+import { chassisAccount } from '../ovn/identities.ts';
+import { definitions, installationDefinition } from '../ovn/state/installation.ts';
+import type { Manifest } from './manifest.ts';
+import { granted, metadataOf, ovnPrograms, rule } from './ovn-workloads.ts';
+
+/** The ServiceAccount of Open vSwitch, and one role for all accounts whose pods store files. */
+export function stateIdentity(): readonly Manifest[] {
+  const subjects = [ovnPrograms.openVSwitch, ovnPrograms.central, chassisAccount].map((name) => ({
+    kind: 'ServiceAccount',
+    name,
+    namespace: systemNamespace,
+  }));
+  const role = granted('ovn-state', 'ClusterRole', [
+    { ...rule('', ['namespaces'], ['get']), resourceNames: ['kube-system'] },
+    { ...rule(definitions.group, [definitions.plural], ['get']), resourceNames: [installationDefinition] },
+    { ...rule(group, [kinds.NetworkConfig.plural], ['get']), resourceNames: [defaultName] },
+  ]);
+  return [
+    { apiVersion: 'v1', kind: 'ServiceAccount', metadata: metadataOf(ovnPrograms.openVSwitch) },
+    ...role.map((manifest) => (manifest.kind === 'ClusterRoleBinding' ? { ...manifest, subjects } : manifest)),
+  ];
+}

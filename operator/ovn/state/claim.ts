@@ -1,0 +1,57 @@
+/** Before a program of the bundled OVN opens its files on the node, it makes sure that they are this installation's. */
+import { setTimeout as delay } from 'node:timers/promises';
+import { Backoff } from '../../../src/kube/pause.ts';
+import { podAccount } from '../../process/cluster-identity.ts';
+import { StateFolder } from '../../process/state-folder.ts';
+import type { Installation } from './installation.ts';
+
+export interface NodeState {
+  /** The folder in the container. */
+  readonly path: string;
+  /** Its name below /var/lib/subnetes on the node. */
+  readonly name: string;
+  readonly isUnmarkedForeign: (installation: Installation) => Promise<boolean>;
+  readonly release?: () => Promise<void>;
+  /** Whether unmarked files may be used, and stay unmarked, while the API server does not answer. */
+  readonly mayStartUnmarked?: () => boolean;
+}
+
+/** Resolves when the folder has only this installation's files. It needs the API server only the first time. */
+export async function claimState(state: NodeState, signal?: AbortSignal): Promise<void> {
+  const folder = new StateFolder(state.path);
+  const account = await podAccount();
+  // Without an account the image runs outside Kubernetes, and belongs to no cluster.
+  if (account === undefined || (await folder.isClaimedBy(account))) return;
+  const isUrgent = state.mayStartUnmarked?.() === true && !folder.isBeingSetAside && !(await folder.owner());
+  const found = await awaitInstallation(isUrgent, signal);
+  if (found === undefined) return;
+  const place = await folder.claim(
+    { cluster: found.cluster, installation: found.installation, account },
+    { isUnmarkedForeign: () => state.isUnmarkedForeign(found), release: async () => state.release?.() },
+  );
+  if (place !== undefined)
+    console.log(`the files of another cluster or installation are now in /var/lib/subnetes/${state.name}/${place}`);
+}
+
+/** For the other containers of a pod: resolves when one has claimed the folder. */
+export async function awaitClaim(path: string, signal: AbortSignal): Promise<void> {
+  const folder = new StateFolder(path);
+  const account = await podAccount();
+  while (account !== undefined && !(await folder.isClaimedBy(account))) await delay(200, undefined, { signal });
+}
+
+/** @param isUrgent gives up after two attempts */
+async function awaitInstallation(isUrgent: boolean, signal?: AbortSignal): Promise<Installation | undefined> {
+  // Loaded only now, because most steps never talk to the API server.
+  const { readInstallation } = await import('./installation.ts');
+  const backoff = new Backoff(500, 8_000);
+  for (let attempt = 1; ; attempt += 1) {
+    try {
+      return await readInstallation(isUrgent ? 5_000 : 20_000);
+    } catch (error) {
+      console.error(`cannot ask the API server which cluster this node's files must belong to: ${(error as Error).message}`);
+      if (isUrgent && attempt === 2) return undefined;
+      await delay(backoff.next(), undefined, { signal });
+    }
+  }
+}

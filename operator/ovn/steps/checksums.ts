@@ -1,0 +1,34 @@
+/**
+ * A veth delivers packets with unfinished checksums, and tells only the kernel so. After the userspace datapath has passed them on, the node drops
+ * them, and nobody can reach it to undo that. Only the veth's other end can be cured, which is outside the node.
+ */
+import { readFile } from 'node:fs/promises';
+import { isNicTaken, takenNic } from './nic.ts';
+import { isVeth } from './offloads.ts';
+import { until } from './programs.ts';
+
+/** How long the node is watched after it has given its NIC away. */
+const WATCH_SECONDS = 60;
+
+/** A single client that tries to connect sends this many segments within seconds. */
+const MAX_ERRORS = 3;
+
+async function tcpChecksumErrors(): Promise<number> {
+  const lines = (await readFile('/proc/net/snmp', 'utf8')).split('\n').filter((line) => line.startsWith('Tcp:'));
+  const [names = [], values = []] = lines.map((line) => line.split(' '));
+  return Number(values[names.indexOf('InCsumErrors')]);
+}
+
+/** @throws Error if the node drops what it receives. That ends the container, which gives the NIC back. */
+export async function watchChecksums(): Promise<void> {
+  await until(isNicTaken, WATCH_SECONDS);
+  const nic = await takenNic();
+  if (nic === undefined || !(await isVeth(nic))) return;
+  const before = await tcpChecksumErrors();
+  const isDropping = async (): Promise<boolean> => (await tcpChecksumErrors()) - before >= MAX_ERRORS;
+  await until(async () => !isNicTaken() || (await isDropping()), WATCH_SECONDS);
+  if (isNicTaken() && (await isDropping()))
+    throw new Error(
+      `${nic} is a veth that delivers unfinished checksums, so the userspace datapath cuts this node off. On the machine that runs the node, run "ethtool -K VETH tx off" for the veth's other end, after each start of the node.`,
+    );
+}

@@ -1,0 +1,87 @@
+/**
+ * The guard keeps the node on the network when the container of ovs-vswitchd is killed, as `kubeadm reset` does. It is a shell that waits for the
+ * end of a pipe, which the container's processes hold open. A runtime kills all processes in the container's control group, so the guard moves to
+ * that of the pod. It needs `hostPID`, because a namespace of processes ends with its first one.
+ */
+import { spawn } from 'node:child_process';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { connect } from 'node:net';
+import { join, relative } from 'node:path';
+import { returnNic, takenNic } from './nic.ts';
+import { bootFolder, controls, run, succeeds, until } from './programs.ts';
+import { rescueProviderNics } from './provider-nics.ts';
+
+const script = '/usr/lib/subnetes/guard.sh';
+
+/** Holds the process id of the last guard. */
+const pidFile = `${bootFolder}/guard`;
+
+/** Starts the guard on this step's standard input. It keeps the container's log open, so the runtime waits a moment before it deletes the files. */
+export async function startGuard(): Promise<void> {
+  const guard = spawn(script, { detached: true, stdio: 'inherit' });
+  guard.unref();
+  await writeFile(pidFile, String(guard.pid));
+  try {
+    const [own, mounts] = [await readFile('/proc/self/cgroup', 'utf8'), await readFile('/proc/1/mountinfo', 'utf8')];
+    const groups = guardGroups(own, mounts, process.env.POD_UID ?? '');
+    if (groups.length === 0) throw new Error("the container does not see its pod's control group");
+    for (const group of groups) {
+      await mkdir(join('/proc/1/root', group), { recursive: true });
+      await writeFile(join('/proc/1/root', group, 'cgroup.procs'), String(guard.pid));
+    }
+    console.log("the guard of the node's NICs runs");
+  } catch (error) {
+    console.error(`the guard of the node's NICs may be killed with this container: ${(error as Error).message}`);
+  }
+}
+
+/**
+ * The folders of the guard's control groups on the node, one for each hierarchy. None lies outside the pod's.
+ * @param own the container's /proc/PID/cgroup @param mountinfo the node's mounts (proc_pid_mountinfo(5))
+ */
+export function guardGroups(own: string, mountinfo: string, podUid: string): readonly string[] {
+  const mounts = [...mountinfo.matchAll(/^\S+ \S+ \S+ (\S+) (\/sys\/fs\/cgroup\S*) .* - (cgroup2?) \S+ (\S+)$/gm)].map(
+    ([, root = '', folder = '', type, options = '']) => ({ root, folder, type, options: options.split(',') }),
+  );
+  return [...own.matchAll(/^\d+:([^:,]*)[^:]*:(.*)$/gm)].flatMap(([, controller = '', path = '']) => {
+    const parts = path.split('/');
+    // The systemd driver writes the uid with underscores.
+    const depth = parts.findIndex((part) => part.replaceAll('_', '-').includes(`pod${podUid}`));
+    if (podUid === '' || depth < 0 || depth === parts.length - 1) return [];
+    const pod = parts.slice(0, depth + 1).join('/');
+    // A later mount can hide an earlier one.
+    const mount = mounts.findLast(
+      ({ root, type, options }) =>
+        (controller === '' ? type === 'cgroup2' : options.includes(controller)) && !relative(root, pod).startsWith('..'),
+    );
+    // Version 2 allows no process in a group that has subgroups.
+    return mount ? [join(mount.folder, relative(mount.root, pod), controller === '' ? 'guard' : '')] : [];
+  });
+}
+
+/** Before a new ovs-vswitchd starts: the guard of the last one must not undo its work. */
+export async function awaitLastGuard(): Promise<void> {
+  const pid = Number(await readFile(pidFile, 'utf8').catch(() => '0'));
+  await until(async () => !(await readFile(`/proc/${pid}/cmdline`, 'utf8').catch(() => '')).includes(script), 20);
+}
+
+const isSwitchListening = (): Promise<boolean> =>
+  new Promise((resolve) => {
+    const socket = connect(controls.switch, () => {
+      socket.destroy();
+      resolve(true);
+    }).on('error', () => resolve(false));
+  });
+
+/** Makes the node's own traffic independent of an ovs-vswitchd that is ending. It leaves one alone that goes on running. */
+export async function rescueNode(): Promise<void> {
+  if (!(await until(async () => !(await isSwitchListening()), 10))) return;
+  const nic = await takenNic();
+  try {
+    await returnNic();
+    // An ovs-vswitchd that ends in order does this itself.
+    if (nic !== undefined) await succeeds(run('ip', ['link', 'set', 'dev', nic, 'promisc', 'off']));
+  } finally {
+    await rescueProviderNics();
+  }
+}

@@ -1,0 +1,39 @@
+/** The offloads of NICs that the userspace datapath reads. It passes on unfinished checksums, and can't cut packets that the NIC has put together. */
+import { readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { booted, bootFolder, run, succeeds } from './programs.ts';
+
+/** Holds the offloads that were on, by NIC. */
+const file = `${bootFolder}/offloads`;
+
+/** The names of `ethtool -K`, and those that `ethtool -k` prints. */
+const names = { tx: 'tx-checksumming', rx: 'rx-checksumming', gro: 'generic-receive-offload', lro: 'large-receive-offload' } as const;
+
+const readStopped = async (): Promise<Readonly<Record<string, readonly string[]>>> =>
+  JSON.parse(await readFile(file, 'utf8').catch(() => '{}'));
+
+export const isVeth = async (nic: string): Promise<boolean> =>
+  /^driver: veth$/m.test(await run('ethtool', ['-i', nic]).catch(() => ''));
+
+/** Notes which offloads are on, and switches them off. */
+export async function stopOffloads(nic: string): Promise<void> {
+  const stopped = await readStopped();
+  await writeFile(`${file}.new`, JSON.stringify({ ...stopped, [nic]: stopped[nic] ?? (await originalOffloads(nic)) }));
+  await rename(`${file}.new`, file);
+  for (const offload of Object.keys(names)) await succeeds(run('ethtool', ['-K', nic, offload, 'off']));
+}
+
+async function originalOffloads(nic: string): Promise<readonly string[]> {
+  const lines = (await run('ethtool', ['-k', nic]).catch(() => '')).split('\n');
+  const on = Object.entries(names).flatMap(([name, printed]) => (lines.includes(`${printed}: on`) ? [name] : []));
+  const hasEarlierReleaseRun = (await readFile(booted, 'utf8').catch(() => undefined)) === '';
+  if (on.length > 0 || !hasEarlierReleaseRun) return on;
+  // That release switched them off without a note, so the kernel's defaults are the best guess.
+  return (await isVeth(nic)) ? ['tx', 'rx'] : ['tx', 'rx', 'gro'];
+}
+
+/** Switches on what {@link stopOffloads} has switched off. Segmentation comes back with the checksums. */
+export async function restoreOffloads(): Promise<void> {
+  for (const [nic, offloads] of Object.entries(await readStopped()))
+    for (const offload of offloads) await succeeds(run('ethtool', ['-K', nic, offload, 'on']));
+  await rm(file, { force: true });
+}

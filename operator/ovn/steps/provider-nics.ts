@@ -1,0 +1,107 @@
+/**
+ * The NICs of ProviderNetworks whose addresses the agent has moved to a bridge (operator/agent/uplinks). The node's own traffic then needs
+ * ovs-vswitchd. These steps keep it flowing when that ends or starts, also if no agent runs.
+ */
+import { existsSync } from 'node:fs';
+import { batchText, type IpCommand } from '../../../src/kernel/batch.ts';
+import { deviceOf } from '../../../src/kernel/listings.ts';
+import { uplinkShieldTable } from '../../../src/kernel/marks.ts';
+import { bringUp, type Card, cardOf, merged, takeAway } from '../../../src/kernel/nic.ts';
+import type { UplinkMemory } from '../../../src/node/facts.ts';
+import { bridgeKeys } from '../../../src/node/ownership.ts';
+import { parsed } from '../databases/record.ts';
+import { run, succeeds } from './programs.ts';
+import { type StoredMap, storedRows } from './switch-file.ts';
+
+interface Uplink {
+  readonly bridge: string;
+  readonly memory: UplinkMemory;
+  readonly onBridge: Card;
+  readonly onNic: Card;
+}
+
+const isUserspace = ({ bridge }: Uplink): boolean => existsSync(`/sys/class/net/${bridge}/tun_flags`);
+
+const ip = (commands: readonly IpCommand[]): Promise<string> => run('ip', ['-j', '-force', '-batch', '-'], batchText(commands));
+
+async function observe(device: string): Promise<Card | undefined> {
+  if (!existsSync(`/sys/class/net/${device}`)) return undefined;
+  const shown = deviceOf(device, await ip([['address', 'show', 'dev', device], ['route', 'show', 'table', 'all', 'dev', device]]));
+  return shown && cardOf(shown);
+}
+
+/** Acts on each bridge that the kernel has, unless its NIC is shared. A failure of one does not hold up the others. */
+async function forEachUplink(act: (uplink: Uplink) => Promise<void>): Promise<void> {
+  const bridges = await storedRows<{ name: string; external_ids: StoredMap }>('Bridge', ['name', 'external_ids']);
+  for (const { name: bridge, external_ids: ids } of bridges) {
+    const memory = parsed<UplinkMemory>(new Map(ids[1]).get(bridgeKeys.memory));
+    if (memory === undefined || memory.links) continue;
+    try {
+      const [onBridge, onNic] = await Promise.all([observe(bridge), observe(memory.interface)]);
+      if (onBridge && onNic) await act({ bridge, memory, onBridge, onNic });
+    } catch (error) {
+      console.error(`cannot configure ${memory.interface} and ${bridge}: ${(error as Error).message}`);
+    }
+  }
+}
+
+/** After ovs-vswitchd has ended. */
+export const rescueProviderNics = (): Promise<void> =>
+  forEachUplink((uplink) => (isUserspace(uplink) ? giveBack(uplink) : forwardInKernel(uplink)));
+
+/** Before a datapath is deleted, which would take the addresses with it. */
+export const returnProviderNics = (): Promise<void> => forEachUplink(giveBack);
+
+/** The same for bridges that never come back. */
+export const resetProviderNics = (): Promise<void> =>
+  forEachUplink(async (uplink) => {
+    const { memory } = uplink;
+    await giveBack(uplink);
+    await restoreOffloads(memory);
+    if (memory.mtuWanted !== undefined) await ip([['link', 'set', 'dev', memory.interface, 'mtu', String(memory.mtu)]]);
+  });
+
+/** After a reboot the kernel's datapath takes all packets of the NIC, which has the addresses again. The kubelet may need them to start the agent. */
+export const connectProviderNics = (): Promise<void> =>
+  forEachUplink(async ({ bridge, memory, onBridge, onNic }) => {
+    if (memory.step !== 'moved' || memory.addresses.length === 0) return;
+    await ip([...bringUp(bridge, onBridge, memory.addresses, memory.routes), ...takeAway(memory.interface, onNic, memory.addresses)]);
+  });
+
+/** The bridge's device is deleted first, so an agent that still runs waits for the next ovs-vswitchd before it moves the addresses again. */
+async function giveBack(uplink: Uplink): Promise<void> {
+  const { bridge, memory, onBridge, onNic } = uplink;
+  if (onBridge.addresses.length === 0) return;
+  const { addresses, routes } = merged(memory, onBridge);
+  if (isUserspace(uplink)) await ip([['link', 'delete', 'dev', bridge]]);
+  else await succeeds(run('ovs-dpctl', ['del-if', 'ovs-system', memory.interface, bridge]));
+  await succeeds(run('nft', [`delete table netdev ${uplinkShieldTable}`]));
+  await ip(bringUp(memory.interface, onNic, addresses, routes));
+  await restoreOffloads(memory);
+  console.log(`the addresses of ${bridge} are on ${memory.interface}`);
+}
+
+async function restoreOffloads({ interface: nic, offloads }: UplinkMemory): Promise<void> {
+  for (const offload of offloads) await succeeds(run('ethtool', ['-K', nic, offload, 'on']));
+}
+
+/**
+ * Without ovs-vswitchd the kernel forwards only what its flows match, which leaves out new neighbours. These flows match all of the node's own
+ * traffic. The flows of pods stay, and the next ovs-vswitchd deletes these because its tables do not explain them.
+ */
+async function forwardInKernel({ bridge, memory, onBridge }: Uplink): Promise<void> {
+  if (onBridge.addresses.length === 0) return;
+  const ports = await run('ovs-dpctl', ['show', 'ovs-system']);
+  const numbers = new Map([...ports.matchAll(/port (\d+): (\S+)/g)].map(([, number, name]) => [name, number]));
+  const [nic, own] = [numbers.get(memory.interface), numbers.get(bridge)];
+  if (nic === undefined || own === undefined) return;
+  const directions = [
+    { match: `in_port(${nic}),eth(dst=${onBridge.mac})`, output: own },
+    { match: `in_port(${nic}),eth(dst=01:00:00:00:00:00/01:00:00:00:00:00)`, output: own },
+    { match: `in_port(${own}),eth(src=${onBridge.mac})`, output: nic },
+  ];
+  for (const { match, output } of directions)
+    for (const protocol of ['eth_type(0x0806),arp()', 'eth_type(0x0800),ipv4()', 'eth_type(0x86dd),ipv6()'])
+      await run('ovs-dpctl', ['--may-create', 'mod-flow', 'ovs-system', `${match},${protocol}`, output]);
+  console.log(`the kernel forwards between ${memory.interface} and ${bridge}`);
+}

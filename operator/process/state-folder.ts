@@ -1,0 +1,116 @@
+/**
+ * A folder of a node that outlives pods, and with `kubeadm reset` also the cluster. It names its owner in a file. What another owner has left is
+ * moved into a subfolder, which nothing reads or deletes. docs/decisions/node-state.md has the reasons.
+ */
+import { existsSync } from 'node:fs';
+import { mkdir, open, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+
+/** The content of `owner.json`. Later releases read it. */
+export interface Owner {
+  /** The uid of the namespace `kube-system`. */
+  readonly cluster: string;
+  /** The uid of the CRD of NetworkConfigs, which an uninstallation deletes. Absent for state that every installation in the cluster can use. */
+  readonly installation?: string | undefined;
+  /** The uid of the program's ServiceAccount. A pod that has this account knows without the API server that the state is its own. */
+  readonly account?: string | undefined;
+}
+
+/** What differs between the programs that own a folder. */
+export interface ClaimOptions {
+  /** Judges files without an owner, as earlier releases wrote them. They are adopted when this is absent. */
+  readonly isUnmarkedForeign?: () => Promise<boolean>;
+  /** Removes from the kernel what belongs to foreign files, before they move. It runs again after a crash. */
+  readonly release?: () => Promise<void>;
+  /** The paths to move, relative to the folder. Everything moves when this is absent. */
+  readonly paths?: readonly string[];
+}
+
+const ownerFile = 'owner.json';
+
+/** The subfolder with the state of other owners. */
+export const setAsideFolder = 'set-aside';
+
+export const isSameOwner = (a: Owner, b: Owner): boolean => a.cluster === b.cluster && a.installation === b.installation;
+
+/** One such folder. Only one process at a time may claim it. */
+export class StateFolder {
+  readonly path: string;
+  /** Exists while files are being moved, so that the next start finishes the move, whichever cluster it belongs to. */
+  readonly #unfinished: string;
+
+  constructor(path: string) {
+    this.path = path;
+    this.#unfinished = join(path, setAsideFolder, 'unfinished');
+  }
+
+  /** `undefined` if the folder names none, or the file is damaged. */
+  async owner(): Promise<Owner | undefined> {
+    return readOwner(this.path);
+  }
+
+  /** Whether a pod with this ServiceAccount has claimed the folder, and no other has begun to. */
+  async isClaimedBy(account: string | undefined): Promise<boolean> {
+    return account !== undefined && (await this.owner())?.account === account && !this.isBeingSetAside;
+  }
+
+  get isBeingSetAside(): boolean {
+    return existsSync(this.#unfinished);
+  }
+
+  /** Makes the folder this owner's. @returns where the files of another owner have gone, relative to the folder */
+  async claim(owner: Owner, { isUnmarkedForeign, release, paths }: ClaimOptions = {}): Promise<string | undefined> {
+    await mkdir(this.path, { recursive: true, mode: 0o700 });
+    const found = await this.owner();
+    const isForeign = this.isBeingSetAside || (found ? !isSameOwner(found, owner) : await isUnmarkedForeign?.());
+    if (isForeign) await release?.();
+    const place = isForeign ? await this.#setAside(paths ?? (await this.#entries())) : undefined;
+    const file = join(this.path, ownerFile);
+    await writeFile(`${file}.new`, `${JSON.stringify(owner)}\n`, { flush: true });
+    await rename(`${file}.new`, file);
+    await syncFolder(this.path);
+    return place;
+  }
+
+  /** Deletes everything but what was set aside. The owner's name goes last, so that a crash leaves no files without one. */
+  async clear(): Promise<void> {
+    for (const name of [...(await this.#entries()), ownerFile])
+      await rm(join(this.path, name), { recursive: true, force: true });
+  }
+
+  async #entries(): Promise<readonly string[]> {
+    const names = existsSync(this.path) ? await readdir(this.path) : [];
+    return names.filter((name) => ![setAsideFolder, ownerFile, 'lost+found'].includes(name));
+  }
+
+  async #setAside(paths: readonly string[]): Promise<string> {
+    const parent = dirname(this.#unfinished);
+    await mkdir(this.#unfinished, { recursive: true, mode: 0o700 });
+    for (const folder of [parent, this.path]) await syncFolder(folder);
+    for (const path of [...paths, ownerFile].filter((each) => existsSync(join(this.path, each)))) {
+      await mkdir(dirname(join(this.#unfinished, path)), { recursive: true });
+      await rename(join(this.path, path), join(this.#unfinished, path));
+    }
+    for (const folder of [this.#unfinished, this.path]) await syncFolder(folder);
+    const cluster = (await readOwner(this.#unfinished))?.cluster ?? 'unmarked';
+    const name = `${new Date().toISOString().replace(/[-:]/g, '')}-${cluster}`;
+    await rename(this.#unfinished, join(parent, name));
+    await syncFolder(parent);
+    return join(setAsideFolder, name);
+  }
+}
+
+async function readOwner(folder: string): Promise<Owner | undefined> {
+  try {
+    const owner = JSON.parse(await readFile(join(folder, ownerFile), 'utf8')) as Owner | null;
+    return typeof owner?.cluster === 'string' && /^[\w-]+$/.test(owner.cluster) ? owner : undefined;
+  } catch (error) {
+    if (error instanceof SyntaxError || (error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
+    throw error;
+  }
+}
+
+async function syncFolder(path: string): Promise<void> {
+  const folder = await open(path, 'r');
+  await folder.sync().finally(() => folder.close());
+}
