@@ -1,5 +1,5 @@
 /** The agent program: flags, parts, start, stop. One per node. */
-import { claimStoredState } from './stored-state.ts';
+
 import { dirname, join } from 'node:path';
 import { Gauge } from 'prom-client';
 import packageFile from '../../package.json' with { type: 'json' };
@@ -17,6 +17,7 @@ import {
   neighbourMetrics,
   probeMetrics,
 } from './metrics.ts';
+import { claimStoredState } from './stored-state.ts';
 
 const { values } = readFlags('agent', agentFlags);
 

@@ -2,7 +2,13 @@
 import { readFile } from 'node:fs/promises';
 import type { KubeClient, ResourceType } from '../../src/kube/index.ts';
 
-const namespaces: ResourceType = { group: '', version: 'v1', plural: 'namespaces', kind: 'Namespace', namespaced: false };
+const namespaces: ResourceType = {
+  group: '',
+  version: 'v1',
+  plural: 'namespaces',
+  kind: 'Namespace',
+  namespaced: false,
+};
 
 /** The uid of `kube-system`. A restore of etcd keeps it, and a new cluster has another. @throws KubeError */
 export async function clusterId(client: KubeClient, deadlineMs = 30_000): Promise<string> {

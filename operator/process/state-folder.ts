@@ -31,7 +31,8 @@ const ownerFile = 'owner.json';
 /** The subfolder with the state of other owners. */
 export const setAsideFolder = 'set-aside';
 
-export const isSameOwner = (a: Owner, b: Owner): boolean => a.cluster === b.cluster && a.installation === b.installation;
+export const isSameOwner = (a: Owner, b: Owner): boolean =>
+  a.cluster === b.cluster && a.installation === b.installation;
 
 /** One such folder. Only one process at a time may claim it. */
 export class StateFolder {

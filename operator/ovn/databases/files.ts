@@ -1,10 +1,12 @@
 /** A member's files: its database, and its orders. Each is replaced in one step. */
+
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { open, readFile, rename, rm, stat } from 'node:fs/promises';
+import { link, open, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { Log } from '../../../src/log.ts';
 import { unfilledKey } from '../../../src/northbound/unfilled.ts';
+import { readTimers } from '../timers.ts';
 import type { Orders } from './duties.ts';
 import { addressOf, endpoint, listeners } from './listeners.ts';
 import type { Both, Database, DatabaseFile } from './plan.ts';
@@ -99,6 +101,60 @@ async function withScratch(path: string, work: (scratch: string) => Promise<void
   await work(path).finally(() => rm(path, { force: true }));
 }
 
+/** Keeps a file with rows under a second name, in the place of the last one. That needs no room on the disk. */
+async function keepCopy(file: string): Promise<void> {
+  if (((await stat(file).catch(unlessMissing))?.size ?? 0) <= stubBytes) return;
+  await rm(`${file}.replaced`, { force: true });
+  await link(file, `${file}.replaced`);
+}
+
+/** The number of bytes before the first record that is cut off or fails its checksum (ovsdb(5)). */
+function intactLength(file: Buffer): number {
+  for (let at = 0; ; ) {
+    const [header, length, checksum] =
+      /^OVSDB CLUSTER (\d+) (\w{40})\n/.exec(file.toString('latin1', at, at + 80)) ?? [];
+    if (header === undefined) return at;
+    const body = file.subarray(at + header.length, at + header.length + Number(length));
+    if (createHash('sha1').update(body).digest('hex') !== checksum) return at;
+    at += header.length + body.length;
+  }
+}
+
+/**
+ * Writes the rows of a member's file into a standalone database.
+ * @returns false if the file has none, or its contents are invalid
+ * @throws Error for any other failure, such as a full disk or a tool that was killed. The keeper then chooses a founder again.
+ */
+async function extractRows(file: string, rows: string, log: Log): Promise<boolean> {
+  const content = (await readFile(file).catch(unlessMissing)) ?? Buffer.alloc(0);
+  const intact = intactLength(content);
+  const keepDamaged = async (reason: string): Promise<void> => {
+    log.warn('the database is damaged; its rows are used as far as they can be read', {
+      reason,
+      copy: `${file}.replaced`,
+    });
+    await keepCopy(file);
+  };
+  if (intact < content.length) await keepDamaged(`no valid record at byte ${intact}`);
+  if (intact <= stubBytes) return false;
+  try {
+    // A full disk or a power failure cuts the last record off. ovsdb-server ignores such a record, but ovsdb-tool refuses the whole file.
+    await withScratch(`${file}.intact`, async (scratch) => {
+      if (intact < content.length) await writeFile(scratch, content.subarray(0, intact));
+      await ovsdbTool('cluster-to-standalone', rows, intact < content.length ? scratch : file);
+    });
+    // Reading it back finds rows that break the schema, and a file that had only votes.
+    if ((await stat(rows)).size === 0) return false;
+    await ovsdbTool('compact', rows);
+    return true;
+  } catch (error) {
+    const { message } = error as Error;
+    if (!/syntax error|(constraint|integrity) violation/.test(message)) throw error;
+    await keepDamaged(message);
+    return false;
+  }
+}
+
 /** Replaces the file by one that joins a cluster when it is run. */
 export function writeJoining(
   database: Database,
@@ -110,6 +166,8 @@ export function writeJoining(
   const endpoints = [address, ...others].map((each) => endpoint(each, raftPort));
   return withScratch(`${fileOf(database)}.joining`, async (scratch) => {
     await ovsdbTool(`--cid=${cluster}`, 'join-cluster', scratch, name, ...endpoints);
+    // The new cluster may have been founded without this copy, for example because this disk was full.
+    if ((await ovsdbTool('db-cid', fileOf(database)).catch(() => '')) !== cluster) await keepCopy(fileOf(database));
     await replace(fileOf(database), await readFile(scratch));
   });
 }
@@ -126,18 +184,20 @@ export function writeFounding(database: Database, address: string, log: Log): Pr
       if (result.error) throw new Error(`${table} can't be marked: ${JSON.stringify(result)}`);
       return result;
     };
-    const setMark = () => transact({ op: 'mutate', where: [], mutations: [[column, 'insert', mark]] });
-    const { count } = await ovsdbTool('cluster-to-standalone', rows, file)
-      .then(setMark)
-      .catch(async (error: Error) => {
-        log.info('there are no rows to begin with', { reason: error.message });
-        await rm(rows, { force: true });
-        await ovsdbTool('create', rows, schema);
-        return { count: 0 };
-      });
+    if (!(await extractRows(file, rows, log))) {
+      await rm(rows, { force: true });
+      await ovsdbTool('create', rows, schema);
+    }
+    const { count } = await transact({ op: 'mutate', where: [], mutations: [[column, 'insert', mark]] });
     if (count === 0) await transact({ op: 'insert', row: { [column]: mark } });
     await withScratch(`${file}.founding`, async (scratch) => {
-      await ovsdbTool('--election-timer=3000', 'create-cluster', scratch, rows, endpoint(address, raftPort));
+      await ovsdbTool(
+        `--election-timer=${readTimers().electionMs}`,
+        'create-cluster',
+        scratch,
+        rows,
+        endpoint(address, raftPort),
+      );
       await replace(file, withLogFrom(await readFile(scratch), Date.now() * 10));
     });
   });

@@ -1,4 +1,5 @@
 /** The keeper's watches and writes. */
+
 import { kinds } from '../../../src/api/generated/kinds.ts';
 import { defaultName, systemNamespace } from '../../../src/api/group.ts';
 import type { NetworkConfig } from '../../../src/api/index.ts';
@@ -8,8 +9,9 @@ import { installationLabels } from '../../install/manifest.ts';
 import { ovnPrograms } from '../../install/ovn-workloads.ts';
 import { componentLabel } from '../../install/programs.ts';
 import type { KeeperApi, KeeperView } from './keeper.ts';
+import type { NodeMarks } from './node-marks.ts';
 import type { NodeObject } from './nodes.ts';
-import { type Both, both, databaseLabel } from './plan.ts';
+import { type Both, both } from './plan.ts';
 import { configMaps, type RecordObject, recordRef } from './record.ts';
 
 const nodes: ResourceType = { group: '', version: 'v1', plural: 'nodes', kind: 'Node', namespaced: false };
@@ -91,9 +93,8 @@ export class KubeKeeperApi implements KeeperApi {
     }
   }
 
-  async label(name: string, isSet: boolean): Promise<void> {
-    const patch = { metadata: { labels: { [databaseLabel]: isSet ? 'true' : null } } };
-    this.#nodes.putAnswer(await this.#client.patch<NodeObject>(nodes, { name }, patch));
+  async mark(name: string, metadata: NodeMarks): Promise<void> {
+    this.#nodes.putAnswer(await this.#client.patch<NodeObject>(nodes, { name }, { metadata }));
   }
 
   async publish(database: Both<readonly string[]>): Promise<void> {

@@ -1,8 +1,10 @@
 /** The keeper of the bundled databases: writes their plans, labels the nodes that run `ovn-central`, and tells clients where the members are. */
+
 import type { Log } from '../../../src/log.ts';
 import { equal } from '../../../src/store/equal.ts';
 import { decide, firstPlans } from './decide.ts';
 import { addressOf, endpoint, listeners } from './listeners.ts';
+import { marksFor, type NodeMarks } from './node-marks.ts';
 import { type NodeObject, type NodeView, viewsOf, type Wishes } from './nodes.ts';
 import { type Both, both, type Database, databaseLabel, databases, membersOf, type Plan, type Plans } from './plan.ts';
 import { type DatabaseRecord, type RecordObject, readRecord, reportKey, type Summary } from './record.ts';
@@ -31,7 +33,7 @@ export interface KeeperApi {
   occupiedNodes(): Promise<readonly string[]>;
   /** Changes entries of the record, if it is still as it was seen. @returns false if it is not */
   write(seen: RecordObject | undefined, data: Readonly<Record<string, string | null>>): Promise<boolean>;
-  label(node: string, isSet: boolean): Promise<void>;
+  mark(node: string, marks: NodeMarks): Promise<void>;
   publish(endpoints: Both<readonly string[]>): Promise<void>;
 }
 
@@ -102,7 +104,8 @@ export class Keeper {
     const seated = new Set(databases.flatMap((database) => plans[database].seats.map(({ node }) => node)));
     for (const node of nodes) {
       const { name } = node.metadata;
-      if (hasLabel(node) !== seated.has(name)) await this.#api.label(name, seated.has(name));
+      const marks = marksFor(node.metadata, seated.has(name));
+      if (marks) await this.#api.mark(name, marks);
     }
     if (network === undefined) return;
     const wanted = both((database) => endpointsOf(database, plans[database], network.endpoints[database]));

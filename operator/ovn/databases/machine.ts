@@ -1,11 +1,14 @@
 /** The disk and the ovsdb-server of a member, in its container. */
-import { readFile } from 'node:fs/promises';
+
+import { readFile, rename, writeFile } from 'node:fs/promises';
 import { Backoff } from '../../../src/kube/pause.ts';
 import type { Log } from '../../../src/log.ts';
 import { unfilledKey } from '../../../src/northbound/unfilled.ts';
+import { LISTENER_PROBE_MS } from '../timers.ts';
 import { ask, Daemon, raftStateOf } from './daemon.ts';
 import type { Orders } from './duties.ts';
 import { FileReader, fileOf, marks, readOrders, storeOrders, tool, writeFounding, writeJoining } from './files.ts';
+import { Leader } from './leader.ts';
 import { controlOf, daemonFlags, endpoint, listeners, socketOf } from './listeners.ts';
 import type { Machine } from './member.ts';
 import type { Database, Server, ServerState } from './plan.ts';
@@ -16,6 +19,7 @@ export class NodeMachine implements Machine {
   readonly #files: FileReader;
   readonly #backoff = new Backoff(500, 8_000);
   #daemon: Daemon | undefined;
+  #leader: Leader | undefined;
   #startsAt = 0;
   #listens = false;
   #state: ServerState = { isRunning: false };
@@ -67,8 +71,8 @@ export class NodeMachine implements Machine {
     // The controller must reach the northbound database to fill it. ovn-northd fills the southbound one through the socket.
     const listens = isOpen || database === 'northbound';
     if (this.#daemon?.isRunning) {
-      if (listens && !this.#listens && raft) await ask(controlOf(database), 'ovsdb-server/add-remote', remote);
-      if (raft) this.#listens ||= listens;
+      if (listens && !this.#listens && raft) await this.#listen(remote);
+      if (raft) await this.#lead(raft.isLeader && raft.isConnected, remote);
       return;
     }
     // The container stays, so that the keeper hears of a file that can't be run, and has it replaced.
@@ -79,9 +83,43 @@ export class NodeMachine implements Machine {
       this.#log.warn('ovsdb-server has exited, and is started again', { status });
     }
     if (performance.now() < this.#startsAt) return;
-    const remotes = [`punix:${socketOf(database)}`, ...(listens ? [remote] : [])].map((each) => `--remote=${each}`);
-    this.#daemon = new Daemon('ovsdb-server', controlOf(database), [...daemonFlags, ...remotes, fileOf(database)]);
+    const configuration = await this.#configure(listens ? remote : undefined);
+    this.#daemon = new Daemon('ovsdb-server', controlOf(database), [...daemonFlags, `--config-file=${configuration}`]);
     this.#listens = listens;
+    this.#leader = undefined;
+  }
+
+  /** Writes the server's configuration, and returns its path. The command line can't give a listener a probe interval (ovsdb-server(1)). */
+  async #configure(remote: string | undefined): Promise<string> {
+    const database = this.#database;
+    const path = socketOf(database).replace(/sock$/, 'json');
+    const port = remote === undefined ? {} : { [remote]: { 'inactivity-probe': LISTENER_PROBE_MS } };
+    const configuration = {
+      remotes: { [`punix:${socketOf(database)}`]: {}, ...port },
+      databases: { [fileOf(database)]: { 'service-model': 'clustered' } },
+    };
+    await writeFile(`${path}.new`, JSON.stringify(configuration));
+    await rename(`${path}.new`, path);
+    return path;
+  }
+
+  /** Opens the port of the running server, or closes it with its connections. After a failure the next step opens it. */
+  async #listen(remote: string | undefined): Promise<void> {
+    this.#listens = false;
+    await this.#configure(remote);
+    await ask(controlOf(this.#database), 'ovsdb-server/reload');
+    this.#listens = remote !== undefined;
+  }
+
+  async #lead(isLeader: boolean, remote: string): Promise<void> {
+    const dropClients = async (): Promise<void> => {
+      if (!this.#listens) return;
+      this.#log.info('a member has fallen silent or left; its ovn-northd loses the lock');
+      await this.#listen(undefined);
+      await this.#listen(remote);
+    };
+    this.#leader = isLeader ? (this.#leader ?? new Leader(this.#database, dropClients)) : undefined;
+    await this.#leader?.step().catch((error: unknown) => this.#log.info("a leader's task is tried again", { error }));
   }
 
   async stop(): Promise<void> {

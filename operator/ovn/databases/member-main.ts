@@ -1,10 +1,11 @@
 /** The program of the containers of `ovn-central`: `member.js northbound|southbound|northd`. */
-import { awaitClaim, claimState } from '../state/claim.ts';
-import { areForeignDatabases } from '../state/unmarked.ts';
+
 import { rmSync, writeFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { KubeClient, KubeError, loadConnection } from '../../../src/kube/index.ts';
 import type { Log, LogFields } from '../../../src/log.ts';
+import { awaitClaim, claimState } from '../state/claim.ts';
+import { areForeignDatabases } from '../state/unmarked.ts';
 import { NodeMachine } from './machine.ts';
 import { Member } from './member.ts';
 import { Northd } from './northd.ts';
@@ -70,7 +71,10 @@ async function memberOf(database: Database): Promise<Program> {
 function claimDatabases(name: string, signal: AbortSignal): Promise<void> {
   const path = '/var/lib/ovn';
   if (name !== 'northbound') return awaitClaim(path, signal);
-  return claimState({ path, name: 'ovn', isUnmarkedForeign: ({ cluster }) => areForeignDatabases(path, cluster) }, signal);
+  return claimState(
+    { path, name: 'ovn', isUnmarkedForeign: ({ cluster }) => areForeignDatabases(path, cluster) },
+    signal,
+  );
 }
 
 async function main(name: string): Promise<void> {

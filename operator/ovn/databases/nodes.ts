@@ -5,7 +5,10 @@ import { matches } from './selector.ts';
 
 /** A Node, as far as it is read. */
 export interface NodeObject extends KubeObject {
-  readonly spec?: { readonly unschedulable?: boolean; readonly taints?: readonly { readonly key: string }[] };
+  readonly spec?: {
+    readonly unschedulable?: boolean;
+    readonly taints?: readonly { readonly key: string; readonly value?: string }[];
+  };
   readonly status?: {
     readonly addresses?: readonly { readonly type: string; readonly address: string }[];
     readonly conditions?: readonly { readonly type: string; readonly status: string }[];
@@ -36,6 +39,18 @@ export interface Wishes {
 const hasTaint = ({ spec }: NodeObject, key: string): boolean =>
   spec?.taints?.some((each) => each.key === key) ?? false;
 
+/** The taints by which autoscalers and clouds announce that they are removing a node, as `key` or `key=value`. */
+const removalTaints: ReadonlySet<string> = new Set([
+  'ToBeDeletedByClusterAutoscaler',
+  'karpenter.sh/disrupted',
+  'karpenter.sh/disruption=disrupting',
+  'eks.amazonaws.com/nodegroup=unschedulable',
+  'cloud.google.com/impending-node-termination',
+]);
+
+const isBeingRemoved = ({ spec }: NodeObject): boolean =>
+  spec?.taints?.some(({ key, value }) => removalTaints.has(key) || removalTaints.has(`${key}=${value}`)) ?? false;
+
 /** The nodes by name, without those of which the admin says that they are shut down. No member runs on a foreign node either. */
 export function viewsOf(nodes: Iterable<NodeObject>, wishes: Wishes): ReadonlyMap<string, NodeView> {
   const inService = [...nodes].filter(
@@ -56,9 +71,6 @@ function viewOf(node: NodeObject, { nodes, selector }: Wishes): NodeView {
     isEligible: isNamed || isSelected,
     // A node without a network plugin is not Ready either, but it starts pods in its own network.
     isDown: node.status?.conditions?.find(({ type }) => type === 'Ready')?.status === 'Unknown',
-    isDraining:
-      node.spec?.unschedulable === true ||
-      deletionTimestamp !== undefined ||
-      hasTaint(node, 'ToBeDeletedByClusterAutoscaler'),
+    isDraining: node.spec?.unschedulable === true || deletionTimestamp !== undefined || isBeingRemoved(node),
   };
 }

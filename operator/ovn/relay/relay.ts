@@ -2,6 +2,7 @@
  * The port at which nodes reach OVN_Southbound. An ovsdb-server has one list of authorities for all its ports, so a member that took the nodes'
  * certificates would take them on its RAFT port too. A relay (ovsdb(7)) takes them instead, and checks each write against the role `ovn-controller`.
  */
+
 import { type ChildProcess, spawn } from 'node:child_process';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -10,16 +11,23 @@ import { hostPort } from '../../../src/net/text.ts';
 import { OvsdbClient } from '../../../src/ovsdb/index.ts';
 import { type SouthboundTables, southboundDatabase } from '../../../src/southbound/tables.ts';
 import { southboundPorts } from '../identities.ts';
+import { LISTENER_PROBE_MS } from '../timers.ts';
 import { keepBfdOwners, ownerTables } from './bfd-owners.ts';
 
 const certificates = '/etc/ovn-certificates';
 /** The container's own folder; the readiness probe asks at `relay.sock`. */
 const folder = '/run/ovn-relay';
 
+/** A leader closes its port for a moment to free the lock of ovn-northd. The nodes keep their connections if it is back within these milliseconds. */
+const RECONNECT_MS = 1_500;
+
 /** The configuration file of the relay (ovsdb-server(1)). */
 const configuration = (address: string) => ({
   remotes: {
-    [`pssl:${southboundPorts.relay}:${address.includes(':') ? `[${address}]` : address}`]: { role: 'ovn-controller' },
+    [`pssl:${southboundPorts.relay}:${address.includes(':') ? `[${address}]` : address}`]: {
+      role: 'ovn-controller',
+      'inactivity-probe': LISTENER_PROBE_MS,
+    },
     [`punix:${join(folder, 'relay.sock')}`]: { 'read-only': true },
   },
   databases: { [southboundDatabase]: { 'service-model': 'relay', source: { 'unix:/run/ovn/ovnsb_db.sock': {} } } },
@@ -50,7 +58,7 @@ export async function runRelay(address: string, log: Log): Promise<never> {
     };
     process.on('exit', () => relay?.kill('SIGKILL'));
     member.on('synced', follow);
-    member.on('disconnected', follow);
+    member.on('disconnected', () => setTimeout(follow, RECONNECT_MS));
     member.start();
   });
 }

@@ -49,7 +49,9 @@ async function awaitInstallation(isUrgent: boolean, signal?: AbortSignal): Promi
     try {
       return await readInstallation(isUrgent ? 5_000 : 20_000);
     } catch (error) {
-      console.error(`cannot ask the API server which cluster this node's files must belong to: ${(error as Error).message}`);
+      console.error(
+        `cannot ask the API server which cluster this node's files must belong to: ${(error as Error).message}`,
+      );
       if (isUrgent && attempt === 2) return undefined;
       await delay(backoff.next(), undefined, { signal });
     }

@@ -27,7 +27,11 @@ export async function areForeignDatabases(folder: string, cluster: string): Prom
  * Whether a database of Open vSwitch names a southbound database that this installation cannot have given it.
  * @param remote its `ovn-remote` @param writtenAt the time of its last change, in milliseconds since 1970
  */
-export function isForeignSwitch(remote: string | undefined, writtenAt: number, { southbound, createdAt }: Installation): boolean {
+export function isForeignSwitch(
+  remote: string | undefined,
+  writtenAt: number,
+  { southbound, createdAt }: Installation,
+): boolean {
   if (!remote) return false;
   if (southbound === undefined) return true;
   // The endpoints alone prove nothing: the members may just have moved.

@@ -1,7 +1,9 @@
 /** The steps around ovn-controller. */
+
+import { rm, writeFile } from 'node:fs/promises';
 import { claimState } from '../state/claim.ts';
 import { isForeignCertificate } from '../state/unmarked.ts';
-import { rm, writeFile } from 'node:fs/promises';
+import { clientProbeOf, readTimers } from '../timers.ts';
 import { awaitCertificate } from './chassis-certificate.ts';
 import { hasFlows, isBeingReplaced } from './flows.ts';
 import {
@@ -36,14 +38,24 @@ export async function prepareController(): Promise<void> {
   await claimState({
     path: '/var/lib/ovn-chassis',
     name: 'chassis',
-    isUnmarkedForeign: () => isForeignCertificate('/var/lib/ovn-chassis/chassis.pem', '/etc/ovn-certificates/nodes.crt'),
+    isUnmarkedForeign: () =>
+      isForeignCertificate('/var/lib/ovn-chassis/chassis.pem', '/etc/ovn-certificates/nodes.crt'),
   });
   await awaitCertificate();
   // The replacement of ovs-vswitchd can begin or end between two of these questions.
   const isForwarding = (await isBeingReplaced()) || (await hasFlows()) || (await isBeingReplaced());
   // ovn-controller deletes the flows that it finds after this many milliseconds; until then it computes the new ones.
   const wait = isForwarding ? 8000 : 0;
-  await vsctl('--no-wait', 'set', 'Open_vSwitch', '.', `external_ids:ovn-ofctrl-wait-before-clear=${wait}`);
+  const probeKey = 'external_ids:ovn-remote-probe-interval';
+  const probe = clientProbeOf(await setting('Open_vSwitch', '.', probeKey), readTimers());
+  await vsctl(
+    '--no-wait',
+    'set',
+    'Open_vSwitch',
+    '.',
+    `external_ids:ovn-ofctrl-wait-before-clear=${wait}`,
+    `${probeKey}=${probe}`,
+  );
 }
 
 /** While the daemon starts, until its flows are in effect. */

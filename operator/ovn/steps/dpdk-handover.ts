@@ -2,8 +2,7 @@
  * Which of two pods runs a node's ovs-vswitchd. The usual pod always has the database. The pod with DPDK claims the daemon's place only when it has
  * checked the node, so a missing image or missing huge pages cost the node nothing. The usual pod takes the place back when the other stays away.
  */
-import { awaitLastGuard } from './guard.ts';
-import { returnProviderNics } from './provider-nics.ts';
+
 import { existsSync } from 'node:fs';
 import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { connect } from 'node:net';
@@ -11,8 +10,10 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { dpdkKeys } from '../../../src/model/dpdk.ts';
 import { dpdkConfigKeys } from './dpdk-setup.ts';
 import { savedFlows } from './flows.ts';
+import { awaitLastGuard } from './guard.ts';
 import { nicBridge, returnNic } from './nic.ts';
 import { appctl, bootFolder, controls, datapathType, kernelForwards, run, succeeds, vsctl } from './programs.ts';
+import { returnProviderNics } from './provider-nics.ts';
 
 /** Holds the last claim that the usual pod has seen, and for which it waits. */
 const yielded = `${bootFolder}/yielded`;

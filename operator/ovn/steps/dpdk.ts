@@ -5,11 +5,22 @@ import { type DpdkSettings, dpdkKeys, dpdkRestart, parsed } from '../../../src/m
 import { claimSwitch, entries, externalIds, note, switchDatapath, switchHasEnded } from './dpdk-handover.ts';
 import { linkNewDevices, readMachine } from './dpdk-machine.ts';
 import { type DpdkSetup, dpdkSetup, nicOptionsOf, type Refusal } from './dpdk-setup.ts';
-import { nicBridge, returnNic, shieldNic, takeNic } from './nic.ts';
-import { appctl, appears, booted, controls, databaseSocket, outlast, run, setting, succeeds, vsctl } from './programs.ts';
-import { configureSwitch, readySwitch } from './switch.ts';
-import { stopOffloads } from './offloads.ts';
 import { rescueNode } from './guard.ts';
+import { nicBridge, returnNic, shieldNic, takeNic } from './nic.ts';
+import { stopOffloads } from './offloads.ts';
+import {
+  appctl,
+  appears,
+  booted,
+  controls,
+  databaseSocket,
+  outlast,
+  run,
+  setting,
+  succeeds,
+  vsctl,
+} from './programs.ts';
+import { configureSwitch, readySwitch } from './switch.ts';
 
 /** In this container only: its readiness probe asks for it. */
 const started = '/tmp/started';

@@ -52,7 +52,8 @@ export function guardGroups(own: string, mountinfo: string, podUid: string): rea
     // A later mount can hide an earlier one.
     const mount = mounts.findLast(
       ({ root, type, options }) =>
-        (controller === '' ? type === 'cgroup2' : options.includes(controller)) && !relative(root, pod).startsWith('..'),
+        (controller === '' ? type === 'cgroup2' : options.includes(controller)) &&
+        !relative(root, pod).startsWith('..'),
     );
     // Version 2 allows no process in a group that has subgroups.
     return mount ? [join(mount.folder, relative(mount.root, pod), controller === '' ? 'guard' : '')] : [];

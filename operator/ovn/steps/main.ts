@@ -1,9 +1,10 @@
 /** What the start scripts of the OVN image do before, beside and after their daemons: `steps.js NAME`. A step exits when it is done, so no node pays for its memory. */
-import { watchChecksums } from './checksums.ts';
-import { rescueNode, startGuard } from './guard.ts';
+
 import { renewCertificate } from './chassis-certificate.ts';
+import { watchChecksums } from './checksums.ts';
 import { awaitController, prepareController } from './controller.ts';
 import { configureDpdk, leaveDpdk, prepareDpdk, stopDpdk } from './dpdk.ts';
+import { rescueNode, startGuard } from './guard.ts';
 import { removeAll } from './removal.ts';
 import { configureSwitch, prepareSwitch, stopSwitch } from './switch.ts';
 import { configureDatabase, outliveSwitch, prepareDatabase } from './switch-database.ts';

@@ -1,8 +1,9 @@
 /** The node's NIC in the userspace datapath, whose tunnels need the node's address on a bridge that has the NIC as a port. */
-import { nicShieldTable as table } from '../../../src/kernel/marks.ts';
-import { restoreOffloads, stopOffloads } from './offloads.ts';
+
 import { existsSync } from 'node:fs';
 import { readFile, rm, writeFile } from 'node:fs/promises';
+import { nicShieldTable as table } from '../../../src/kernel/marks.ts';
+import { restoreOffloads, stopOffloads } from './offloads.ts';
 import { bootFolder, run, succeeds, until, vsctl } from './programs.ts';
 
 export const nicBridge = 'br-phy';

@@ -6,7 +6,12 @@ import { booted, bootFolder, run, succeeds } from './programs.ts';
 const file = `${bootFolder}/offloads`;
 
 /** The names of `ethtool -K`, and those that `ethtool -k` prints. */
-const names = { tx: 'tx-checksumming', rx: 'rx-checksumming', gro: 'generic-receive-offload', lro: 'large-receive-offload' } as const;
+const names = {
+  tx: 'tx-checksumming',
+  rx: 'rx-checksumming',
+  gro: 'generic-receive-offload',
+  lro: 'large-receive-offload',
+} as const;
 
 const readStopped = async (): Promise<Readonly<Record<string, readonly string[]>>> =>
   JSON.parse(await readFile(file, 'utf8').catch(() => '{}'));

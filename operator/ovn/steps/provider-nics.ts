@@ -22,11 +22,18 @@ interface Uplink {
 
 const isUserspace = ({ bridge }: Uplink): boolean => existsSync(`/sys/class/net/${bridge}/tun_flags`);
 
-const ip = (commands: readonly IpCommand[]): Promise<string> => run('ip', ['-j', '-force', '-batch', '-'], batchText(commands));
+const ip = (commands: readonly IpCommand[]): Promise<string> =>
+  run('ip', ['-j', '-force', '-batch', '-'], batchText(commands));
 
 async function observe(device: string): Promise<Card | undefined> {
   if (!existsSync(`/sys/class/net/${device}`)) return undefined;
-  const shown = deviceOf(device, await ip([['address', 'show', 'dev', device], ['route', 'show', 'table', 'all', 'dev', device]]));
+  const shown = deviceOf(
+    device,
+    await ip([
+      ['address', 'show', 'dev', device],
+      ['route', 'show', 'table', 'all', 'dev', device],
+    ]),
+  );
   return shown && cardOf(shown);
 }
 
@@ -65,7 +72,10 @@ export const resetProviderNics = (): Promise<void> =>
 export const connectProviderNics = (): Promise<void> =>
   forEachUplink(async ({ bridge, memory, onBridge, onNic }) => {
     if (memory.step !== 'moved' || memory.addresses.length === 0) return;
-    await ip([...bringUp(bridge, onBridge, memory.addresses, memory.routes), ...takeAway(memory.interface, onNic, memory.addresses)]);
+    await ip([
+      ...bringUp(bridge, onBridge, memory.addresses, memory.routes),
+      ...takeAway(memory.interface, onNic, memory.addresses),
+    ]);
   });
 
 /** The bridge's device is deleted first, so an agent that still runs waits for the next ovs-vswitchd before it moves the addresses again. */

@@ -3,17 +3,18 @@
  * without them; the rest follows when their pods have ended.
  */
 import { existsSync } from 'node:fs';
+import { readdir, rm, rmdir, writeFile } from 'node:fs/promises';
 import { StateFolder } from '../../process/state-folder.ts';
 import { areForeignDatabases } from '../state/unmarked.ts';
 import { awaitLastGuard } from './guard.ts';
-import { readdir, rm, rmdir, writeFile } from 'node:fs/promises';
 import { nicBridge, returnNic } from './nic.ts';
 import { answers, bootFolder, controls, hasForeignSwitch, kernelForwards, run, succeeds, until } from './programs.ts';
 
 export async function removeAll(): Promise<void> {
   if (await hasForeignSwitch()) console.log("the node's own Open vSwitch stays");
   else await removeSwitch();
-  for (const name of ['ovn', 'openvswitch', 'chassis']) await removeOwnFiles(new StateFolder(`/var/lib/subnetes/${name}`));
+  for (const name of ['ovn', 'openvswitch', 'chassis'])
+    await removeOwnFiles(new StateFolder(`/var/lib/subnetes/${name}`));
   await removeIn(bootFolder, /^(booted|flows|flows\.new|forwards|guard|held|yielded)$/);
   await writeFile('/tmp/done', '');
   console.log('the node is clean');
@@ -23,7 +24,8 @@ export async function removeAll(): Promise<void> {
 async function removeOwnFiles(folder: StateFolder): Promise<void> {
   if (!existsSync(folder.path)) return;
   if (!(await isForeign(folder))) await folder.clear();
-  if (!(await succeeds(rmdir(folder.path)))) console.log(`files that are not this installation's stay in ${folder.path}`);
+  if (!(await succeeds(rmdir(folder.path))))
+    console.log(`files that are not this installation's stay in ${folder.path}`);
 }
 
 async function isForeign(folder: StateFolder): Promise<boolean> {

@@ -1,6 +1,5 @@
 /** The steps around the database server of a node's Open vSwitch. */
-import { switchFile as file } from './switch-file.ts';
-import { claimSwitchState } from './switch-state.ts';
+
 import { existsSync } from 'node:fs';
 import { rm, writeFile } from 'node:fs/promises';
 import { dpdkKeys } from '../../../src/model/dpdk.ts';
@@ -20,6 +19,8 @@ import {
   until,
   vsctl,
 } from './programs.ts';
+import { switchFile as file } from './switch-file.ts';
+import { claimSwitchState } from './switch-state.ts';
 
 const schema = '/usr/share/openvswitch/vswitch.ovsschema';
 

@@ -25,7 +25,11 @@ export const claimSwitchState = (): Promise<void> =>
 async function isUnmarkedForeign(installation: Installation): Promise<boolean> {
   const [root] = await storedRows<{ external_ids: StoredMap }>('Open_vSwitch', ['external_ids']);
   if (root === undefined) return false;
-  return isForeignSwitch(new Map(root.external_ids[1]).get('ovn-remote'), (await stat(switchFile)).mtimeMs, installation);
+  return isForeignSwitch(
+    new Map(root.external_ids[1]).get('ovn-remote'),
+    (await stat(switchFile)).mtimeMs,
+    installation,
+  );
 }
 
 async function release(): Promise<void> {
@@ -38,8 +42,11 @@ async function release(): Promise<void> {
   // A damaged file of another cluster must not keep this one from starting.
   await resetProviderNics().catch((error: Error) => console.error(error.message));
   const interfaces = await storedRows<{ name: string; type: string }>('Interface', ['name', 'type']).catch(() => []);
-  const taps = interfaces.filter(({ name, type }) => type === 'internal' && existsSync(`/sys/class/net/${name}/tun_flags`));
+  const taps = interfaces.filter(
+    ({ name, type }) => type === 'internal' && existsSync(`/sys/class/net/${name}/tun_flags`),
+  );
   await removeDatapaths(taps.map(({ name }) => name));
   await rm(savedFlows, { recursive: true, force: true });
-  for (const table of [`inet ${guardTable}`, `netdev ${uplinkShieldTable}`]) await succeeds(run('nft', [`delete table ${table}`]));
+  for (const table of [`inet ${guardTable}`, `netdev ${uplinkShieldTable}`])
+    await succeeds(run('nft', [`delete table ${table}`]));
 }

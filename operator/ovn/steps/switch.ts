@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { rm, writeFile } from 'node:fs/promises';
 import { awaitTurn } from './dpdk-handover.ts';
 import { hasFlows, holdDatapath, saveFlows, takeOver } from './flows.ts';
+import { awaitLastGuard, rescueNode } from './guard.ts';
 import { returnNic, takeNic } from './nic.ts';
 import {
   appctl,
@@ -19,7 +20,6 @@ import {
   run,
   vsctl,
 } from './programs.ts';
-import { awaitLastGuard, rescueNode } from './guard.ts';
 import { connectProviderNics } from './provider-nics.ts';
 
 /** Exists once this ovs-vswitchd forwards; the readiness probe asks for it. */
@@ -62,9 +62,9 @@ export async function configureSwitch(connectNic = () => takeNic(process.env.NOD
     await appctl(controls.switch, 'dpctl/ct-disable-tcp-seq-chk');
     await connectNic();
   } else {
- await connectProviderNics();
- if (existsSync(held)) await takeOver();
-}
+    await connectProviderNics();
+    if (existsSync(held)) await takeOver();
+  }
   await outlast(trouble);
   await writeFile(forwards, '');
 }

@@ -1,6 +1,8 @@
 // What the keeper of the bundled databases uses of Kubernetes, in memory.
+
 import type { KeeperApi, KeeperView } from '../../../../operator/ovn/databases/keeper.ts';
-import { type Both, both, databaseLabel } from '../../../../operator/ovn/databases/plan.ts';
+import type { NodeMarks } from '../../../../operator/ovn/databases/node-marks.ts';
+import { type Both, both } from '../../../../operator/ovn/databases/plan.ts';
 import {
   type DatabaseRecord,
   type RecordObject,
@@ -11,6 +13,7 @@ import {
 export interface ModelNode {
   address: string;
   labels: Record<string, string>;
+  annotations?: Record<string, string>;
   isDown?: boolean;
   isCordoned?: boolean;
 }
@@ -43,10 +46,10 @@ export class ModelApi implements KeeperApi {
   }
 
   view(): KeeperView {
-    const nodes = [...this.nodes].map(([name, { address, labels, isDown, isCordoned = false }]) => ({
+    const nodes = [...this.nodes].map(([name, { address, labels, annotations = {}, isDown, isCordoned = false }]) => ({
       apiVersion: 'v1',
       kind: 'Node',
-      metadata: { name, labels },
+      metadata: { name, labels, annotations },
       spec: { unschedulable: isCordoned },
       status: {
         addresses: [{ type: 'InternalIP', address }],
@@ -67,11 +70,13 @@ export class ModelApi implements KeeperApi {
     return true;
   }
 
-  async label(name: string, isSet: boolean): Promise<void> {
+  async mark(name: string, marks: NodeMarks): Promise<void> {
     const node = this.nodes.get(name);
     if (!node) throw new Error(`node ${name} does not exist`);
-    const { [databaseLabel]: _, ...others } = node.labels;
-    node.labels = isSet ? { ...others, [databaseLabel]: 'true' } : others;
+    for (const field of ['labels', 'annotations'] as const) {
+      const entries = Object.entries({ ...node[field], ...marks[field] });
+      node[field] = Object.fromEntries(entries.flatMap(([key, value]) => (value === null ? [] : [[key, value]])));
+    }
   }
 
   async publish(endpoints: Both<readonly string[]>): Promise<void> {

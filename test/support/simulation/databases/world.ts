@@ -113,7 +113,7 @@ export class World {
       view: () => (this.apiRuns ? this.api.view() : undefined),
       occupiedNodes: () => call(async () => this.living.filter(({ pod }) => pod).map(({ name }) => name)),
       write: (...args) => call(() => this.api.write(...args)),
-      label: (...args) => call(() => this.api.label(...args)),
+      mark: (...args) => call(() => this.api.mark(...args)),
       publish: (...args) => call(() => this.api.publish(...args)),
     };
     const keeper = new Keeper(api, this.wishes, this.#log('keeper'));

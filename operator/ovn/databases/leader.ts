@@ -1,0 +1,74 @@
+/** What a member does beside the plan while its server leads: it keeps the cluster's timers, and notices members that fall silent. */
+import { clientProbeOf, nextElectionMs, readTimers } from '../timers.ts';
+import { ask } from './daemon.ts';
+import { controlOf, listeners, socketOf } from './listeners.ts';
+import type { Database } from './plan.ts';
+
+/** Lives for as long as its server leads. */
+export class Leader {
+  readonly #database: Database;
+  readonly #dropClients: () => Promise<void>;
+  readonly #timers = readTimers();
+  /** The ids of the other servers that answered at the last step. */
+  #heard: readonly string[] = [];
+  #hasSetProbe = false;
+
+  /** @param dropClients closes the connections at the member's port */
+  constructor(database: Database, dropClients: () => Promise<void>) {
+    this.#database = database;
+    this.#dropClients = dropClients;
+  }
+
+  /** @throws when the server is busy or no longer leads; the next step does what is left */
+  async step(): Promise<void> {
+    const control = controlOf(this.#database);
+    const { name } = listeners[this.#database];
+    const status = await ask(control, 'cluster/status', name);
+    // The line has more words while a change is under way.
+    const presentMs = Number(/^Election timer: (\d+)$/m.exec(status)?.[1]);
+    if (!presentMs) return;
+    const nextMs = nextElectionMs(presentMs, this.#timers);
+    if (nextMs !== presentMs) await ask(control, 'cluster/change-election-timer', name, String(nextMs));
+    if (this.#database === 'southbound') await this.#freeLock(status, presentMs);
+    else this.#hasSetProbe ||= await this.#setNorthdProbe();
+  }
+
+  /**
+   * The ovn-northd of a node that has died keeps its lock until the listener's probe ends its connection, which takes minutes. RAFT's heartbeats
+   * tell a dead node from a busy ovn-northd much sooner. ovsdb-server can't close a single connection, so all clients connect again.
+   */
+  async #freeLock(status: string, electionMs: number): Promise<void> {
+    const heard = [...status.matchAll(/^ +(\S+) .* last msg (\d+) ms ago/gm)]
+      .filter(([, , silentMs]) => Number(silentMs) < 2 * electionMs)
+      .map(([, server = '']) => server);
+    if (this.#heard.some((server) => !heard.includes(server))) await this.#dropClients();
+    this.#heard = heard;
+  }
+
+  /** ovn-northd reads its probe interval from `NB_Global`. @returns whether that has the wanted one */
+  async #setNorthdProbe(): Promise<boolean> {
+    const key = 'northd_probe_interval';
+    const transact = (operation: object) =>
+      ask<readonly Selected[]>(socketOf('northbound'), 'transact', listeners.northbound.name, {
+        table: 'NB_Global',
+        where: [],
+        ...operation,
+      });
+    const [selected] = await transact({ op: 'select', columns: ['options'] });
+    const present = new Map(selected?.rows?.[0]?.options[1]).get(key) ?? '';
+    const wanted = String(clientProbeOf(present, this.#timers));
+    if (present === wanted) return true;
+    await transact({
+      op: 'mutate',
+      mutations: [
+        ['options', 'delete', key],
+        ['options', 'insert', ['map', [[key, wanted]]]],
+      ],
+    });
+    return false;
+  }
+}
+
+interface Selected {
+  readonly rows?: readonly { readonly options: readonly ['map', readonly (readonly [string, string])[]] }[];
+}
