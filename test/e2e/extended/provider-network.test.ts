@@ -240,6 +240,20 @@ describe('a ProviderNetwork', function () {
     await on('n1', 'ip', 'address', 'flush', 'dev', 'br-ext');
     await assertReaches(host.from, '192.0.2.11', 'the node after another program flushed its addresses', 30);
 
+    if (!kernelDatapath) {
+      // The bundled Open vSwitch does this when it ends, and the agent must not keep the kernel off the NIC meanwhile.
+      await cluster.bed.node('n1').kill('ovs-vswitchd');
+      await on('n1', 'ip', 'link', 'delete', 'br-ext');
+      await on('n1', 'ip', 'address', 'add', '192.0.2.11/24', 'dev', 'eth1');
+      await assertReaches(host.from, '192.0.2.11', 'the node without ovs-vswitchd', 30);
+      await cluster.bed.node('n1').start('ovs-vswitchd');
+      await cluster.bed.node('n1').addUnderlayAddresses();
+      await holds(async () =>
+        assert.deepEqual([await possessions('n1', 'br-ext'), await possessions('n1', 'eth1')], [before, nothing]),
+      );
+      await assertReaches(host.from, '192.0.2.11', 'the node with ovs-vswitchd again', 30);
+    }
+
     const back = await pingSeries({
       from: host.netns,
       address: '192.0.2.11',

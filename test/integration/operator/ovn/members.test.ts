@@ -111,6 +111,13 @@ describe('the members of the bundled databases', function () {
     bed.keep('n1');
     await membersAre(n1);
     first = clusters();
+    for (const database of databases)
+      await eventually('the election timer is raised', 30, async () =>
+        /^Election timer: 5000$/m.test(await status(n1, database)),
+      );
+    await eventually("ovn-northd's probe is longer", 30, async () =>
+      (await nbctl(n1, 'get', 'NB_Global', '.', 'options')).includes('northd_probe_interval="15000"'),
+    );
     bed.keep('n1', 'n2', 'n3');
     await Promise.all([n2.start(), n3.start()]);
     await membersAre(n1, n2, n3);
@@ -162,6 +169,7 @@ describe('the members of the bundled databases', function () {
     const other = bed.nodes.find(({ name }) => name !== leader)!;
     const cable = (state: string) => run('ip', ['-n', bed.image.netns, 'link', 'set', leader, state]);
     await cable('down');
+    const started = performance.now();
     await eventually('the others have a majority', 60, async () => {
       const { summaries } = bed.api.record;
       return databases.every((database) => (summaries?.[database].leader ?? leader) !== leader);
@@ -175,6 +183,7 @@ describe('the members of the bundled databases', function () {
     await eventually('it is translated', 90, async () =>
       (await sbctl(other, 'list', 'Datapath_Binding')).includes('meanwhile'),
     );
+    console.log(`      translated after ${Math.round((performance.now() - started) / 1000)} s`);
     await cable('up');
     await membersAre(n1, n2, n3);
   });

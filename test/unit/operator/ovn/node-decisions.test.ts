@@ -1,0 +1,94 @@
+// The pure decisions of the bundled OVN about a node: its files, its guard, its timers and its marks.
+import assert from 'node:assert/strict';
+import { marksFor } from '../../../../operator/ovn/databases/node-marks.ts';
+import { viewsOf } from '../../../../operator/ovn/databases/nodes.ts';
+import { databaseLabel } from '../../../../operator/ovn/databases/plan.ts';
+import { isForeignSwitch } from '../../../../operator/ovn/state/unmarked.ts';
+import { guardGroups } from '../../../../operator/ovn/steps/guard.ts';
+import { clientProbeOf, nextElectionMs, readTimers } from '../../../../operator/ovn/timers.ts';
+
+describe('an unmarked database of Open vSwitch', () => {
+  const installation = { cluster: 'c', installation: 'i', createdAt: 100, southbound: ['ssl:a:6642'] };
+
+  it('is foreign only if it names other members and is older than the installation', () => {
+    assert.equal(isForeignSwitch('ssl:b:6642', 50, installation), true);
+    assert.equal(isForeignSwitch('ssl:b:6642', 150, installation), false);
+    assert.equal(isForeignSwitch('ssl:b:6642,ssl:a:6642', 50, installation), false);
+    assert.equal(isForeignSwitch(undefined, 50, installation), false);
+  });
+});
+
+describe("the control groups of the NICs' guard", () => {
+  const unified = '30 24 0:26 / /sys/fs/cgroup rw shared:4 - cgroup2 cgroup2 rw,nsdelegate';
+
+  it("are beside the container's in version 2", () => {
+    const pod = '/kubepods.slice/kubepods-burstable-pod12_ab.slice';
+    assert.deepEqual(guardGroups(`0::${pod}/crio-1.scope/container\n`, unified, '12-ab'), [
+      `/sys/fs/cgroup${pod}/guard`,
+    ]);
+  });
+
+  it("are the pod's in version 1, also on a node that is a container", () => {
+    const mounts = '31 24 0:27 /node /sys/fs/cgroup/cpu,cpuacct rw - cgroup cgroup rw,cpu,cpuacct';
+    assert.deepEqual(guardGroups('2:cpu,cpuacct:/node/kubepods/pod12-ab/1\n1:rdma:/\n', mounts, '12-ab'), [
+      '/sys/fs/cgroup/cpu,cpuacct/kubepods/pod12-ab',
+    ]);
+  });
+
+  it('are never outside its own pod', () => {
+    for (const own of ['0::/', '0::/kubepods/pod34-cd/1'])
+      for (const uid of ['12-ab', '']) assert.deepEqual(guardGroups(own, unified, uid), []);
+  });
+});
+
+describe('the timers of the bundled OVN', () => {
+  it('grow in steps that ovsdb-server takes, and shrink only when the settings ask', () => {
+    assert.deepEqual(
+      [1000, 3000, 20_000].map((ms) => nextElectionMs(ms, readTimers(''))),
+      [2000, 5000, 20_000],
+    );
+    assert.equal(nextElectionMs(20_000, readTimers('2')), 2000);
+    assert.deepEqual(
+      ['', '"5000"', '"0"', '60000'].map((text) => clientProbeOf(text, readTimers(''))),
+      [15_000, 15_000, 0, 60_000],
+    );
+    assert.equal(clientProbeOf('60000', readTimers('2')), 6000);
+  });
+
+  it('are refused with the name of the setting', () => {
+    assert.throws(() => readTimers('5s'), /ovn.electionTimerSeconds/);
+  });
+});
+
+describe('a node of the databases', () => {
+  const scaleDown = 'cluster-autoscaler.kubernetes.io/scale-down-disabled';
+  const disrupt = 'karpenter.sh/do-not-disrupt';
+  const note = 'subnetes.io/autoscaler-annotations';
+  const labels = { [databaseLabel]: 'true' };
+
+  it('is protected from both autoscalers, also if an earlier release has labelled it', () => {
+    const annotations = { [scaleDown]: 'true', [disrupt]: 'true', [note]: `${scaleDown},${disrupt}` };
+    assert.deepEqual(marksFor({ labels }, true), { labels, annotations });
+    assert.equal(marksFor({ labels, annotations }, true), undefined);
+    assert.equal(marksFor({}, false), undefined);
+  });
+
+  it("keeps its administrator's annotations", () => {
+    const annotations = { [scaleDown]: 'true', [disrupt]: 'true', [note]: disrupt };
+    assert.deepEqual(marksFor({ labels, annotations }, false)?.annotations, { [disrupt]: null, [note]: null });
+    assert.deepEqual(marksFor({ labels, annotations: { ...annotations, [disrupt]: 'false' } }, true)?.annotations, {
+      [note]: null,
+    });
+  });
+
+  it('counts as draining under the taints of Karpenter and of an update of EKS', () => {
+    const isDraining = (key: string, value = '') =>
+      viewsOf([{ apiVersion: 'v1', kind: 'Node', metadata: { name: 'n' }, spec: { taints: [{ key, value }] } }], {
+        nodes: [],
+        selector: undefined,
+      }).get('n')?.isDraining;
+    assert.equal(isDraining('karpenter.sh/disrupted'), true);
+    assert.equal(isDraining('eks.amazonaws.com/nodegroup', 'unschedulable'), true);
+    assert.equal(isDraining('eks.amazonaws.com/nodegroup', 'system'), false);
+  });
+});
