@@ -4,7 +4,7 @@
  */
 import { dpdkLabel } from '../../src/api/group.ts';
 import { dpdkProgram } from '../../src/model/dpdk.ts';
-import { minReadySeconds, readyBy } from './ovn-nodes.ts';
+import { minReadySeconds, podUid, readyBy } from './ovn-nodes.ts';
 import { folderVolume, livenessOf, type NodeProgram, ovnContainer, ovnPaths } from './ovn-workloads.ts';
 import { linuxNodes, nodePaths } from './programs.ts';
 import { type InstallSettings, imageBeside } from './settings.ts';
@@ -21,7 +21,12 @@ export function dpdkSwitch(settings: InstallSettings): NodeProgram {
   const { hugePageSize, memoryGiB } = { ...dpdkDefaults, ...settings.dpdk };
   const memory = `${memoryGiB}Gi`;
   const own = { image: dpdkImageName(settings), datapath: 'Userspace' } as const;
-  const container = ovnContainer(own, 'ovs-vswitchd', ['switch-dpdk.sh'], ['openvswitch-sockets', 'boot']);
+  const container = ovnContainer(
+    own,
+    'ovs-vswitchd',
+    ['switch-dpdk.sh'],
+    ['openvswitch', 'openvswitch-sockets', 'boot'],
+  );
   return {
     name: dpdkProgram,
     minReadySeconds,
@@ -32,7 +37,12 @@ export function dpdkSwitch(settings: InstallSettings): NodeProgram {
       containers: [
         {
           ...container,
-          env: [...container.env, { name: 'HUGE_PAGE_SIZE', value: hugePageSize }, { name: 'MEMORY', value: memory }],
+          env: [
+            ...container.env,
+            podUid,
+            { name: 'HUGE_PAGE_SIZE', value: hugePageSize },
+            { name: 'MEMORY', value: memory },
+          ],
           ...readyBy('switch-dpdk-ready.sh'),
           ...livenessOf('ovs-vswitchd'),
           resources: {
@@ -43,7 +53,11 @@ export function dpdkSwitch(settings: InstallSettings): NodeProgram {
           securityContext: { privileged: true },
         },
       ],
-      volumes: [folderVolume('openvswitch-sockets', nodePaths.openVSwitch), folderVolume('boot', ovnPaths.boot)],
+      volumes: [
+        folderVolume('openvswitch', ovnPaths.openVSwitch),
+        folderVolume('openvswitch-sockets', nodePaths.openVSwitch),
+        folderVolume('boot', ovnPaths.boot),
+      ],
     },
   };
 }

@@ -1,6 +1,8 @@
 /** The workload that chooses the nodes of the bundled databases (operator/ovn/databases), and the rights of it and of the members. */
+
 import { kinds } from '../../src/api/generated/kinds.ts';
 import { defaultName, group, systemNamespace } from '../../src/api/group.ts';
+import { autoscalerAnnotations } from '../ovn/databases/node-marks.ts';
 import { databaseLabel } from '../ovn/databases/plan.ts';
 import { recordRef } from '../ovn/databases/record.ts';
 import type { Manifest } from './manifest.ts';
@@ -52,9 +54,6 @@ export function keeper(settings: BundledOvnSettings, install: InstallSettings): 
     ),
   ];
 }
-
-/** The annotations of a Node that keep autoscalers from removing it. */
-const autoscalerAnnotations = ['cluster-autoscaler.kubernetes.io/scale-down-disabled', 'karpenter.sh/do-not-disrupt'];
 
 /** RBAC can't limit a patch to certain labels and annotations. */
 function ownLabelOnly(): readonly Manifest[] {

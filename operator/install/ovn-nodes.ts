@@ -28,12 +28,23 @@ export const minReadySeconds = 3;
 export const userspaceRisk =
   'with the userspace datapath, the pod of Open vSwitch carries all traffic of its node. The NIC gets its addresses back when that pod ends. But the node is cut off while ovs-vswitchd hangs, and until a reboot if all processes of the pod are killed while no kubelet runs (as by k3s-killall.sh). DHCP leases are not renewed. Keep a console at hand, or use the kernel datapath';
 
+/** By this the guard of the node's NICs finds its pod's control group (operator/ovn/steps/guard.ts). */
+export const podUid = { name: 'POD_UID', valueFrom: { fieldRef: { fieldPath: 'metadata.uid' } } } as const;
+
+const withEnvironment = (container: ReturnType<typeof ovnContainer>, env: readonly object[]) => ({
+  ...container,
+  env: [...container.env, ...env],
+});
+
 /** Open vSwitch of each node. */
 export function openVSwitch(settings: BundledOvnSettings): NodeProgram {
   // For the kernel's module.
   const modules = settings.datapath === 'Userspace' ? [] : (['modules'] as const);
-  const part = (name: string, script: string) => ({
-    ...ovnContainer(settings, name, [script], ['openvswitch', 'openvswitch-sockets', 'boot', ...modules]),
+  const part = (name: string, script: string, env: readonly object[]) => ({
+    ...withEnvironment(
+      ovnContainer(settings, name, [script], ['openvswitch', 'openvswitch-sockets', 'boot', ...modules]),
+      env,
+    ),
     ...livenessOf(name),
     resources: { requests: { cpu: '50m', memory: '50Mi' } },
     securityContext: { privileged: true },
@@ -42,9 +53,14 @@ export function openVSwitch(settings: BundledOvnSettings): NodeProgram {
     name: ovnPrograms.openVSwitch,
     minReadySeconds,
     pod: {
+      // To learn which cluster its database must belong to.
+      serviceAccountName: ovnPrograms.openVSwitch,
+      automountServiceAccountToken: true,
+      // The guard of the node's NICs must outlive its container.
+      hostPID: true,
       containers: [
-        part('ovsdb-server', 'switch-database.sh'),
-        { ...part('ovs-vswitchd', 'switch.sh'), ...readyBy('switch-ready.sh') },
+        part('ovsdb-server', 'switch-database.sh', apiServerEnvironment),
+        { ...part('ovs-vswitchd', 'switch.sh', [podUid]), ...readyBy('switch-ready.sh') },
       ],
       volumes: [
         folderVolume('openvswitch', ovnPaths.openVSwitch),
@@ -88,14 +104,17 @@ export function ovnController(settings: BundledOvnSettings): NodeProgram {
   };
 }
 
-export function removal(settings: BundledOvnSettings): NodeProgram {
+/** @param cluster the uid of `kube-system`; the files of other clusters stay */
+export function removal(settings: BundledOvnSettings, cluster = ''): NodeProgram {
   const mounts = ['openvswitch-sockets', 'sockets', 'boot', 'data'] as const;
   return {
     name: ovnPrograms.removal,
     pod: {
       containers: [
         {
-          ...ovnContainer(settings, 'remove', ['remove.sh'], mounts),
+          ...withEnvironment(ovnContainer(settings, 'remove', ['remove.sh'], mounts), [
+            { name: 'CLUSTER_ID', value: cluster },
+          ]),
           readinessProbe: { exec: { command: ['/usr/bin/ls', '/tmp/done'] }, periodSeconds: 2 },
           securityContext: { privileged: true },
         },

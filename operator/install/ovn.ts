@@ -12,6 +12,7 @@ import { keeper } from './ovn-keeper.ts';
 import { openVSwitch, ovnController, removal } from './ovn-nodes.ts';
 import { daemonSet } from './ovn-workloads.ts';
 import type { BundledOvnSettings, InstallSettings } from './settings.ts';
+import { stateIdentity } from './state-identity.ts';
 
 export { bundledDatabase } from './ovn-central.ts';
 export { defaultOvnImage, ovnPaths, ovnPrograms } from './ovn-workloads.ts';
@@ -28,6 +29,7 @@ export function bundledOvn(settings: BundledOvnSettings, install: InstallSetting
   return [
     ...keeper(settings, install),
     ...certificates(settings, install),
+    ...stateIdentity(),
     ...[central, openVSwitch, ovnController].map((program) => daemonSet(program(settings), install)),
     daemonSet(dpdkSwitch(install), install),
   ];
@@ -38,6 +40,10 @@ export function bundledOvn(settings: BundledOvnSettings, install: InstallSetting
  * {@link bundledOvn}, wait until the pods are Ready, and delete it. Its pods must run first: without Open vSwitch a node with the userspace
  * datapath has no network until they have given the network card its addresses back.
  */
-export function bundledOvnRemoval(settings: BundledOvnSettings, install: InstallSettings = {}): Manifest {
-  return daemonSet(removal(settings), install);
+export function bundledOvnRemoval(
+  settings: BundledOvnSettings,
+  install: InstallSettings = {},
+  cluster?: string,
+): Manifest {
+  return daemonSet(removal(settings, cluster), install);
 }

@@ -220,7 +220,7 @@ spec:
     - name: oldLabels
       expression: oldObject.metadata.?labels.orValue({})
   validations:
-    - expression: object.?spec == oldObject.?spec && object.metadata.?finalizers == oldObject.metadata.?finalizers && object.metadata.?ownerReferences == oldObject.metadata.?ownerReferences && variables.labels.all(key, key in ["subnetes.io.node-restriction.kubernetes.io/databases"] || (key in variables.oldLabels && variables.oldLabels[key] == variables.labels[key])) && variables.oldLabels.all(key, key in ["subnetes.io.node-restriction.kubernetes.io/databases"] || (key in variables.labels && variables.labels[key] == variables.oldLabels[key])) && variables.annotations.all(key, key in ["cluster-autoscaler.kubernetes.io/scale-down-disabled","karpenter.sh/do-not-disrupt"] || (key in variables.oldAnnotations && variables.oldAnnotations[key] == variables.annotations[key])) && variables.oldAnnotations.all(key, key in ["cluster-autoscaler.kubernetes.io/scale-down-disabled","karpenter.sh/do-not-disrupt"] || (key in variables.annotations && variables.annotations[key] == variables.oldAnnotations[key]))
+    - expression: object.?spec == oldObject.?spec && object.metadata.?finalizers == oldObject.metadata.?finalizers && object.metadata.?ownerReferences == oldObject.metadata.?ownerReferences && variables.labels.all(key, key in ["subnetes.io.node-restriction.kubernetes.io/databases"] || (key in variables.oldLabels && variables.oldLabels[key] == variables.labels[key])) && variables.oldLabels.all(key, key in ["subnetes.io.node-restriction.kubernetes.io/databases"] || (key in variables.labels && variables.labels[key] == variables.oldLabels[key])) && variables.annotations.all(key, key in ["cluster-autoscaler.kubernetes.io/scale-down-disabled","karpenter.sh/do-not-disrupt","subnetes.io/autoscaler-annotations"] || (key in variables.oldAnnotations && variables.oldAnnotations[key] == variables.annotations[key])) && variables.oldAnnotations.all(key, key in ["cluster-autoscaler.kubernetes.io/scale-down-disabled","karpenter.sh/do-not-disrupt","subnetes.io/autoscaler-annotations"] || (key in variables.annotations && variables.annotations[key] == variables.oldAnnotations[key]))
       message: ovn-keeper changes only the label subnetes.io.node-restriction.kubernetes.io/databases of a Node, and the annotations for autoscalers
       reason: Forbidden
 ---
@@ -690,6 +690,70 @@ spec:
               drop:
                 - ALL
 ---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: openvswitch
+  namespace: subnetes-system
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: openvswitch
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: subnetes-ovn-state
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: ovn-state
+rules:
+  - apiGroups:
+      - ""
+    resources:
+      - namespaces
+    verbs:
+      - get
+    resourceNames:
+      - kube-system
+  - apiGroups:
+      - apiextensions.k8s.io
+    resources:
+      - customresourcedefinitions
+    verbs:
+      - get
+    resourceNames:
+      - networkconfigs.subnetes.io
+  - apiGroups:
+      - subnetes.io
+    resources:
+      - networkconfigs
+    verbs:
+      - get
+    resourceNames:
+      - default
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: subnetes-ovn-state
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: ovn-state
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: subnetes-ovn-state
+subjects:
+  - kind: ServiceAccount
+    name: openvswitch
+    namespace: subnetes-system
+  - kind: ServiceAccount
+    name: ovn-central
+    namespace: subnetes-system
+  - kind: ServiceAccount
+    name: ovn-controller
+    namespace: subnetes-system
+---
 apiVersion: apps/v1
 kind: DaemonSet
 metadata:
@@ -1095,7 +1159,9 @@ spec:
                     operator: DoesNotExist
       tolerations:
         - operator: Exists
-      automountServiceAccountToken: false
+      automountServiceAccountToken: true
+      serviceAccountName: openvswitch
+      hostPID: true
       containers:
         - name: ovsdb-server
           image: {{ $ovnImage }}
@@ -1112,6 +1178,18 @@ spec:
                   fieldPath: status.hostIP
             - name: DATAPATH
               value: userspace
+            - name: KUBERNETES_SERVICE_HOST
+              valueFrom:
+                configMapKeyRef:
+                  name: api-server
+                  key: host
+                  optional: true
+            - name: KUBERNETES_SERVICE_PORT
+              valueFrom:
+                configMapKeyRef:
+                  name: api-server
+                  key: port
+                  optional: true
           volumeMounts:
             - name: openvswitch
               mountPath: /var/lib/openvswitch
@@ -1155,6 +1233,10 @@ spec:
                   fieldPath: status.hostIP
             - name: DATAPATH
               value: userspace
+            - name: POD_UID
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.uid
           volumeMounts:
             - name: openvswitch
               mountPath: /var/lib/openvswitch
@@ -1414,11 +1496,17 @@ spec:
                   fieldPath: status.hostIP
             - name: DATAPATH
               value: userspace
+            - name: POD_UID
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.uid
             - name: HUGE_PAGE_SIZE
               value: {{ (.Values.dpdk).hugePageSize | default "2Mi" }}
             - name: MEMORY
               value: {{ (.Values.dpdk).memoryGiB | default 2 }}Gi
           volumeMounts:
+            - name: openvswitch
+              mountPath: /var/lib/openvswitch
             - name: openvswitch-sockets
               mountPath: /run/openvswitch
             - name: boot
@@ -1455,6 +1543,10 @@ spec:
 {{- end }}
           terminationMessagePolicy: FallbackToLogsOnError
       volumes:
+        - name: openvswitch
+          hostPath:
+            path: /var/lib/subnetes/openvswitch
+            type: DirectoryOrCreate
         - name: openvswitch-sockets
           hostPath:
             path: /run/openvswitch
@@ -1644,7 +1736,7 @@ spec:
     - name: oldLabels
       expression: oldObject.metadata.?labels.orValue({})
   validations:
-    - expression: object.?spec == oldObject.?spec && object.metadata.?finalizers == oldObject.metadata.?finalizers && object.metadata.?ownerReferences == oldObject.metadata.?ownerReferences && variables.labels.all(key, key in ["subnetes.io.node-restriction.kubernetes.io/databases"] || (key in variables.oldLabels && variables.oldLabels[key] == variables.labels[key])) && variables.oldLabels.all(key, key in ["subnetes.io.node-restriction.kubernetes.io/databases"] || (key in variables.labels && variables.labels[key] == variables.oldLabels[key])) && variables.annotations.all(key, key in ["cluster-autoscaler.kubernetes.io/scale-down-disabled","karpenter.sh/do-not-disrupt"] || (key in variables.oldAnnotations && variables.oldAnnotations[key] == variables.annotations[key])) && variables.oldAnnotations.all(key, key in ["cluster-autoscaler.kubernetes.io/scale-down-disabled","karpenter.sh/do-not-disrupt"] || (key in variables.annotations && variables.annotations[key] == variables.oldAnnotations[key]))
+    - expression: object.?spec == oldObject.?spec && object.metadata.?finalizers == oldObject.metadata.?finalizers && object.metadata.?ownerReferences == oldObject.metadata.?ownerReferences && variables.labels.all(key, key in ["subnetes.io.node-restriction.kubernetes.io/databases"] || (key in variables.oldLabels && variables.oldLabels[key] == variables.labels[key])) && variables.oldLabels.all(key, key in ["subnetes.io.node-restriction.kubernetes.io/databases"] || (key in variables.labels && variables.labels[key] == variables.oldLabels[key])) && variables.annotations.all(key, key in ["cluster-autoscaler.kubernetes.io/scale-down-disabled","karpenter.sh/do-not-disrupt","subnetes.io/autoscaler-annotations"] || (key in variables.oldAnnotations && variables.oldAnnotations[key] == variables.annotations[key])) && variables.oldAnnotations.all(key, key in ["cluster-autoscaler.kubernetes.io/scale-down-disabled","karpenter.sh/do-not-disrupt","subnetes.io/autoscaler-annotations"] || (key in variables.annotations && variables.annotations[key] == variables.oldAnnotations[key]))
       message: ovn-keeper changes only the label subnetes.io.node-restriction.kubernetes.io/databases of a Node, and the annotations for autoscalers
       reason: Forbidden
 ---
@@ -2114,6 +2206,70 @@ spec:
               drop:
                 - ALL
 ---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: openvswitch
+  namespace: subnetes-system
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: openvswitch
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: subnetes-ovn-state
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: ovn-state
+rules:
+  - apiGroups:
+      - ""
+    resources:
+      - namespaces
+    verbs:
+      - get
+    resourceNames:
+      - kube-system
+  - apiGroups:
+      - apiextensions.k8s.io
+    resources:
+      - customresourcedefinitions
+    verbs:
+      - get
+    resourceNames:
+      - networkconfigs.subnetes.io
+  - apiGroups:
+      - subnetes.io
+    resources:
+      - networkconfigs
+    verbs:
+      - get
+    resourceNames:
+      - default
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: subnetes-ovn-state
+  labels:
+    app.kubernetes.io/part-of: subnetes
+    app.kubernetes.io/component: ovn-state
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: subnetes-ovn-state
+subjects:
+  - kind: ServiceAccount
+    name: openvswitch
+    namespace: subnetes-system
+  - kind: ServiceAccount
+    name: ovn-central
+    namespace: subnetes-system
+  - kind: ServiceAccount
+    name: ovn-controller
+    namespace: subnetes-system
+---
 apiVersion: apps/v1
 kind: DaemonSet
 metadata:
@@ -2519,7 +2675,9 @@ spec:
                     operator: DoesNotExist
       tolerations:
         - operator: Exists
-      automountServiceAccountToken: false
+      automountServiceAccountToken: true
+      serviceAccountName: openvswitch
+      hostPID: true
       containers:
         - name: ovsdb-server
           image: {{ $ovnImage }}
@@ -2536,6 +2694,18 @@ spec:
                   fieldPath: status.hostIP
             - name: DATAPATH
               value: kernel
+            - name: KUBERNETES_SERVICE_HOST
+              valueFrom:
+                configMapKeyRef:
+                  name: api-server
+                  key: host
+                  optional: true
+            - name: KUBERNETES_SERVICE_PORT
+              valueFrom:
+                configMapKeyRef:
+                  name: api-server
+                  key: port
+                  optional: true
           volumeMounts:
             - name: openvswitch
               mountPath: /var/lib/openvswitch
@@ -2582,6 +2752,10 @@ spec:
                   fieldPath: status.hostIP
             - name: DATAPATH
               value: kernel
+            - name: POD_UID
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.uid
           volumeMounts:
             - name: openvswitch
               mountPath: /var/lib/openvswitch
@@ -2848,11 +3022,17 @@ spec:
                   fieldPath: status.hostIP
             - name: DATAPATH
               value: userspace
+            - name: POD_UID
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.uid
             - name: HUGE_PAGE_SIZE
               value: {{ (.Values.dpdk).hugePageSize | default "2Mi" }}
             - name: MEMORY
               value: {{ (.Values.dpdk).memoryGiB | default 2 }}Gi
           volumeMounts:
+            - name: openvswitch
+              mountPath: /var/lib/openvswitch
             - name: openvswitch-sockets
               mountPath: /run/openvswitch
             - name: boot
@@ -2889,6 +3069,10 @@ spec:
 {{- end }}
           terminationMessagePolicy: FallbackToLogsOnError
       volumes:
+        - name: openvswitch
+          hostPath:
+            path: /var/lib/subnetes/openvswitch
+            type: DirectoryOrCreate
         - name: openvswitch-sockets
           hostPath:
             path: /run/openvswitch

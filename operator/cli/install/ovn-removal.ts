@@ -1,4 +1,5 @@
 /** Takes the bundled OVN off the nodes, in the order that {@link bundledOvnRemoval} asks for. */
+
 import { setTimeout as delay } from 'node:timers/promises';
 import { systemNamespace } from '../../../src/api/index.ts';
 import type { ResourceType } from '../../../src/kube/index.ts';
@@ -6,8 +7,10 @@ import type { Manifest } from '../../install/manifest.ts';
 import { type BundledOvnSettings, bundledOvn, bundledOvnRemoval } from '../../install/ovn.ts';
 import { componentLabel } from '../../install/programs.ts';
 import type { InstallSettings } from '../../install/settings.ts';
+import { marksFor } from '../../ovn/databases/node-marks.ts';
 import { databaseLabel } from '../../ovn/databases/plan.ts';
 import { configMaps, recordRef } from '../../ovn/databases/record.ts';
+import { clusterId } from '../../process/cluster-identity.ts';
 import { type Api, resourceOf, unlessMissing } from '../cluster/api.ts';
 import { type NodeObject, nodes } from '../cluster/cluster-facts.ts';
 
@@ -39,7 +42,7 @@ export async function removeBundledOvn(
   install: InstallSettings,
   signal: AbortSignal,
 ): Promise<readonly string[]> {
-  const removal = bundledOvnRemoval(settings, install);
+  const removal = bundledOvnRemoval(settings, install, await clusterId(api.client));
   const { name } = removal.metadata;
   const remove = (manifest: Manifest) =>
     unlessMissing(
@@ -57,9 +60,7 @@ export async function removeBundledOvn(
   // The keeper has ended by now.
   await unlessMissing(api.retrying(() => api.client.delete(configMaps, recordRef)));
   for (const { metadata } of await api.listAll<NodeObject>(nodes, { labelSelector: databaseLabel }))
-    await unlessMissing(
-      api.retrying(() => api.client.patch(nodes, metadata, { metadata: { labels: { [databaseLabel]: null } } })),
-    );
+    await unlessMissing(api.retrying(() => api.client.patch(nodes, metadata, { metadata: marksFor(metadata, false) })));
   return late;
 }
 

@@ -134,7 +134,7 @@ async function removeTheRest(api: Api, settings: InstallSettings, signal: AbortS
     else
       progress(
         'warning',
-        `OVN and Open vSwitch left files on ${left.join(', ')}: delete /var/lib/subnetes there and reboot these nodes`,
+        `OVN and Open vSwitch left files on ${left.join(', ')}: reboot these nodes. A new installation sets the files in /var/lib/subnetes aside`,
       );
   }
   const objects = [...removal(settings), ...installation(await kindSchemas(), settings)];

@@ -6,7 +6,6 @@ import { existsSync } from 'node:fs';
 import { readdir, rm, rmdir, writeFile } from 'node:fs/promises';
 import { StateFolder } from '../../process/state-folder.ts';
 import { areForeignDatabases } from '../state/unmarked.ts';
-import { awaitLastGuard } from './guard.ts';
 import { nicBridge, returnNic } from './nic.ts';
 import { answers, bootFolder, controls, hasForeignSwitch, kernelForwards, run, succeeds, until } from './programs.ts';
 
@@ -47,7 +46,6 @@ async function removeSwitch(): Promise<void> {
   }
   const central = (await namesIn('/run/ovn', /^ovn.*\.ctl$/)).map((name) => `/run/ovn/${name}`);
   for (const control of [...Object.values(controls), ...central]) await until(async () => !(await answers(control)));
-  await awaitLastGuard();
   // If ovs-vswitchd was killed with its guard, the node's addresses are still on the bridge that is deleted next.
   await returnNic();
   await removeDatapaths();

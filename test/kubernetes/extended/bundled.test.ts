@@ -190,7 +190,27 @@ describe('the bundled OVN on real nodes', function () {
     assert.equal(await restartCounts(), restarts);
   });
 
+  it('leaves a node on the network when its containers are killed and no kubelet runs', async () => {
+    const node = bed.node(b.node);
+    const { kubelet } = node;
+    const filter = 'labels."io.kubernetes.container.name"~=^ovs';
+    const ids = (await kubelet.ctr('containers', 'list', '--quiet', filter)).match(/\S+/g) ?? [];
+    const tasks = await kubelet.ctr('tasks', 'list', '--quiet');
+    const running = ids.filter((id) => tasks.includes(id));
+    assert.equal(running.length, 2);
+    kubelet.kubelet.signal('SIGSTOP');
+    try {
+      for (const id of running) await kubelet.ctr('tasks', 'kill', '--all', '--signal', 'SIGKILL', id);
+      await assertReaches(inNamespace(node.netns), underlayHostAddress.ipv4, 'the outside from the node', 30);
+    } finally {
+      kubelet.kubelet.signal('SIGCONT');
+    }
+    await assertReaches(inNamespace(a.netns), b.address, 'its pod', 120);
+  });
+
   it('is taken away, and the nodes keep their network', async () => {
+    const annotations = () => bed.kubectl('get', 'nodes', '-o', 'jsonpath={.items[*].metadata.annotations}');
+    assert.match(await annotations(), /scale-down-disabled.*do-not-disrupt/);
     await bed.kubectl('delete', 'deployment/web', 'service/web');
     // The product's own removal is another test's: only its programs go here.
     await bed.kubectl('delete', '-n', systemNamespace, 'deployment/controller', 'daemonset/agent');
@@ -200,6 +220,7 @@ describe('the bundled OVN on real nodes', function () {
     } finally {
       api.close();
     }
+    assert.doesNotMatch(await annotations(), /autoscaler|karpenter/);
     assert.equal(await bed.kubectl('get', 'nodes', '-l', databaseLabel, '-o', 'name'), '');
     for (const node of bed.nodes) {
       const { stdout } = await node.exec('ip', ['-j', 'address', 'show', 'dev', 'eth0']);
