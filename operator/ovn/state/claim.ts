@@ -47,7 +47,7 @@ async function awaitInstallation(isUrgent: boolean, signal?: AbortSignal): Promi
   const backoff = new Backoff(500, 8_000);
   for (let attempt = 1; ; attempt += 1) {
     try {
-      return await readInstallation(isUrgent ? 5_000 : 20_000);
+      return await readInstallation(isUrgent ? 5_000 : 10_000);
     } catch (error) {
       console.error(
         `cannot ask the API server which cluster this node's files must belong to: ${(error as Error).message}`,

@@ -1,5 +1,6 @@
 /** What the start scripts of the OVN image do before, beside and after their daemons: `steps.js NAME`. A step exits when it is done, so no node pays for its memory. */
 
+import { statSync, writeFileSync } from 'node:fs';
 import { renewCertificate } from './chassis-certificate.ts';
 import { watchChecksums } from './checksums.ts';
 import { awaitController, prepareController } from './controller.ts';
@@ -33,7 +34,9 @@ const name = process.argv[2] ?? '';
 const unknown = () =>
   Promise.reject(new Error(`there is no step "${name}": write one of ${Object.keys(steps).join(', ')}`));
 (steps[name] ?? unknown)().catch((error: Error) => {
-  // The pod's status quotes the last line.
   console.error(error.message);
+  // The pod's status quotes this file. In the log, the lines of a daemon that is ending would follow the cause.
+  const status = '/dev/termination-log';
+  if (statSync(status, { throwIfNoEntry: false })?.size === 0) writeFileSync(status, error.message);
   process.exit(1);
 });

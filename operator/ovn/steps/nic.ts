@@ -14,7 +14,21 @@ const taken = `${bootFolder}/card`;
 /** Runs `ip` and returns what it printed. */
 type Ip = (args: readonly string[], input?: string) => Promise<string>;
 
-const ownIp: Ip = (args, input) => run('ip', args, input);
+/** Holds the commands of a move while they run. In between, the addresses and routes are on no interface. */
+const unfinishedMove = `${bootFolder}/move`;
+
+const ownIp: Ip = async (args, input) => {
+  if (input === undefined) return run('ip', args);
+  await writeFile(unfinishedMove, input);
+  return run('ip', args, input).finally(() => rm(unfinishedMove, { force: true }));
+};
+
+/** Repeats a move in which the last container was killed. The commands that had run already may fail. */
+async function finishMove(): Promise<void> {
+  if (!existsSync(unfinishedMove)) return;
+  await succeeds(run('ip', ['-force', '-batch', unfinishedMove]));
+  await rm(unfinishedMove, { force: true });
+}
 
 const linesOf = (text: string): readonly string[] => text.split('\n').filter((line) => line.trim() !== '');
 
@@ -58,6 +72,7 @@ const nicWith = async (nodeAddress: string): Promise<string | undefined> =>
  * @throws Error if none has it. After a reboot the kubelet may give a container the node's former address, and the next container the new one.
  */
 export async function takeNic(nodeAddress: string): Promise<void> {
+  await finishMove();
   await until(async () => (await nicWith(nodeAddress)) !== undefined, 3);
   const nic = await nicWith(nodeAddress);
   if (nic === undefined)
@@ -110,6 +125,7 @@ export const takenNic = async (): Promise<string | undefined> =>
 /** Gives the NIC its addresses and its offloads back. The database may have exited already. */
 export async function returnNic(): Promise<void> {
   await unshieldNic();
+  await finishMove();
   const nic = await takenNic();
   if (nic !== undefined && existsSync(`/sys/class/net/${nicBridge}`)) {
     await moveAddresses(nicBridge, nic);

@@ -1,6 +1,8 @@
 // However the pod of Open vSwitch ends on the userspace datapath, its node stays on the network.
+
 import assert from 'node:assert/strict';
-import { readFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { run } from '../../../../tools/command.ts';
 import { logged, nodeAddress, providerAddresses, SwitchPod } from '../../../support/bed/switch-pod.ts';
 import { assertReaches, eventually, inNamespace } from '../../../support/packets/traffic.ts';
@@ -39,6 +41,22 @@ describe('the end of the bundled Open vSwitch on the userspace datapath', functi
     await pod.kill();
     await assertNicIsBack();
     for (const address of providerAddresses) await assertReaches(inNamespace(pod.neighbour), address);
+  });
+
+  it('does the same when they are killed while no interface has the address', async () => {
+    const stopsHalfway = `#!/bin/sh
+      [ "$1" = -force ] || exec /usr/bin/ip "$@"
+      rm "$0"; head -n 2 | /usr/bin/ip "$@"; sleep 600`;
+    await writeFile(join(pod.node.root, 'tmp/ip'), stopsHalfway, { mode: 0o755 });
+    const { vswitchd } = await pod.start('PATH=/tmp:/usr/sbin:/usr/bin');
+    await logged(vswitchd, /the guard of the node's NICs/);
+    await eventually(
+      'the address is gone',
+      60,
+      async () => !(await pod.node.exec('/usr/bin/ip', 'address')).includes(nodeAddress),
+    );
+    await pod.kill();
+    await assertNicIsBack();
   });
 
   it("ends a container that was given the node's former address", async () => {
