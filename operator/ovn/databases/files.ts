@@ -6,6 +6,7 @@ import { link, open, readFile, rename, rm, stat, writeFile } from 'node:fs/promi
 import { dirname } from 'node:path';
 import type { Log } from '../../../src/log.ts';
 import { unfilledKey } from '../../../src/northbound/unfilled.ts';
+import { intactLength } from '../state/records.ts';
 import { readTimers } from '../timers.ts';
 import type { Orders } from './duties.ts';
 import { addressOf, endpoint, listeners } from './listeners.ts';
@@ -108,18 +109,6 @@ async function keepCopy(file: string): Promise<void> {
   await link(file, `${file}.replaced`);
 }
 
-/** The number of bytes before the first record that is cut off or fails its checksum (ovsdb(5)). */
-function intactLength(file: Buffer): number {
-  for (let at = 0; ; ) {
-    const [header, length, checksum] =
-      /^OVSDB CLUSTER (\d+) (\w{40})\n/.exec(file.toString('latin1', at, at + 80)) ?? [];
-    if (header === undefined) return at;
-    const body = file.subarray(at + header.length, at + header.length + Number(length));
-    if (createHash('sha1').update(body).digest('hex') !== checksum) return at;
-    at += header.length + body.length;
-  }
-}
-
 /**
  * Writes the rows of a member's file into a standalone database.
  * @returns false if the file has none, or its contents are invalid
@@ -138,7 +127,6 @@ async function extractRows(file: string, rows: string, log: Log): Promise<boolea
   if (intact < content.length) await keepDamaged(`no valid record at byte ${intact}`);
   if (intact <= stubBytes) return false;
   try {
-    // A full disk or a power failure cuts the last record off. ovsdb-server ignores such a record, but ovsdb-tool refuses the whole file.
     await withScratch(`${file}.intact`, async (scratch) => {
       if (intact < content.length) await writeFile(scratch, content.subarray(0, intact));
       await ovsdbTool('cluster-to-standalone', rows, intact < content.length ? scratch : file);

@@ -19,7 +19,7 @@ import {
   until,
   vsctl,
 } from './programs.ts';
-import { switchFile as file } from './switch-file.ts';
+import { switchFile as file, repairSwitchFile } from './switch-file.ts';
 import { claimSwitchState } from './switch-state.ts';
 
 const schema = '/usr/share/openvswitch/vswitch.ovsschema';
@@ -29,6 +29,7 @@ export async function prepareDatabase(): Promise<void> {
   await refuseForeignSwitch();
   if (datapathType() === 'system') await loadModule();
   await claimSwitchState();
+  await repairSwitchFile();
   if (!existsSync(file)) await run('ovsdb-tool', ['create', file, schema]);
   else if ((await run('ovsdb-tool', ['needs-conversion', file, schema])) === 'yes')
     await run('ovsdb-tool', ['convert', file, schema]);

@@ -1,4 +1,5 @@
 // A node without Kubernetes on which the scripts of the bundled OVN run: a network namespace, and the files of the image as their root.
+
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
@@ -17,6 +18,7 @@ import {
 } from '../../../operator/ovn/issue.ts';
 import { run } from '../../../tools/command.ts';
 import { fillOvnRoot } from '../../../tools/ovn-image.ts';
+import { chosenOvnVersion } from '../../../tools/ovn-root.ts';
 import { BedLedger } from './bed-ledger.ts';
 import { Daemon } from './processes.ts';
 
@@ -49,7 +51,8 @@ export class OvnImageNode {
   static async create(datapath: 'kernel' | 'userspace'): Promise<OvnImageNode> {
     const node = new OvnImageNode(datapath, await createAuthorities());
     await mkdir(node.root);
-    await Promise.all([fillOvnRoot(node.root), node.addNetns('node')]);
+    const version = chosenOvnVersion() === '26.03' ? '26.03' : '25.03';
+    await Promise.all([fillOvnRoot(node.root, undefined, undefined, version), node.addNetns('node')]);
     for (const folder of 'run/openvswitch run/ovn run/subnetes-openvswitch var/lib/openvswitch proc sys dev'.split(' '))
       await mkdir(join(node.root, folder), { recursive: true });
     await node.#writeCertificates();

@@ -1,7 +1,7 @@
 // However the pod of Open vSwitch ends on the userspace datapath, its node stays on the network.
 
 import assert from 'node:assert/strict';
-import { readFile, writeFile } from 'node:fs/promises';
+import { appendFile, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { run } from '../../../../tools/command.ts';
 import { logged, nodeAddress, providerAddresses, SwitchPod } from '../../../support/bed/switch-pod.ts';
@@ -35,9 +35,12 @@ describe('the end of the bundled Open vSwitch on the userspace datapath', functi
   });
 
   it('does the same when the containers are killed, also for the NIC of a ProviderNetwork', async () => {
-    await pod.start();
+    const { database } = await pod.start();
     await pod.ready();
     await pod.addProviderBridge('netdev');
+    // The database is killed in the middle of a record.
+    database.signal('SIGSTOP');
+    await appendFile(join(pod.node.root, 'var/lib/openvswitch/conf.db'), `OVSDB JSON 900 ${'0'.repeat(40)}\n{"Port":`);
     await pod.kill();
     await assertNicIsBack();
     for (const address of providerAddresses) await assertReaches(inNamespace(pod.neighbour), address);
