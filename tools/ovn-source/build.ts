@@ -40,7 +40,7 @@ async function assemble(architecture: Architecture, log: Log): Promise<DebianPro
   );
   const tree = await madeOnce(`${runtime.tree}-${key}`, async (folder, work) => {
     await run('cp', ['--archive', '--link', `${runtime.tree}/.`, folder]);
-    await unpackSources(sources, work);
+    await unpackSources(sources, work, log);
     for (const name of debianSets['ovn-sources'].packages)
       await addPackage(join(compiled, name), join(work, name), architecture, folder);
   });
@@ -55,14 +55,14 @@ async function compile(
 ): Promise<void> {
   const tuple = tuples[architecture];
   const compiler = architecture === ownArchitecture ? 'gcc' : `gcc-${tuple.replace('_', '-')}`;
-  await installPackages(log, [compiler, 'make', 'autoconf', 'automake', 'libtool', 'pkgconf', 'python3', 'dpkg-dev']);
+  await installPackages(log, [compiler, 'make', 'autoconf', 'automake', 'libtool', 'pkgconf', 'python3']);
   const started = performance.now();
   const say = (text: string): void => log(`OVN for ${architecture}: ${text}`);
   const seconds = (): string => ((performance.now() - started) / 1000).toFixed(0);
   say('compiling it with Open vSwitch (once, about 5 minutes on two cores) …');
   const progress = setInterval(() => say(`still compiling after ${seconds()} s …`), 60_000);
   try {
-    await unpackSources(sources, work);
+    await unpackSources(sources, work, log);
     for (const file of sysroot.files) await run('dpkg-deb', ['--extract', file, join(work, 'sysroot')]);
     for (const folder of ['lib', 'lib64']) await symlink(`usr/${folder}`, join(work, 'sysroot', folder));
     await run('sh', [script, tuple, result], { cwd: work, timeout: 7_200_000 });
@@ -77,7 +77,8 @@ async function compile(
 }
 
 /** Unpacks each source package, with Debian's patches, into the folder of its name. */
-async function unpackSources({ files }: FetchedSet, work: string): Promise<void> {
+async function unpackSources({ files }: FetchedSet, work: string, log: Log): Promise<void> {
+  await installPackages(log, ['dpkg-dev']);
   for (const file of files) await copyFile(file, join(work, basename(file)));
   for (const name of files.map((file) => basename(file)).filter((file) => file.endsWith('.dsc')))
     await run('dpkg-source', ['--extract', name, name.slice(0, name.indexOf('_'))], { cwd: work, timeout: 300_000 });
