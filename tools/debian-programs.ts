@@ -1,12 +1,10 @@
 // Programs of Debian packages for a container image, with the shared libraries that they load. Nothing is run and nothing is installed, so
 // an image for arm64 can be made on an amd64 machine.
 
-import { createHash } from 'node:crypto';
 import { appendFile, copyFile, lstat, mkdir, readdir, readlink } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import { cachePath, madeOnce } from './cached-folder.ts';
 import { run } from './command.ts';
-import { archiveOf, DebianSuite } from './debian-suite.ts';
 import { debianPackages } from './lock/debian.ts';
 import type { DebianSetName } from './lock/wanted.ts';
 
@@ -16,17 +14,11 @@ export type Architecture = 'amd64' | 'arm64';
 /** The architecture of this machine. */
 export const ownArchitecture: Architecture = process.arch === 'arm64' ? 'arm64' : 'amd64';
 
-/** Debian releases that images are made of. */
-export type ImageSuite = 'bookworm' | 'trixie' | 'sid';
-
 /** Within unpacked packages: has a folder for each package, with its version and the checksums of its files. */
 export const controlFolder = '.control';
 
 /** The GNU names of the architectures. */
 export const tuples = { amd64: 'x86_64-linux-gnu', arm64: 'aarch64-linux-gnu' } as const;
-
-/** Dependencies that can hold a shared library which a program loads. Interpreters are left out: no program of the images is a script. */
-const isLibrary = (name: string): boolean => /^(lib|zlib)/.test(name) && !/perl|python/.test(name);
 
 /** Unpacked packages of one architecture. */
 export class DebianPrograms {
@@ -53,30 +45,6 @@ export class DebianPrograms {
         await run('dpkg-deb', ['--extract', file, unpacked], { timeout: 600_000 });
         await run('dpkg-deb', ['--control', file, control]);
         await appendFile(join(control, 'control'), `Suite: ${suite}\n`);
-      }
-    });
-    return new DebianPrograms(tree, architecture);
-  }
-
-  /** Finds or makes the unpacked packages; they stay in the user's cache folder. */
-  static async unpack(
-    packages: readonly string[],
-    architecture: Architecture,
-    log: (line: string) => void,
-    suite: ImageSuite = 'trixie',
-  ): Promise<DebianPrograms> {
-    const key = createHash('sha256')
-      .update([...packages].sort().join(' ') + (archiveOf(suite) ?? ''))
-      .digest('hex')
-      .slice(0, 12);
-    const tree = await madeOnce(cachePath('debian', `${suite}-${architecture}-${key}`), async (unpacked, work) => {
-      log(`Debian ${suite}, ${architecture}: unpacking ${packages.length} packages into the cache (once) …`);
-      const debian = await DebianSuite.open(suite, work, architecture);
-      const libraries = [...(await debian.closure(packages))].filter(isLibrary);
-      await mkdir(join(unpacked, controlFolder));
-      for (const file of await debian.download([...packages, ...libraries])) {
-        await run('dpkg-deb', ['--extract', file, unpacked]);
-        await run('dpkg-deb', ['--control', file, join(unpacked, controlFolder, basename(file))]);
       }
     });
     return new DebianPrograms(tree, architecture);

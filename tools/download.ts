@@ -5,7 +5,7 @@ import { rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { madeOnce } from './cached-folder.ts';
-import { run, searchPath, succeeds } from './command.ts';
+import { run, searchPath } from './command.ts';
 
 /** The path of a program in the search path. */
 export const findProgram = (name: string, path: string = searchPath): string | undefined =>
@@ -47,24 +47,6 @@ export interface Source {
   readonly name: string;
   /** Puts the programs into `folder`; `work` is for what it needs only meanwhile. */
   readonly fetch: (folder: string, work: string, log: (line: string) => void) => Promise<void>;
-}
-
-/** Programs of packages of conda-forge, if micromamba is in the search path. It checks what it downloads against the channel's index. */
-export function condaForge(packages: readonly string[], programs: readonly string[], path?: string): readonly Source[] {
-  const micromamba = findProgram('micromamba', path);
-  if (micromamba === undefined) return [];
-  const fetch: Source['fetch'] = async (folder, work) => {
-    const prefix = join(work, 'environment');
-    const channel = ['--override-channels', '--channel', 'conda-forge'];
-    // The user's own environments and packages stay as they are.
-    const env = { MAMBA_ROOT_PREFIX: work, CONDA_PKGS_DIRS: join(work, 'packages') };
-    const environment = ['--yes', '--quiet', '--prefix', prefix];
-    await run(micromamba, ['create', ...environment, ...channel, ...packages], { env, timeout: 1_800_000 });
-    for (const name of programs) await rename(join(prefix, 'bin', name), join(folder, name));
-    // This takes it off the user's list of environments again. A line that stays there does no harm.
-    await succeeds(micromamba, ['env', 'remove', ...environment], { env });
-  };
-  return [{ name: 'conda-forge', fetch }];
 }
 
 /** Returns `folder`, and fills it first from the first source that works. Undefined if none does. */

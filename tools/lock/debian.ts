@@ -118,7 +118,7 @@ export class DebianInputs {
       if (!(error instanceof UnresolvableError)) throw error;
       const reason = `${error.message}, and ${missing.message}`;
       if (set.fallback === undefined) throw new MissingInputError(`${name}: ${reason}. ${cure}`);
-      return { message: `using ${set.fallback} instead, because ${reason}` };
+      return { message: `using the packages of ${set.fallback} instead, because ${reason}` };
     }
   }
 

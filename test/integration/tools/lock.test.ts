@@ -80,7 +80,7 @@ describe('the lock', function () {
     it(`gives tests the fallback when unstable ${what}, and never compiles another release`, async () => {
       await publish(folder, 'sid', [now]);
       assert.deepEqual(await fetched('unstable'), ['libssl 3.5.10+u1', 'ovn 25.03.0']);
-      assert.match(said, /using stable instead, because Debian sid/);
+      assert.match(said, /using the packages of stable instead, because Debian sid/);
       assert.equal(inputs().usesFallback('unstable', 'amd64'), true);
       await assert.rejects(fetched('source'), /Debian sid.*DEBIAN_FILES/);
     });

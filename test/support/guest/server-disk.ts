@@ -4,8 +4,8 @@ import { cp, mkdir, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { cachedFolder } from '../../../tools/cached-folder.ts';
 import { run } from '../../../tools/command.ts';
-import { debianMirror } from '../../../tools/debian-suite.ts';
 import type { GuestKernel } from '../../../tools/guest-kernel/build.ts';
+import { debianMirror } from '../../../tools/lock/debian-archives.ts';
 import { installPackages } from '../../../tools/packages.ts';
 
 const packages = [

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { newInstallationOvnVersion } from '../../../../operator/install/ovn-versions.ts';
 import { run } from '../../../../tools/command.ts';
 import { fillOvnRoot } from '../../../../tools/ovn-image.ts';
 
@@ -12,7 +13,7 @@ describe('modprobe of the OVN image', function () {
 
   before(async () => {
     root = await mkdtemp(join(tmpdir(), 'subnetes-ovn-image-'));
-    await fillOvnRoot(root);
+    await fillOvnRoot(root, undefined, undefined, newInstallationOvnVersion);
   });
   after(() => rm(root, { recursive: true, force: true }));
 
