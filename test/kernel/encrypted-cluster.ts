@@ -1,18 +1,16 @@
 // What the tests of encryption do with a cluster: switch it, read its status, and keep traffic going beside a capture.
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
-import { fileURLToPath } from 'node:url';
 import { findCondition, type NetworkConfig, type NetworkConfigEncryption, type NodeKey } from '../../src/api/index.ts';
-import { run } from '../../tools/command.ts';
 import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
 import { kernelDatapath } from '../support/bed/datapath.ts';
 import { Daemon } from '../support/bed/processes.ts';
 import { Stream } from '../support/packets/stream.ts';
 import { assertReaches, eventually } from '../support/packets/traffic.ts';
 import { marker, Wire } from '../support/packets/wire.ts';
+import { failedLoads, serveLoads } from './loads.ts';
 
 const objects = '/apis/subnetes.io/v1alpha1';
-const loads = ['/usr/bin/python3', '-S', fileURLToPath(new URL('loads.py', import.meta.url))];
 const [streamPort, loadPort] = [7100, 7101];
 
 /** `status.encryption` of the NetworkConfig, with its condition Ready. */
@@ -32,24 +30,21 @@ export class EncryptedCluster {
 
   /** @param wire a capture that has begun earlier */
   static async of(cluster: Cluster, wire?: Wire): Promise<EncryptedCluster> {
-    const { manifest, nodes } = cluster.bed;
     const pods = await Promise.all(
-      nodes.map(({ name }) => cluster.runPod(`on-${name}`, { node: name, labels: { app: name } })),
+      cluster.bed.nodes.map(({ name }) => cluster.runPod(`on-${name}`, { node: name, labels: { app: name } })),
     );
+    return EncryptedCluster.withPods(cluster, pods, wire);
+  }
+
+  /** Uses pods that run already, one on each node. */
+  static async withPods(cluster: Cluster, pods: readonly RunningPod[], wire?: Wire): Promise<EncryptedCluster> {
+    const { manifest } = cluster.bed;
     const [first, ...others] = pods as [RunningPod, ...RunningPod[]];
     for (const { name, netns, ipv4 = '' } of others) {
       await assertReaches(first.from, ipv4, name, 30);
       await Stream.serve(manifest, netns, streamPort);
-      const ready = { kind: 'line', pattern: /ready/ } as const;
       // It needs SCTP.
-      if (kernelDatapath)
-        await Daemon.start({
-          name: `loads-${name}`,
-          manifest,
-          netns,
-          command: [...loads, 'serve', `${loadPort}`],
-          ready,
-        });
+      if (kernelDatapath) await serveLoads(manifest, netns, loadPort);
       const command = ['ping', '-n', '-q', '-i', '0.1', '-p', marker, ipv4];
       await Daemon.start({ name: `marker-${name}`, manifest, netns: first.netns, command });
     }
@@ -131,11 +126,7 @@ export class EncryptedCluster {
 
   /** Sends loads of loads.py from a pod to both addresses of another, and wants them echoed. */
   async assertCarries(from: RunningPod, addresses: readonly string[], ...kinds: readonly string[]): Promise<void> {
-    for (const address of addresses) {
-      const args = [...loads.slice(1), 'ask', address, `${loadPort}`, ...kinds];
-      const { stdout } = await run(loads[0]!, args, { netns: from.netns, timeout: 120_000 });
-      assert.deepEqual(JSON.parse(stdout), {}, `from ${from.name} to ${address}`);
-    }
+    for (const address of addresses) assert.deepEqual(await failedLoads(from.netns, address, loadPort, kinds), []);
   }
 
   /** Does something while each pod sends 100 datagrams a second to the next one, and wants all of them answered. */

@@ -1,9 +1,11 @@
 // The OVN central part of a test bed: northbound and southbound database servers and ovn-northd, in the underlay namespace.
+
 import { existsSync } from 'node:fs';
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { run } from '../../../tools/command.ts';
 import type { OvnRoot } from '../../../tools/ovn-root.ts';
+import { patient } from '../../../tools/patience.ts';
 import type { BedLedger } from './bed-ledger.ts';
 import type { CertificateAuthority, CertificateFiles } from './certificates.ts';
 import { hasRole, roleFlag } from './chassis-role.ts';
@@ -158,7 +160,7 @@ export class Central {
 
   /** Runs ovn-nbctl and hands back what it printed, without the last newline. */
   async nbctl(...args: readonly string[]): Promise<string> {
-    const { stdout } = await run('ovn-nbctl', ['--timeout=40', `--db=${this.northbound.unix}`, ...args], {
+    const { stdout } = await run('ovn-nbctl', [`--timeout=${patient(40)}`, `--db=${this.northbound.unix}`, ...args], {
       env: this.env,
     });
     return stdout.trimEnd();
@@ -166,7 +168,7 @@ export class Central {
 
   /** Runs ovn-sbctl and hands back what it printed, without the last newline. */
   async sbctl(...args: readonly string[]): Promise<string> {
-    const { stdout } = await run('ovn-sbctl', ['--timeout=40', `--db=${this.southbound.unix}`, ...args], {
+    const { stdout } = await run('ovn-sbctl', [`--timeout=${patient(40)}`, `--db=${this.southbound.unix}`, ...args], {
       env: this.env,
     });
     return stdout.trimEnd();

@@ -1,9 +1,11 @@
 // The world outside of a bed: a physical switch to which each node has a second cable (eth1), hosts on its VLANs, and a host on the
 // underlay that is no node. The kernel of a test machine need not know VLANs: an Open vSwitch of its own does the tagging.
+
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { run } from '../../../tools/command.ts';
 import type { OvnRoot } from '../../../tools/ovn-root.ts';
+import { patient } from '../../../tools/patience.ts';
 import { inNamespace, type Runner } from '../packets/traffic.ts';
 import type { BedLedger } from './bed-ledger.ts';
 import type { BedNode } from './bed-node.ts';
@@ -164,13 +166,17 @@ export class External {
   /** Runs ovs-vsctl on the physical switch and hands back what it printed. */
   async vsctl(...args: readonly string[]): Promise<string> {
     const database = `--db=unix:${join(this.#directory, 'db.sock')}`;
-    return (await run('ovs-vsctl', ['--timeout=20', database, ...args], { env: this.#env })).stdout.trimEnd();
+    return (
+      await run('ovs-vsctl', [`--timeout=${patient(20)}`, database, ...args], { env: this.#env })
+    ).stdout.trimEnd();
   }
 
   /** Runs ovs-appctl on the physical switch, for instance `appctl('fdb/show', 'br-tor')`. */
   async appctl(...args: readonly string[]): Promise<string> {
     const target = ['-t', join(this.#directory, 'ovs-vswitchd.ctl')];
-    return (await run('ovs-appctl', ['--timeout=20', ...target, ...args], { env: this.#env })).stdout.trimEnd();
+    return (
+      await run('ovs-appctl', [`--timeout=${patient(20)}`, ...target, ...args], { env: this.#env })
+    ).stdout.trimEnd();
   }
 
   get #env(): Readonly<Record<string, string>> {

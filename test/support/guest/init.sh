@@ -13,7 +13,14 @@ mkdir upper work root
 mount -t overlay -o lowerdir=/,upperdir=upper,workdir=work root root
 mkdir -p "root/usr/lib/modules/$release" root/t root/.host
 mount --bind "$modules" "root/usr/lib/modules/$release"
-for folder in "${shared[@]}"; do mount -t hostfs -o "$folder" shared "root$folder"; done
+for index in "${!shared[@]}"; do
+  folder=${shared[index]}
+  if [ "$kind" = uml ]; then
+    mount -t hostfs -o "$folder" shared "root$folder"
+  else
+    mount -t 9p -o trans=virtio,msize=512000 "shared$index" "root$folder"
+  fi
+done
 cd root
 pivot_root . .host
 
@@ -24,6 +31,8 @@ mkdir -p /dev/pts /dev/shm
 mount -t devpts devpts /dev/pts
 for folder in /dev/shm /run /t; do mount -t tmpfs -o size=90% memory $folder; done
 mkdir /run/lock
+# The guest need not transpile again what tsx has transpiled on the host.
+[ ! -d "$transpiled" ] || ln -s "$transpiled" /t/
 ln -s /proc/self/fd /dev/fd
 ln -s fd/0 /dev/stdin
 ln -s fd/1 /dev/stdout
@@ -31,12 +40,13 @@ ln -s fd/2 /dev/stderr
 mount -t cgroup2 cgroup /sys/fs/cgroup
 hostname guest
 ip link set lo up
+[ "$kind" = uml ] || ip link set eth0 name vec0
 ip address add "$address" dev vec0
 ip link set vec0 up
 
 cd "$directory"
 code=0
-env -i "${environment[@]}" TMPDIR=/t "${command[@]}" </dev/null >>"$JOB/output" 2>&1 || code=$?
+{ "${0%/*}/default-limits.sh" && env -i "${environment[@]}" TMPDIR=/t "${command[@]}"; } </dev/null >>"$JOB/output" 2>&1 || code=$?
 dmesg --level=emerg,alert,crit,err | grep -v ubd >"$JOB/kernel-errors" || true
 echo $code >"$JOB/exit-code"
 # The host cuts the power.

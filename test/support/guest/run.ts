@@ -1,16 +1,21 @@
 // A program: runs a command in a guest whose kernel has the module openvswitch, prints its output and exits with its code.
 //   node --import tsx test/support/guest/run.ts node_modules/.bin/mocha test/e2e/every-ovn/reach.test.ts
-// The guest sees this machine's files, but what it writes is gone afterwards. GUEST_CORE chooses its core.
+// The guest sees this machine's files, but what it writes is gone afterwards. GUEST chooses the kind of guest, and GUEST_CORE its core.
+
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { run } from '../../../tools/command.ts';
-import { guestKernel } from '../../../tools/guest-kernel/build.ts';
+import { type GuestKernel, guestKernel } from '../../../tools/guest-kernel/build.ts';
+import { debianKernel } from '../../../tools/guest-kernel/debian.ts';
 import { BedLedger } from '../bed/bed-ledger.ts';
 import { installedData } from '../bed/installed-data.ts';
 import { Daemon, tail } from '../bed/processes.ts';
+import { emulatedEnvironment, startEmulatedGuest } from './emulated-guest.ts';
 import { layCable, startGuest } from './guest.ts';
+import { guestKind } from './guest-kind.ts';
 import { hostLink } from './on-host.ts';
 
 const command = process.argv.slice(2);
@@ -18,14 +23,28 @@ if (command.length === 0) throw new Error('usage: run.ts PROGRAM [ARGUMENT…]')
 const here = (name: string): string => fileURLToPath(new URL(name, import.meta.url));
 
 // What the guest would add to the cache is lost with it.
-const [kernel] = await Promise.all([guestKernel(console.log), installedData()]);
+await installedData();
+const kind = guestKind();
 const manifest = BedLedger.create();
+const job = join(manifest.directory, 'job');
+const netns = `${manifest.prefix}-host`;
+const events = process.env.SUBNETES_EVENTS;
+const shared = [job, ...(events ? [dirname(events)] : [])];
 try {
-  const job = join(manifest.directory, 'job');
-  const netns = `${manifest.prefix}-host`;
   await mkdir(job);
-  const [cable] = await Promise.all([startHostSide(netns), writeSettings(job), writeFile(join(job, 'output'), '')]);
-  const guest = await startGuest({
+  await writeFile(join(job, 'output'), '');
+  manifest.recordNetns(netns);
+  await run('ip', ['netns', 'add', netns]);
+  process.exitCode = await follow(kind === 'uml' ? await bootUserModeLinux() : await bootDebian());
+} finally {
+  await manifest.remove();
+}
+
+async function bootUserModeLinux(): Promise<Daemon> {
+  const kernel = await guestKernel(console.log);
+  const cable = await layCable(manifest, netns, 'guest');
+  await Promise.all([startHostSide(), writeSettings(kernel)]);
+  return startGuest({
     manifest,
     kernel,
     directory: manifest.directory,
@@ -35,19 +54,32 @@ try {
     gigabytes: 8,
     parameters: ['root=/dev/root', 'rootfstype=hostfs', 'ro', `init=${here('init.sh')}`, `JOB=${job}`],
   });
-  process.exitCode = await follow(job, guest);
-} finally {
-  await manifest.remove();
 }
 
-async function writeSettings(job: string): Promise<void> {
+async function bootDebian(): Promise<Daemon> {
+  const kernel = await debianKernel(console.log);
+  await run('ip', ['-n', netns, '-batch', '-'], { input: 'tuntap add guest mode tap\nlink set guest up\n' });
+  await Promise.all([startHostSide(), writeSettings(kernel)]);
+  const parameters = [`INIT=${here('init.sh')}`, `JOB=${job}`];
+  return startEmulatedGuest({ manifest, kernel, netns, tap: 'guest', shared, parameters });
+}
+
+async function writeSettings(kernel: GuestKernel): Promise<void> {
   const quoted = (word: string): string => `'${word.replaceAll("'", `'\\''`)}'`;
-  const events = process.env.SUBNETES_EVENTS;
-  const environment = { ...process.env, DATAPATH: 'kernel', SUBNETES_HOST_FOLDER: job };
+  // Further authorities triple the time in which Node.js starts, and a guest reaches no server that needs them.
+  const { NODE_EXTRA_CA_CERTS: _, ...inherited } = process.env;
+  const environment = {
+    ...inherited,
+    ...(kind === 'debian' && emulatedEnvironment),
+    DATAPATH: 'kernel',
+    SUBNETES_HOST_FOLDER: job,
+  };
   const settings: Readonly<Record<string, readonly string[]>> = {
     release: [kernel.release],
     modules: [kernel.modules],
-    shared: [job, ...(events ? [dirname(events)] : [])],
+    kind: [kind],
+    shared,
+    transpiled: [join(tmpdir(), 'tsx-0')],
     address: [`${hostLink.guest}/30`],
     directory: [process.cwd()],
     environment: Object.entries(environment).map((pair) => pair.join('=')),
@@ -57,11 +89,7 @@ async function writeSettings(job: string): Promise<void> {
   await writeFile(join(job, 'settings'), lines.join(''), { mode: 0o600 });
 }
 
-/** Returns the guest's cable. */
-async function startHostSide(netns: string): Promise<string> {
-  manifest.recordNetns(netns);
-  await run('ip', ['netns', 'add', netns]);
-  const cable = await layCable(manifest, netns, 'guest');
+async function startHostSide(): Promise<void> {
   const input = `link set lo up\naddress add ${hostLink.host}/30 dev guest\n`;
   await run('ip', ['-n', netns, '-batch', '-'], { input });
   await Daemon.start({
@@ -71,11 +99,10 @@ async function startHostSide(netns: string): Promise<string> {
     command: [process.execPath, here('bridge.js'), 'host', hostLink.host],
     ready: { kind: 'line', pattern: /^serving$/ },
   });
-  return cable;
 }
 
 /** Prints the command's output as it grows, and returns its exit code. */
-async function follow(job: string, guest: Daemon): Promise<number> {
+async function follow(guest: Daemon): Promise<number> {
   for (let printed = 0; ; await delay(250)) {
     const { running } = guest;
     const code = await readFile(join(job, 'exit-code'), 'utf8').catch(() => '');

@@ -5,13 +5,9 @@ import { dirname, join } from 'node:path';
 import { cachedFolder } from '../../../tools/cached-folder.ts';
 import { run } from '../../../tools/command.ts';
 import type { GuestKernel } from '../../../tools/guest-kernel/build.ts';
-import { debianMirror } from '../../../tools/lock/debian-archives.ts';
+import { debianPackages } from '../../../tools/lock/debian.ts';
+import { debianSets } from '../../../tools/lock/wanted.ts';
 import { installPackages } from '../../../tools/packages.ts';
-
-const packages = [
-  ...['systemd-sysv', 'systemd-resolved', 'udev', 'dbus', 'linux-sysctl-defaults', 'kmod', 'procps', 'iproute2'],
-  ...['ufw', 'firewalld', 'iptables', 'nftables', 'conntrack', 'runc', 'curl', 'iputils-ping'],
-];
 
 const files: Readonly<Record<string, string>> = {
   'etc/fstab': '/dev/ubda / ext4 defaults 0 0\nhost /host hostfs ro 0 0\n',
@@ -34,27 +30,41 @@ done
 
 /** Returns the path of the disk in the cache, and makes it first if it is missing. */
 export async function serverDisk(kernel: GuestKernel, log: (line: string) => void): Promise<string> {
-  const folder = await cachedFolder('server-disk', JSON.stringify([packages, files, kernel]), async (result, work) => {
-    await installPackages(log, ['mmdebstrap', 'e2fsprogs']);
-    log('server disk: installing Debian 13 (once, about a minute) …');
-    const root = join(work, 'root');
-    const options = ['--variant=apt', `--include=${packages.join()}`];
-    await run('mmdebstrap', [...options, 'trixie', root, `deb ${await debianMirror()} trixie main`], {
-      timeout: 1_200_000,
-    });
-    for (const [path, text] of Object.entries(files)) {
-      await mkdir(dirname(join(root, path)), { recursive: true });
-      await writeFile(join(root, path), text);
-    }
-    for (const name of ['host', 'job']) await mkdir(join(root, name));
-    await cp(kernel.modules, join(root, 'usr/lib/modules', kernel.release), { recursive: true });
-    await symlink('../commands.service', join(root, 'etc/systemd/system/multi-user.target.wants/commands.service'));
-    await run('ln', ['-sf', '../run/systemd/resolve/stub-resolv.conf', join(root, 'etc/resolv.conf')]);
-    const systemctl = (...args: readonly string[]) => run('chroot', [root, 'systemctl', ...args]);
-    await systemctl('enable', 'systemd-networkd', 'systemd-resolved');
-    await systemctl('disable', 'firewalld', 'ufw');
-    await systemctl('mask', 'getty.target', 'systemd-firstboot.service');
-    await run('mkfs.ext4', ['-q', '-d', root, join(result, 'disk'), '12G'], { timeout: 600_000 });
-  });
+  const packages = await debianPackages('server-disk', log);
+  const folder = await cachedFolder(
+    'server-disk',
+    JSON.stringify([packages.key, files, kernel]),
+    async (result, work) => {
+      await installPackages(log, ['mmdebstrap', 'dpkg-dev', 'e2fsprogs']);
+      log('server disk: installing Debian 13 (once, about a minute) …');
+      const root = join(work, 'root');
+      const options = ['--variant=essential', `--include=${debianSets['server-disk'].packages.join()}`];
+      const source = await localArchive(packages.files, join(work, 'archive'));
+      await run('mmdebstrap', [...options, '--aptopt=APT::Sandbox::User "root"', '', root, source], {
+        timeout: 1_200_000,
+      });
+      for (const [path, text] of Object.entries(files)) {
+        await mkdir(dirname(join(root, path)), { recursive: true });
+        await writeFile(join(root, path), text);
+      }
+      for (const name of ['host', 'job']) await mkdir(join(root, name));
+      await cp(kernel.modules, join(root, 'usr/lib/modules', kernel.release), { recursive: true });
+      await symlink('../commands.service', join(root, 'etc/systemd/system/multi-user.target.wants/commands.service'));
+      await run('ln', ['-sf', '../run/systemd/resolve/stub-resolv.conf', join(root, 'etc/resolv.conf')]);
+      const systemctl = (...args: readonly string[]) => run('chroot', [root, 'systemctl', ...args]);
+      await systemctl('enable', 'systemd-networkd', 'systemd-resolved');
+      await systemctl('disable', 'firewalld', 'ufw');
+      await systemctl('mask', 'getty.target', 'systemd-firstboot.service');
+      await run('mkfs.ext4', ['-q', '-d', root, join(result, 'disk'), '12G'], { timeout: 600_000 });
+    },
+  );
   return join(folder, 'disk');
+}
+
+/** Makes an archive of packages whose checksums were verified, and returns its line for apt's sources. */
+async function localArchive(debs: readonly string[], folder: string): Promise<string> {
+  await mkdir(folder);
+  await run('cp', [...debs, folder]);
+  await writeFile(join(folder, 'Packages'), (await run('dpkg-scanpackages', ['.'], { cwd: folder })).stdout);
+  return `deb [trusted=yes] copy://${folder} ./`;
 }

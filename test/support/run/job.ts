@@ -43,6 +43,9 @@ const mocha = join(dirname(createRequire(import.meta.url).resolve('mocha/package
 const reporter = fileURLToPath(new URL('reporter.ts', import.meta.url));
 const guestRunner = fileURLToPath(new URL('../guest/run.ts', import.meta.url));
 
+/** An emulated cluster is one thread among the many processes of the other clusters. With an equal share it would be the last to end. */
+const favoured = ['nice', '-n', '-10'] as const;
+
 /** The number of guests on each core. */
 const guestsOn: number[] = cpus().map(() => 0);
 
@@ -70,7 +73,8 @@ export async function runJob(
     ...(job.guest ? ['--import', 'tsx', guestRunner, process.execPath] : []),
     ...args,
   ] as const;
-  const [program, ...rest] = job.alone || job.guest ? direct : lean(direct);
+  const [program, ...rest] =
+    job.guest === 'debian' ? [...favoured, ...direct] : job.alone || job.guest ? direct : lean(direct);
   const core = guestsOn.indexOf(Math.min(...guestsOn));
   if (job.guest) guestsOn[core]! += 1;
   const child = spawn(program, rest, {
@@ -81,6 +85,7 @@ export async function runJob(
       ...(deadlines.patience && { PATIENCE: String(deadlines.patience) }),
       ...process.env,
       OVN: job.ovn,
+      ...(job.guest && { GUEST: job.guest }),
       GUEST_CORE: String(core),
       SUBNETES_EVENTS: eventFile,
       SUBNETES_NODE_FLAGS: flags.join(' '),

@@ -1,7 +1,9 @@
 // Decides which mocha processes "make test" starts, and in which order. Pure: files and recorded times go in, jobs come out.
+
 import { dirname, join } from 'node:path/posix';
 import type { OvnVersion } from '../../../tools/ovn-root.ts';
-import { isEndToEnd, needsRealNodes, runsAlone, runsOnEveryOvn, tierOf } from './tiers.ts';
+import type { GuestKind } from '../guest/guest-kind.ts';
+import { isEndToEnd, isInGate, needsRealNodes, runsAlone, runsOnEveryOvn, tierOf } from './tiers.ts';
 
 /** A test file as the schedule needs it. */
 export interface TestFile {
@@ -21,7 +23,7 @@ export interface Job {
   /** It has the machine to itself. */
   readonly alone?: boolean;
   /** It runs in a guest, on the kernel's datapath. */
-  readonly guest?: boolean;
+  readonly guest?: GuestKind;
 }
 
 /** What {@link schedule} returns: lists of jobs in starting order. */
@@ -84,12 +86,15 @@ export function schedule(files: readonly TestFile[], options: ScheduleOptions): 
     own.filter((file) => isInGuest(file, guests)),
     options,
   );
-  const guest = (job: Job): Job => ({ ...job, guest: true });
+  const guest = (job: Job): Job => ({ ...job, guest: 'uml' });
   const servers = distribute(files.filter(needsServers), options).pool.map((job) => ({ ...job, alone: true }));
   if (guests === 'all') return { pool: inGuests.pool.map(guest), alone: [...inGuests.alone.map(guest), ...servers] };
-  // A guest needs a core to itself.
-  const lane = inGuests.pool.map((job) => guest({ ...job, alone: true }));
-  return { pool: onHost.pool, alone: [...onHost.alone, ...lane, ...servers] };
+  // "make test" compiles no kernel. Its emulated guest takes long, and so starts first.
+  const ofGate = inGuests.pool.filter((job) => job.files.every(isInGate));
+  const emulated = ofGate.map((job): Job => ({ ...job, guest: 'debian' }));
+  // User-Mode Linux needs a core to itself.
+  const lane = inGuests.pool.filter((job) => !ofGate.includes(job)).map((job) => guest({ ...job, alone: true }));
+  return { pool: [...emulated, ...onHost.pool], alone: [...onHost.alone, ...lane, ...servers] };
 }
 
 function distribute(files: readonly TestFile[], options: ScheduleOptions): Schedule {

@@ -30,19 +30,22 @@ describe('the schedule of test files', () => {
     assert.deepEqual(repeated(true), ['e2e/every-ovn/a 26.03', 'e2e/b 26.03']);
   });
 
-  it("gives the kernel's tests guests at the end, or every file a guest, and never one to a file with servers", () => {
-    const files = [file('e2e/a'), file('kernel/b'), file('kernel/c'), file('servers/d')];
+  it("starts the gate's emulated guest first and compiled ones at the end, or gives each file without servers one", () => {
+    const files = [file('e2e/a'), file('kernel/b'), file('kernel/extended/c'), file('servers/d')];
     const places = (guests: ScheduleOptions['guests']) => {
       const { pool, alone } = schedule(files, { chosen, others, seconds: {}, guests });
-      return [pool, alone].map((jobs) => jobs.map((job) => `${shown([job])}${job.guest ? ' guest' : ''}`));
+      return [pool, alone].map((jobs) => jobs.map((job) => `${shown([job])}${job.guest ? ` ${job.guest}` : ''}`));
     };
-    assert.deepEqual(places(undefined), [['e2e/a 25.03', 'kernel/b 25.03', 'kernel/c 25.03'], ['servers/d 25.03']]);
+    assert.deepEqual(places(undefined), [
+      ['e2e/a 25.03', 'kernel/b 25.03', 'kernel/extended/c 25.03'],
+      ['servers/d 25.03'],
+    ]);
     assert.deepEqual(places('kernel files'), [
-      ['e2e/a 25.03'],
-      ['kernel/b 25.03 guest', 'kernel/c 25.03 guest', 'servers/d 25.03'],
+      ['kernel/b 25.03 debian', 'e2e/a 25.03'],
+      ['kernel/extended/c 25.03 uml', 'servers/d 25.03'],
     ]);
     assert.deepEqual(places('all'), [
-      ['e2e/a 25.03 guest', 'kernel/b 25.03 guest', 'kernel/c 25.03 guest'],
+      ['e2e/a 25.03 uml', 'kernel/b 25.03 uml', 'kernel/extended/c 25.03 uml'],
       ['servers/d 25.03'],
     ]);
   });

@@ -1,16 +1,16 @@
 // Every way through a cluster, with what only the kernel's datapath carries: offloads, fragments, SCTP.
 import assert from 'node:assert/strict';
 import { fileURLToPath } from 'node:url';
-import { run } from '../../tools/command.ts';
-import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
-import { type ExternalHost, underlayHostAddress as outside } from '../support/bed/external.ts';
-import { Daemon } from '../support/bed/processes.ts';
-import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
-import { endpointSlices, ip, namespaceNamed, service, subnet, vpc } from '../support/expect/objects.ts';
-import { eventually } from '../support/packets/traffic.ts';
+import { run } from '../../../tools/command.ts';
+import type { Cluster, RunningPod } from '../../support/bed/cluster.ts';
+import { type ExternalHost, underlayHostAddress as outside } from '../../support/bed/external.ts';
+import { Daemon } from '../../support/bed/processes.ts';
+import { borrowCluster, returnCluster } from '../../support/bed/shared-cluster.ts';
+import { endpointSlices, ip, namespaceNamed, service, subnet, vpc } from '../../support/expect/objects.ts';
+import { eventually } from '../../support/packets/traffic.ts';
 
 const apiVersion = 'subnetes.io/v1alpha1';
-const loads = ['/usr/bin/python3', '-S', fileURLToPath(new URL('loads.py', import.meta.url))];
+const loads = ['/usr/bin/python3', '-S', fileURLToPath(new URL('../loads.py', import.meta.url))];
 const port = 7000;
 const all = ['tcp:4000000', 'udp:100', 'udp:1420', 'udp:5000', 'sctp:10', 'sctp:200000'];
 const portsOf = (nodePort?: number) =>

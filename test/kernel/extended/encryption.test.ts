@@ -1,7 +1,7 @@
 // Encryption is switched on, gets new keys and is switched off, under traffic and beside a capture between the nodes.
 import assert from 'node:assert/strict';
-import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
-import { EncryptedCluster } from './encrypted-cluster.ts';
+import { borrowCluster, returnCluster } from '../../support/bed/shared-cluster.ts';
+import { EncryptedCluster } from '../encrypted-cluster.ts';
 
 describe('encryption', function () {
   this.timeout(240_000);
