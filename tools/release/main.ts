@@ -58,7 +58,14 @@ for (const [target, { build }] of Object.entries(releasedImages)) {
 
 const properties = [...contents.values()].flat().flatMap((component) => component.properties ?? []);
 const sourceKeys = new Set(properties.filter(({ name }) => name === sourceProperty).map(({ value }) => value));
-const sources = await debianInputs().download([...sourceKeys].map((key) => lockedPackage(readLock(), key)));
+const sources = await debianInputs()
+  .download([...sourceKeys].map((key) => lockedPackage(readLock(), key)))
+  .catch((error: unknown) => {
+    console.error(
+      `make release: a source is missing: ${error}. Set DEBIAN_FILES to a folder that has it, or use another mirror`,
+    );
+    return process.exit(1);
+  });
 await writeSources(path(names.sources), sources);
 contents.set(names.sources, []);
 
