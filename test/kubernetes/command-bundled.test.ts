@@ -44,6 +44,7 @@ describe('subnetes install on nodes without OVN', function () {
       '5m',
     );
     assert.equal(code, 0, stderr);
+    assert.doesNotMatch(stderr, /MaxListenersExceededWarning/);
     assert.match(stderr, /controller: 2 of 2 ready/);
     assert.match(stderr, /test pods ran on nodes n1, n2, and reached each other and a Service/);
     assert.match(stderr, /^. OVN 26\.03/m);

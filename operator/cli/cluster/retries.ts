@@ -1,4 +1,5 @@
 /** Carries a long command through times in which the API server is slow or away. */
+import { setMaxListeners } from 'node:events';
 import { KubeError } from '../../../src/kube/errors.ts';
 import { Backoff, pause } from '../../../src/kube/pause.ts';
 import { UsageError } from '../errors.ts';
@@ -23,6 +24,8 @@ export class Retries {
   constructor(seconds: number, signal: AbortSignal) {
     this.#seconds = seconds;
     this.#signal = signal;
+    // Many requests may pause at once, and each listens to the signal.
+    setMaxListeners(0, signal);
   }
 
   /** Sends a request until it is answered or refused. @throws UsageError after the time limit */

@@ -1,5 +1,6 @@
 /** Applies the installation in an order in which the API server takes it. */
 
+import { setMaxListeners } from 'node:events';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { ResourceType } from '../../../src/kube/index.ts';
 import { dpdkProgram } from '../../../src/model/dpdk.ts';
@@ -38,6 +39,8 @@ export async function applyAll(
   signal: AbortSignal,
 ): Promise<readonly Applied[]> {
   const applied: Applied[] = [];
+  // Each object that waits for its turn listens to the signal.
+  setMaxListeners(0, signal);
   const requests = new Semaphore(MAX_PARALLEL_REQUESTS);
   for (const [index, belongs] of stages.entries()) {
     signal.throwIfAborted();
