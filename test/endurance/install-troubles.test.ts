@@ -78,6 +78,14 @@ describe('subnetes install in trouble', function () {
     await cluster.kubectl('delete', 'clusternetworkpolicy/closed');
   });
 
+  it('starts the keeper and the issuer although their only node is cordoned', async () => {
+    const onlyN1 = ['--database-nodes', 'n1', '--database-selector', 'kubernetes.io/hostname=n1'];
+    await cluster.kubectl('cordon', 'n1');
+    const said = await install(0, {}, ...onlyN1);
+    assert.match(said, /ovn-keeper: 1 of 1 ready.*ovn-certificates: 1 of 1 ready/s);
+    await cluster.kubectl('uncordon', 'n1');
+  });
+
   it('warns if cluster DNS does not answer', async () => {
     await cluster.kubectl('-n', 'kube-system', 'create', 'service', 'clusterip', 'kube-dns', '--tcp=53');
     assert.match(await install(0, {}), /a test pod could not resolve .*kube-dns has no ready pod/);
