@@ -3,7 +3,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parseStanzas, sourceKeysOf } from '../debian-control.ts';
 import { docFolder, statusFolder } from '../image-packages.ts';
-import type { Component } from './sbom.ts';
+import type { Component } from './component.ts';
 
 /** The property of a component that names one of its source packages, by its key in the lock. */
 export const sourceProperty = 'subnetes:debian-source';

@@ -5,18 +5,8 @@ import { pluginInImage } from '../../operator/install/programs.ts';
 import { run } from '../command.ts';
 import { filesIn, md5Of } from '../image-packages.ts';
 import { npmPackagesOf } from '../licences.ts';
+import type { Component } from './component.ts';
 import { debianComponents } from './debian-components.ts';
-
-/** Software of another project. */
-export interface Component {
-  readonly name: string;
-  readonly version: string;
-  readonly purl: string;
-  readonly licenses?:
-    | readonly [{ readonly expression: string }]
-    | readonly { readonly license: { readonly name: string } }[];
-  readonly properties?: readonly { readonly name: string; readonly value: string }[];
-}
 
 /** A file of the release. */
 export interface Artifact {

@@ -13,8 +13,9 @@ import { writeImageArchive } from '../../../tools/image-archive.ts';
 import { type ImageTitle, imageLabels } from '../../../tools/image-labels.ts';
 import { listPackages } from '../../../tools/image-packages.ts';
 import { releaseNotes, writeChart } from '../../../tools/release/archives.ts';
+import type { Component } from '../../../tools/release/component.ts';
 import { licencesIn } from '../../../tools/release/debian-components.ts';
-import { type Component, imageComponents } from '../../../tools/release/sbom.ts';
+import { imageComponents } from '../../../tools/release/sbom.ts';
 import { writeSources } from '../../../tools/release/sources.ts';
 import { releasedImages } from '../../../tools/released-images.ts';
 

@@ -1,0 +1,12 @@
+// An entry of the bill of materials.
+
+/** Software of another project. */
+export interface Component {
+  readonly name: string;
+  readonly version: string;
+  readonly purl: string;
+  readonly licenses?:
+    | readonly [{ readonly expression: string }]
+    | readonly { readonly license: { readonly name: string } }[];
+  readonly properties?: readonly { readonly name: string; readonly value: string }[];
+}
