@@ -4,6 +4,7 @@ import { mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promis
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { newInstallationOvnVersion, withOvnVersion } from '../../../operator/install/ovn-versions.ts';
 import { defaultOvnImage } from '../../../operator/install/ovn-workloads.ts';
 import { defaultImage } from '../../../operator/install/settings.ts';
 import { speakerImage } from '../../../operator/install/speaker.ts';
@@ -85,35 +86,50 @@ describe('on another machine', () => {
   });
 
   describe('make kind', () => {
+    const record = 'echo "$(basename "$0") $*" >>calls';
+    const podman = (rootless: boolean): string => `[ "$1" != info ] && ${record} || echo ${rootless}`;
+    const images = {
+      subnetes: defaultImage,
+      'subnetes-bgp': speakerImage({}),
+      [`subnetes-ovn-${newInstallationOvnVersion}`]: withOvnVersion(defaultOvnImage, newInstallationOvnVersion),
+    };
+    const expectedCalls = (engine: string): readonly string[] => [
+      ...Object.entries(images).flatMap(([target, name]) => [
+        `${engine} build -f operator/install/Dockerfile --build-arg VERSION=${defaultImage.split(':')[1]} --target ${target} -t docker.io/library/${name} .`,
+        `${engine} save -o archives/${target}-image.tar docker.io/library/${name}`,
+      ]),
+      'kind create cluster --name subnetes --config tools/kind/cluster.yaml',
+      ...Object.keys(images).map((target) => `kind load image-archive --name subnetes archives/${target}-image.tar`),
+      'subnetes.js install --context kind-subnetes',
+      'rm -r archives',
+    ];
+
     /** Runs the script in a repository whose command only records its arguments, as Docker and kind do here. */
-    const calls = async (clusters: string, without?: string): Promise<string> => {
-      const record = `echo "\${0##*/} $*" >>${folder}/calls`;
+    const calls = async (
+      clusters: string,
+      programs: Readonly<Record<string, string | undefined>> = {},
+    ): Promise<string> => {
       for (const name of ['tools/kind', 'dist/cli', 'node_modules'])
         await mkdir(join(folder, name), { recursive: true });
       for (const name of ['tools/kind/up.sh', 'package.json'])
         await symlink(join(repository, name), join(folder, name));
-      for (const name of ['dirname', 'grep']) await symlink(`/usr/bin/${name}`, join(folder, name));
+      for (const name of ['basename', 'dirname', 'grep']) await symlink(`/usr/bin/${name}`, join(folder, name));
       const said = await complaints(join(folder, 'tools/kind/up.sh'), {
-        docker: record,
+        docker: `[ "$1" != --version ] && ${record} || echo Docker version 28`,
+        mktemp: 'echo archives',
+        rm: record,
         kind: `[ "$1" != get ] && ${record} || echo ${clusters}`,
         node: `[ "$1" != -p ] || exec ${process.execPath} "$@"`,
         npm: '',
         'dist/cli/subnetes.js': record,
-        ...(without === undefined ? {} : { [without]: undefined }),
+        ...programs,
       });
       return said || readFile(join(folder, 'calls'), 'utf8');
     };
 
     it('builds and loads the images that the installation names, and installs only into its own cluster', async () => {
       const lines = (await calls('another')).trim().split('\n');
-      assert.deepEqual(lines, [
-        `docker build -f operator/install/Dockerfile --target subnetes -t ${defaultImage} .`,
-        `docker build -f operator/install/Dockerfile --target subnetes-ovn -t ${defaultOvnImage} .`,
-        `docker build -f operator/install/Dockerfile --target subnetes-bgp -t ${speakerImage({})} .`,
-        'kind create cluster --name subnetes --config tools/kind/cluster.yaml',
-        `kind load docker-image --name subnetes ${defaultImage} ${defaultOvnImage} ${speakerImage({})}`,
-        'subnetes.js install --context kind-subnetes',
-      ]);
+      assert.deepEqual(lines, expectedCalls('docker'));
       const dockerfile = await readFile(join(repository, 'operator/install/Dockerfile'), 'utf8');
       for (const target of ['subnetes', 'subnetes-ovn', 'subnetes-bgp', 'subnetes-dpdk']) {
         const stages = `image-folder.ts ${target} $TARGETARCH /image\n\nFROM labelled AS ${target}\nCOPY --from=${target}-files /image /\n`;
@@ -121,12 +137,24 @@ describe('on another machine', () => {
       }
     });
 
-    it('keeps a cluster that exists', async () => {
+    it('takes podman where there is no Docker', async () => {
+      const lines = await calls('', { docker: undefined, podman: podman(false) });
+      assert.deepEqual(lines.trim().split('\n'), expectedCalls('podman'));
+    });
+
+    it('refuses rootless podman, also under the name docker', async () => {
+      const said = await calls('', { docker: 'echo podman version 5', podman: podman(true) });
+      assert.match(said, /rootless podman.*as root/);
+    });
+
+    it('keeps a cluster that exists, and loads the OVN that it may have', async () => {
       const lines = await calls('subnetes');
       assert.match(lines, /^subnetes\.js install/m);
+      assert.match(lines, /^kind load .*subnetes-ovn-image\.tar$/m);
       assert.doesNotMatch(lines, /create/);
     });
 
-    it('says which program is missing', async () => assert.match(await calls('', 'kind'), /^make kind needs kind /));
+    it('says which program is missing', async () =>
+      assert.match(await calls('', { kind: undefined }), /^make kind needs kind /));
   });
 });
