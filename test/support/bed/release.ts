@@ -8,6 +8,7 @@ import { run } from '../../../tools/command.ts';
 const releases = {
   1: { commit: '048349c3d3eb0b74bfad3faf3787eb38caa1c36c', tools: 'test/support' },
   2: { commit: '08fcdc416c2336656640a8c97c654a3223459485', tools: 'tools' },
+  3: { commit: 'fdd602e5557a78ca2575c443ad2b6add70042e0e', tools: 'tools' },
 } as const;
 
 /**
