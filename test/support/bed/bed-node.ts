@@ -1,10 +1,13 @@
 // One node of a test bed: a network namespace with its own Open vSwitch database, switch daemon and ovn-controller, joined to the
 // underlay. The bed gives a node what a distribution's start scripts give it; what an agent has to do is left undone.
+
 import { randomUUID } from 'node:crypto';
 import { copyFile, mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type CommandOutput, type RunOptions, run } from '../../../tools/command.ts';
 import type { OvnRoot } from '../../../tools/ovn-root.ts';
+import { patient } from '../../../tools/patience.ts';
+import { hostFolder } from '../guest/on-host.ts';
 import { type BedLedger, listNetns } from './bed-ledger.ts';
 import type { CertificateFiles } from './certificates.ts';
 import { datapathType, kernelDatapath, underlayDevice } from './datapath.ts';
@@ -36,6 +39,8 @@ export interface BedNodeOptions {
   readonly integrationBridge?: boolean | undefined;
   /** `false`: nothing of OVN and Open vSwitch runs on the node until someone installs it. */
   readonly openVSwitch?: boolean | undefined;
+  /** Gives it the first network namespace of the guest, where its agent can change the settings of the whole kernel. */
+  readonly isGuest?: boolean;
   /** Makes it a machine that can run a kubelet. */
   readonly kubelet?: Pick<KubeletOptions, 'runtime' | 'images' | 'archives'>;
 }
@@ -333,7 +338,7 @@ export class BedNode {
 
   /** Runs ovs-vsctl on the node's database and hands back what it printed, without the last newline. */
   async vsctl(...args: readonly string[]): Promise<string> {
-    const { stdout } = await run('ovs-vsctl', ['--timeout=20', `--db=unix:${this.ovsSocket}`, ...args], {
+    const { stdout } = await run('ovs-vsctl', [`--timeout=${patient(20)}`, `--db=unix:${this.ovsSocket}`, ...args], {
       env: this.env,
     });
     return stdout.trimEnd();
@@ -347,9 +352,13 @@ export class BedNode {
       'ovs-vswitchd': 'ovs-vswitchd.ctl',
       'ovn-controller': `ovn-controller.${this.#pid(name)}.ctl`,
     }[name];
-    const { stdout } = await run('ovs-appctl', ['--timeout=20', '-t', join(this.directory, socket), ...args], {
-      env: this.env,
-    });
+    const { stdout } = await run(
+      'ovs-appctl',
+      [`--timeout=${patient(20)}`, '-t', join(this.directory, socket), ...args],
+      {
+        env: this.env,
+      },
+    );
     return stdout.trimEnd();
   }
 
@@ -412,11 +421,15 @@ export class BedNode {
   }
 
   async #plug(): Promise<void> {
-    const { manifest, underlay, underlayMtu } = this.#options;
+    const { manifest, underlay, underlayMtu, isGuest } = this.#options;
     const cable = `u-${this.name}`;
-    manifest.recordNetns(this.netns);
+    if (isGuest && hostFolder === undefined)
+      throw new Error('this test changes its kernel: run it with test/support/guest/run.ts');
+    // The bed ends every process of a namespace that it has recorded.
+    if (!isGuest) manifest.recordNetns(this.netns);
+    const create = isGuest ? `netns attach ${this.netns} 1` : `netns add ${this.netns}`;
     const link = `link add ${cable} netns ${underlay} mtu ${underlayMtu} type veth peer name eth0 netns ${this.netns} mtu ${underlayMtu}`;
-    await run('ip', ['-batch', '-'], { input: `netns add ${this.netns}\n${link}\n` });
+    await run('ip', ['-batch', '-'], { input: `${create}\n${link}\n` });
     await Promise.all([
       run('ip', ['-n', underlay, 'link', 'set', cable, 'master', 'br-ul', 'up']),
       run('ip', ['-n', this.netns, '-batch', '-'], { input: 'link set lo up\nlink set eth0 up\n' }),

@@ -53,6 +53,8 @@ export interface BedOptions {
   readonly integrationBridge?: boolean;
   /** `false`: nodes have neither OVN nor Open vSwitch until someone installs them. */
   readonly openVSwitch?: boolean;
+  /** The node that gets the first network namespace of the guest in which the test runs. A guest can have one such bed. */
+  readonly guestIsNode?: string;
   /** Record the API requests of the operator's ServiceAccounts. */
   readonly audit?: boolean;
   /** Give each node a second cable (eth1) to a physical switch with external hosts, and default routes to a host on the underlay. */
@@ -390,6 +392,7 @@ export class Bed {
         underlayMtu,
         integrationBridge: options.integrationBridge,
         openVSwitch: options.openVSwitch,
+        isGuest: name === options.guestIsNode,
         ...(certificate === undefined ? {} : { certificate }),
         ...(kubelet === undefined ? {} : { kubelet }),
         ...(options.external === true
