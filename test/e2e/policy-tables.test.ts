@@ -17,6 +17,9 @@ import { assertReaches, eventually, fetchTcp, ping } from '../support/packets/tr
 
 const seed = Number(process.env.SEED ?? 20_261_128);
 
+/** "make test-all" tries all worlds, and "make test" the first two of each sort. */
+const allWorlds = process.env.WORLDS === 'all';
+
 /** ACLs have tiers from OVN 23.06 on. */
 const hasTiers = chosenOvnVersion() !== '23.03';
 
@@ -63,9 +66,9 @@ describe('truth tables of policies', function () {
     );
   });
 
-  const worlds = 6;
+  const worlds = allWorlds ? 6 : 2;
   for (let world = 0; world < worlds; world++) {
-    it(`world ${world} of seed ${seed}${world === 0 ? '' : ''}`, async () => {
+    it(`world ${world} of seed ${seed}`, async () => {
       const [list] = fc.sample(policies(table.addresses, { minLength: 2, maxLength: 6 }), {
         seed: seed + world,
         numRuns: 1,
@@ -97,10 +100,10 @@ describe('truth tables of policies', function () {
       await enforce(list);
     };
 
-    const mixed = 4;
+    const mixed = allWorlds ? 4 : 2;
     for (let world = 0; world < mixed; world++) {
       const title = `world ${world} of both, of seed ${seed}${hasTiers ? '' : ', where OVN has no tiers: as if there were none'}`;
-      it(`${title}${world < 2 ? '' : ''}`, async () => {
+      it(title, async () => {
         const { addresses } = table;
         const both = fc.tuple(policies(addresses, { minLength: 1, maxLength: 4 }), clusterPolicies(addresses));
         const [[list, specs]] = fc.sample(both, { seed: seed + 102 + world, numRuns: 1 }) as [
@@ -127,13 +130,14 @@ describe('truth tables of policies', function () {
       ...rules,
     });
 
-    it('covered every tier and action often enough', function () {
-      if (!hasTiers) return this.skip();
-      for (const tier of ['Admin', 'Baseline'])
-        for (const action of ['Accept', 'Deny', 'Pass'])
-          assert.ok((table.said.get(`${tier} ${action}`) ?? 0) > 20, JSON.stringify([...table.said]));
-      return undefined;
-    });
+    if (allWorlds)
+      it('covered every tier and action often enough', function () {
+        if (!hasTiers) return this.skip();
+        for (const tier of ['Admin', 'Baseline'])
+          for (const action of ['Accept', 'Deny', 'Pass'])
+            assert.ok((table.said.get(`${tier} ${action}`) ?? 0) > 20, JSON.stringify([...table.said]));
+        return undefined;
+      });
 
     it('report in their status what is in force, and kubectl shows it', async () => {
       await enforceBoth([], []);

@@ -39,6 +39,7 @@ import {
   withForeignPod,
 } from '../../support/crossings/table.ts';
 import { type State, Tracer } from '../../support/crossings/tracer.ts';
+import { seed } from '../../support/fuzz/seed.ts';
 import { campus, History } from '../../support/topology/history.ts';
 import { foreignPod, ownNode, windowsNode } from '../../support/topology/hybrid-world.ts';
 import { border, mirror, west } from '../../support/topology/remote-objects.ts';
@@ -59,11 +60,17 @@ const linkPort = 'peering/across/link/tunnels';
 const foreignAddress = '10.244.21.5';
 const nodeMac = '0a:00:00:00:00:01';
 
-/** No feature, each one, and every two. */
+/** PAIRS=all tries every pair, and PAIRS=regexp those whose "first and second" matches. Otherwise SEED chooses every eighth. */
+const which = process.env.PAIRS;
+const chosenPairs = pairs.filter((pair, index) =>
+  which === undefined ? index % 8 === seed % 8 : which === 'all' || new RegExp(which).test(pair.join(' and ')),
+);
+
+/** No feature, each one, and the chosen pairs. */
 const combinations: readonly (readonly string[])[] = [
   [],
   ...Object.keys(features).map((name) => [name]),
-  ...pairs,
+  ...chosenPairs,
 ].filter((names) => !names.some((name) => features[name]!.packetsOnly));
 
 /** A trace costs more with each pod of its cluster, so a cluster gets only this many. */
@@ -310,7 +317,7 @@ const withinOvn = (outcome: Outcome): string =>
 
 for (const [title, settings] of Object.entries(vpcSettings))
   for (const [number, group] of groups.entries())
-    describe(`the paths of a pod in a Vpc with ${title}, cluster ${number + 1} of ${groups.length}`, function () {
+    describe(`the paths of a pod in a Vpc with ${title}, cluster ${number + 1} of ${groups.length} (SEED=${seed})`, function () {
       this.timeout(120_000);
       const tracer = new Tracer();
       let history: History;

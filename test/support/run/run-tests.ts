@@ -41,6 +41,7 @@ const { values: options, positionals: wanted } = parseArgs({
 if (options.full) {
   process.env.SIMULATIONS ??= '1000';
   process.env.PAIRS ??= 'all';
+  process.env.WORLDS ??= 'all';
   process.env.KILLS ??= 'all';
   // Each leaves about 6 MB in the heap, and the default limit is 4 GB.
   process.env.NODE_OPTIONS = `--max-old-space-size=8192 ${process.env.NODE_OPTIONS ?? ''}`;
