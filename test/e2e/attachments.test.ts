@@ -4,6 +4,7 @@ import { type Cluster, interfacesOf, type RunningPod } from '../support/bed/clus
 import type { KubeObject } from '../support/bed/kube-api.ts';
 import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
 import { endpointSlices, forPod, ip, namespaceNamed, service, subnet } from '../support/expect/objects.ts';
+import { onLoopback, tcp, untilBlocked } from '../support/packets/blocked.ts';
 import { eventually, fetchTcp, type Runner } from '../support/packets/traffic.ts';
 import { seenAs, serveWhoAsks } from '../support/packets/who-asks.ts';
 
@@ -85,7 +86,7 @@ describe('NetworkAttachment', function () {
   it('holds the NetworkPolicies of the pod on each interface', async () => {
     const policy = { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: 'alone' } };
     await cluster.apply({ ...policy, spec: { podSelector: { matchLabels: { app: 'db' } }, policyTypes: ['Ingress'] } });
-    await assertSeen(twin.from, net1[0]!, undefined);
+    await untilBlocked('net1', 60, tcp(twin.from, net1[0], port), onLoopback(db, port));
     await cluster.kubectl('delete', 'networkpolicy/alone');
     await assertSeen(twin.from, net1[0]!, twin.addresses[0]);
   });

@@ -7,8 +7,9 @@ import { Router } from '../support/bed/bgp.ts';
 import { BGPScene, bgpPeer, nodes, only, onNodes, open, reaches } from '../support/bed/bgp-scene.ts';
 import type { Cluster } from '../support/bed/cluster.ts';
 import { underlayHostAddress as outside } from '../support/bed/external.ts';
+import { tcp, untilBlocked } from '../support/packets/blocked.ts';
 import { eventually } from '../support/packets/traffic.ts';
-import { seenAs, serveWhoAsks } from '../support/packets/who-asks.ts';
+import { serveWhoAsks } from '../support/packets/who-asks.ts';
 
 const clients = [outside.ipv4, outside.ipv6];
 const pool = { loadBalancerIPPool: 'public' };
@@ -176,7 +177,7 @@ describe('BGP', function () {
     });
     for (const address of pod.addresses)
       await through('n2', address, () =>
-        eventually('the policy holds', 30, async () => (await seenAs(scene.client, address, 8080, 1)) === undefined),
+        untilBlocked('the host', 30, tcp(scene.client, address, 8080), tcp(cluster.fromNode(pod.node), address, 8080)),
       );
     await cluster.kubectl('delete', 'networkpolicy', 'closed', '-n', 't');
   });

@@ -5,6 +5,7 @@ import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
 import { underlayHostAddress as outside } from '../support/bed/external.ts';
 import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
 import { namespaceNamed, subnet, vpc } from '../support/expect/objects.ts';
+import { onLoopback, tcp, untilBlocked } from '../support/packets/blocked.ts';
 import { assertReaches, assertSilent, eventually, ping } from '../support/packets/traffic.ts';
 import { seenAs, serveWhoAsks } from '../support/packets/who-asks.ts';
 
@@ -39,6 +40,13 @@ describe('egress by the nodes', function () {
       return seen.every((address, index) => address === as[index]);
     }).catch(() => {});
     assert.deepEqual(seen, as, `how the outside sees ${pod.name}`);
+    for (const address of to.filter((_, index) => as[index] === undefined))
+      await untilBlocked(
+        pod.name,
+        20,
+        tcp(pod.from, address, port),
+        onLoopback(cluster.bed.external.underlayHost, port),
+      );
   }
 
   before(async () => {

@@ -11,8 +11,9 @@ import { bgpPeer, reaches } from '../support/bed/bgp-scene.ts';
 import { Cluster, type RunningPod } from '../support/bed/cluster.ts';
 import { underlayHostAddress as vtep } from '../support/bed/external.ts';
 import { namespaceNamed, subnet, vpc } from '../support/expect/objects.ts';
+import { tcp, untilBlocked } from '../support/packets/blocked.ts';
 import { eventually, inNamespace, type Runner } from '../support/packets/traffic.ts';
-import { seenAs, serveWhoAsks } from '../support/packets/who-asks.ts';
+import { serveWhoAsks } from '../support/packets/who-asks.ts';
 
 const hostAddresses = ['10.72.0.200', 'fd72::200'];
 const port = 8080;
@@ -129,7 +130,7 @@ describe('a Subnet with evpn', function () {
     });
     for (const [index, own] of hostAddresses.entries()) {
       const address = one.addresses[index]!;
-      await eventually('the policy holds', 30, async () => (await seenAs(host, address, port, 1)) === undefined);
+      await untilBlocked('the host', 30, tcp(host, address, port), tcp(host, two.addresses[index], port));
       await reaches(one.from, own, port, address);
       await reaches(host, two.addresses[index]!, port, own);
     }

@@ -5,6 +5,7 @@ import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
 import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
 import { namespaceNamed, service, subnet, vpc } from '../support/expect/objects.ts';
 import { physicalNetwork } from '../support/expect/physical-network.ts';
+import { assertBlocked, tcp } from '../support/packets/blocked.ts';
 import { eventually, fetchTcp, type Runner } from '../support/packets/traffic.ts';
 
 const port = 7030;
@@ -49,7 +50,7 @@ describe('a Service for an additional interface', function () {
       .flatMap(({ endpoints }) => endpoints.map(({ addresses, conditions }) => `${addresses} ${conditions.ready}`))
       .sort();
   };
-  const hears = async (who: string, from: Runner, name: string, answer: string | undefined): Promise<void> => {
+  const hears = async (who: string, from: Runner, name: string, answer: string): Promise<void> => {
     const addresses = await clusterIPs(name);
     assert.equal(addresses.length, 2);
     for (const address of addresses)
@@ -91,7 +92,8 @@ describe('a Service for an additional interface', function () {
     await hears('a pod of the private Vpc', store.from, 'storage', 'db');
     await hears('a pod of the Vpc of the physical network', web.from, 'office', 'db');
     assert.match((await endpointsOf('storage')).join(), /^10\.82\.0\.\d+ true,fd00:82::\w+ true$/);
-    await hears('a pod of the Vpc of eth0', web.from, 'storage', undefined);
+    for (const address of await clusterIPs('storage'))
+      await assertBlocked('a pod of the Vpc of eth0', tcp(web.from, address, 80), tcp(store.from, address, 80));
   });
 
   it('answers nodes that have a route, and says why others get no answer', async () => {

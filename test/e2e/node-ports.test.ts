@@ -5,6 +5,7 @@ import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
 import { underlayHostAddress as outside } from '../support/bed/external.ts';
 import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
 import { type EndpointPod, endpointSlices, service } from '../support/expect/objects.ts';
+import { assertBlocked, tcp, untilBlocked } from '../support/packets/blocked.ts';
 import { askUdp, eventually, fetchHttp, type Runner, serveUdp } from '../support/packets/traffic.ts';
 import { seenAs, serveWhoAsks } from '../support/packets/who-asks.ts';
 
@@ -39,7 +40,15 @@ describe('Services on node addresses', function () {
     ) as readonly string[];
   };
 
-  /** Waits until the server there answers and sees one of these source addresses. With undefined, waits until there is no answer. */
+  const keptOut = (from: Runner, address: string, port: number): Promise<void> =>
+    untilBlocked(
+      `${address} port ${port}`,
+      15,
+      tcp(from, address, port),
+      tcp(cluster.fromNode('n2'), two.ipv4, served.port),
+    );
+
+  /** Waits until the server there answers and sees one of these source addresses. */
   async function assertSeen(from: Runner, address: string, port: number, ...as: readonly (string | undefined)[]) {
     let seen: string | undefined;
     await eventually(`${address} port ${port} is answered`, 15, async () => {
@@ -85,14 +94,14 @@ describe('Services on node addresses', function () {
     const [here, there] = [addressesOf('n1'), addressesOf('n2')];
     for (const [index, own] of [outside.ipv4, outside.ipv6].entries()) {
       await assertSeen(host, there[index]!, 30081, own);
-      await assertSeen(host, here[index]!, 30081, undefined);
+      await keptOut(host, here[index]!, 30081);
       // A pod is a client whom the endpoint would answer past the node that was asked.
       for (const from of [client.from, two.from]) {
         await assertSeen(from, there[index]!, 30081, (await joinOf('n2'))[index]);
-        await assertSeen(from, here[index]!, 30081, undefined);
+        await keptOut(from, here[index]!, 30081);
       }
       await assertSeen(cluster.fromNode('n1'), there[index]!, 30081, here[index]);
-      await assertSeen(cluster.fromNode('n2'), here[index]!, 30081, undefined);
+      await keptOut(cluster.fromNode('n2'), here[index]!, 30081);
       // At its own addresses a node reaches any endpoint, also one on another node.
       await assertSeen(cluster.fromNode('n1'), here[index]!, 30081, here[index]);
       await assertSeen(cluster.fromNode('n2'), there[index]!, 30081, there[index]);
@@ -107,7 +116,7 @@ describe('Services on node addresses', function () {
       spec: { podSelector: {}, policyTypes: ['Ingress'] },
     });
     const there = addressesOf('n2');
-    for (const address of there) await assertSeen(cluster.fromNode('n1'), address, 30081, undefined);
+    for (const address of there) await keptOut(cluster.fromNode('n1'), address, 30081);
     for (const address of there) await assertSeen(cluster.fromNode('n2'), address, 30081, address);
     await cluster.kubectl('delete', 'networkpolicy/closed');
     for (const [index, address] of there.entries())
@@ -123,7 +132,9 @@ describe('Services on node addresses', function () {
     for (const address of addressesOf('n1')) {
       const names = new Set<string | undefined>();
       await eventually(`both answer at ${address}`, 20, async () => {
-        names.add((await host('socat', ['-T', '1', '-', tcp(address, 30082)]).catch(() => undefined))?.stdout.trim());
+        names.add(
+          (await host('socat', ['-T', '1', '-', socatTarget(address, 30082)]).catch(() => undefined))?.stdout.trim(),
+        );
         return names.has('one') && names.has('client');
       });
     }
@@ -158,7 +169,7 @@ describe('Services on node addresses', function () {
     for (const [index, address] of Object.values(external).entries())
       await assertSeen(host, address, 80, (await joinOf('n1'))[index]);
     await balanced(['192.0.2.0/24', '2001:db8:ffff::/48']);
-    for (const address of Object.values(external)) await assertSeen(host, address, 80, undefined);
+    for (const address of Object.values(external)) await keptOut(host, address, 80);
   });
 
   it('forward to endpoints that are not pods, such as the API server', async () => {
@@ -185,7 +196,7 @@ describe('Services on node addresses', function () {
     for (const address of addressesOf('n1'))
       for (const from of [host, client.from])
         await eventually(`${address} refuses`, 15, async () => {
-          const said = await from('socat', ['-', tcp(address, 30084)]).catch((error: unknown) => String(error));
+          const said = await from('socat', ['-', socatTarget(address, 30084)]).catch((error: unknown) => String(error));
           return String(said).includes('refused');
         });
   });
@@ -238,12 +249,12 @@ describe('Services on node addresses', function () {
     ] as const)
       await assertSeen(cluster.fromNode('n1'), address, port, join[0]);
     await assertSeen(host, v4!, 31082, outside.ipv4);
-    assert.equal(await seenAs(host, v4!, 31081, 1), undefined);
-    assert.equal(await seenAs(host, v6!, 31082, 1), undefined);
+    await assertBlocked('a port on loopback', tcp(host, v4, 31081), tcp(host, v4, 31082));
+    await assertBlocked('the other family', tcp(host, v6, 31082), tcp(host, v4, 31082));
     await cluster.deletePod('ported');
-    await assertSeen(host, v4!, 31080, undefined);
+    await keptOut(host, v4!, 31080);
   });
 });
 
-const tcp = (address: string, port: number): string =>
+const socatTarget = (address: string, port: number): string =>
   `TCP:${address.includes(':') ? `[${address}]` : address}:${port},connect-timeout=2`;

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
 import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
 import { endpointSlices, namespaceNamed, service, subnet, vpc } from '../support/expect/objects.ts';
+import { untilBlocked } from '../support/packets/blocked.ts';
 import { assertReaches, assertSilent, eventually, fetchTcp } from '../support/packets/traffic.ts';
 
 const http = [{ name: 'http', protocol: 'TCP', port: 80 }];
@@ -26,8 +27,15 @@ describe('peered Vpcs', function () {
     spec: { vpc: `peer-${one}`, peer: `peer-${other}`, ...spec },
   });
   const asked = (from: RunningPod, seconds = 1) => fetchTcp(from.from, right.ipv4 ?? '', 8080, seconds);
-  const reaches = (from: RunningPod, what: string, answer: string | undefined) =>
+  const reaches = (from: RunningPod, what: string, answer: string) =>
     eventually(what, 60, async () => (await asked(from)) === answer);
+  const keptOut = (from: RunningPod, what: string) =>
+    untilBlocked(
+      what,
+      60,
+      (seconds) => asked(from, seconds),
+      (seconds) => asked(far, seconds),
+    );
 
   before(async () => {
     cluster = await borrowCluster();
@@ -84,7 +92,7 @@ describe('peered Vpcs', function () {
       spec: { podSelector: {}, ingress: [{ from: [namespaceNamed(from)] }] },
     });
     await cluster.apply(policy('peer-far'));
-    await reaches(left, 'left is refused', undefined);
+    await keptOut(left, 'left under the policy');
     assert.equal(await asked(far, 10), 'right\n');
     await cluster.apply(policy('peer-left'));
     await reaches(left, 'left is let in', 'right\n');
@@ -93,7 +101,7 @@ describe('peered Vpcs', function () {
 
   it('reach what is offered, and no longer when it is withdrawn', async () => {
     await cluster.apply(peering('left', 'right', { peerCidrs: ['10.74.2.128/25'] }));
-    await reaches(left, 'the range is narrowed', undefined);
+    await keptOut(left, 'left outside the range');
     await cluster.apply(peering('left', 'right'));
     await reaches(left, 'the range is wide again', 'right\n');
     // Its range is that of left.
@@ -106,7 +114,7 @@ describe('peered Vpcs', function () {
     assert.match(message, /Subnet peer-twin .* Subnet peer-left.* through VpcPeering left-right/);
     assert.equal(await asked(left, 10), 'right\n');
     await cluster.kubectl('delete', 'vpcpeerings.subnetes.io/left-right');
-    await reaches(left, 'the peering is deleted', undefined);
+    await keptOut(left, 'left without the peering');
     await reaches(twin, 'the twin takes its place', 'right\n');
   });
 });

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
 import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
 import { namespaceNamed, subnet, vpc } from '../support/expect/objects.ts';
+import { assertBlocked, tcp } from '../support/packets/blocked.ts';
 import { assertWentOn, Flood } from '../support/packets/flood.ts';
 import { assertReaches, assertSilent, Capture, eventually, fetchTcp, ping } from '../support/packets/traffic.ts';
 
@@ -57,8 +58,8 @@ describe('a Private Subnet', function () {
         assertSilent(refused.from, db.ipv6 ?? '', web.ipv6, `db from ${refused.name} over IPv6`),
       ]),
     );
-    assert.equal(await fetchTcp(batch.from, db.ipv4 ?? '', 8080, 1), undefined);
-    assert.equal(await fetchTcp(batch.from, db.ipv6 ?? '', 8080, 1), undefined);
+    for (const address of db.addresses)
+      await assertBlocked('db from batch', tcp(batch.from, address, 8080), tcp(web.from, address, 8080));
   });
 
   it('receives replies from Subnets that it does not accept', async () => {

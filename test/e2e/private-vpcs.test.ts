@@ -10,6 +10,7 @@ import { kernelDatapath } from '../support/bed/datapath.ts';
 import { Daemon } from '../support/bed/processes.ts';
 import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
 import { endpointSlices, forPod, ip, namespaceNamed, service, subnet, vpc } from '../support/expect/objects.ts';
+import { assertBlocked, tcp, untilBlocked } from '../support/packets/blocked.ts';
 import { askUdp, eventually, fetchTcp, type Runner } from '../support/packets/traffic.ts';
 
 const dns = [
@@ -124,7 +125,7 @@ while True: s.sendto(b'server', s.recvfrom(99)[1])`,
       await cluster.restartAgent('n1');
       assert.equal(await ask(red), 'server\n', 'with a new agent');
       await cluster.apply(vpc('red', { clusterServices: [] }));
-      await eventually('red has no Service', 45, async () => (await ask(red, 1)) === undefined);
+      await untilBlocked('red', 45, tcp(red.from, granted[0], 53), tcp(blue.from, granted[0], 53));
       assert.equal(await ask(blue), 'server\n');
     });
 
@@ -140,7 +141,7 @@ while True: s.sendto(b'server', s.recvfrom(99)[1])`,
           20,
           async () => (await fetchTcp(blue.from, address, 53, 1)) === 'server\n',
         );
-      assert.equal(await fetchTcp(blue.from, before[0] ?? '', 53, 1), undefined, 'its old address');
+      await assertBlocked('its old address', tcp(blue.from, before[0], 53), tcp(blue.from, granted[0], 53));
     });
 
     it('use the Service again when another program has deleted the node link, more than once', async () => {
@@ -189,7 +190,11 @@ while True: s.sendto(b'server', s.recvfrom(99)[1])`,
       );
       await cluster.wait('subnets.subnetes.io/second');
       const pod = await cluster.runPod('second', { node: 'n1', namespace: 'second' });
-      assert.equal(await fetchTcp(pod.from, granted[0] ?? '', 53, 1), undefined, 'before');
+      await assertBlocked(
+        'a Vpc without the list',
+        tcp(pod.from, granted[0], 53),
+        tcp(cluster.fromNode('n1'), granted[0], 53),
+      );
       await cluster.apply(vpc('second', { nodeAttachment, clusterServices }));
       for (const address of granted)
         await eventually(
@@ -269,7 +274,11 @@ while True: s.sendto(b'server', s.recvfrom(99)[1])`,
           const number = port[name as keyof typeof port];
           const answer = () => fetchTcp(kubelet, address, number, 1);
           await eventually(`${name} at ${address}`, 45, async () => (await answer()) === `${name}\n`);
-          assert.equal(await fetchTcp(cluster.fromNode('n1'), address, number, 1), undefined, 'another process');
+          await assertBlocked(
+            'another process',
+            tcp(cluster.fromNode('n1'), address, number),
+            tcp(kubelet, address, number),
+          );
         }
       await eventually(
         'the node says that it can',

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
 import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
 import { namespaceNamed, subnet, vpc } from '../support/expect/objects.ts';
+import { tcp, untilBlocked } from '../support/packets/blocked.ts';
 import {
   assertReaches,
   assertSilent,
@@ -185,11 +186,7 @@ describe('routes of a Vpc', function () {
     };
     await routed({ policyRoutes: [drop] });
     await inForce();
-    await eventually(
-      'the policy is in force',
-      20,
-      async () => (await fetchTcp(client.from, server.ipv4 ?? '', 8080, 1)) === undefined,
-    );
+    await untilBlocked('port 8080', 20, tcp(client.from, server.ipv4, 8080), tcp(client.from, server.ipv4, 9090));
     assert.equal(await fetchTcp(client.from, server.ipv4 ?? '', 9090), 'server\n', 'another port');
     assert.equal(await fetchTcp(client.from, server.ipv6 ?? '', 8080), 'server\n', 'the other family');
     await assertReaches(client.from, server.ipv4 ?? '', 'another protocol');

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
 import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
 import { inForce, networkPolicy } from '../support/expect/policies.ts';
+import { assertBlocked, tcp, untilBlocked } from '../support/packets/blocked.ts';
 import { eventually, fetchTcp, ping } from '../support/packets/traffic.ts';
 
 const port = 5432;
@@ -33,11 +34,20 @@ describe('SecurityGroups', function () {
       to.addresses.map(async (address) => (await fetchTcp(from.from, address, port, seconds))?.trim() === to.name),
     );
   const both = [true, true];
-  const neither = [false, false];
+  /** Proves it in both families, at once or after up to `seconds`. The control is the server's own node, which no policy keeps out. */
+  const keptOut = (client: RunningPod, server: RunningPod, seconds = 0) =>
+    Promise.all(
+      server.addresses.map((address) => {
+        const what = `${client.name} at ${address}`;
+        const probe = tcp(client.from, address, port);
+        const control = tcp(cluster.fromNode(server.node), address, port);
+        return seconds === 0 ? assertBlocked(what, probe, control) : untilBlocked(what, seconds, probe, control);
+      }),
+    );
   /** Waits until the one is answered, and then asks for the other. */
   async function assertOnly(one: RunningPod, other: RunningPod): Promise<void> {
     await eventually(`${one.name} reaches the database`, 60, async () => (await answers(one)).every(Boolean));
-    assert.deepEqual(await answers(other), neither, `${other.name} is kept out`);
+    await keptOut(other, db);
   }
 
   before(async () => {
@@ -65,7 +75,7 @@ describe('SecurityGroups', function () {
     await eventually('a label makes a member', 60, async () => (await answers(guest)).every(Boolean));
     assert.match(await cluster.kubectl('get', 'vsg', '-n', 'data'), /^db +1 +True +InForce /m);
     await label('guest');
-    await eventually('and no member any more', 60, async () => !(await answers(guest)).some(Boolean));
+    await keptOut(guest, db, 60);
     assert.deepEqual(await answers(web, db, 10), both);
   });
 
@@ -73,7 +83,7 @@ describe('SecurityGroups', function () {
     await open({ name: 'ping', ports: [{ protocol: 'ICMP' }] });
     for (const address of db.addresses)
       await eventually(`ping ${address}`, 60, async () => (await ping(web.from, address, { count: 1 })) > 0);
-    assert.deepEqual(await answers(web), neither);
+    await keptOut(web, db);
   });
 
   it('limit what members open, if they say so', async () => {
@@ -81,7 +91,7 @@ describe('SecurityGroups', function () {
     await eventually('the database opens connections', 60, async () => (await answers(db, web)).every(Boolean));
     await cluster.apply(group('data', 'db', { ingress: everybody, egress: [] }));
     await inForce(cluster, 'data');
-    await eventually('it does not any more', 60, async () => !(await answers(db, web)).some(Boolean));
+    await keptOut(db, web, 60);
     assert.deepEqual(await answers(web, db, 10), both, 'its answers pass');
     await cluster.apply(
       group('data', 'db', { egress: [{ name: 'web', peers: [{ group: 'web', namespace: 'shop' }] }] }),
@@ -98,7 +108,7 @@ describe('SecurityGroups', function () {
     await eventually('the policy lets the guest in', 60, async () => (await answers(guest)).every(Boolean));
     assert.deepEqual(await answers(web, db, 10), both, 'the group still lets in its peers');
     await cluster.kubectl('delete', 'vsg/db', '-n', 'data');
-    await eventually('the policy alone decides', 60, async () => !(await answers(web)).some(Boolean));
+    await keptOut(web, db, 60);
     assert.deepEqual(await answers(guest, db, 10), both);
   });
 });

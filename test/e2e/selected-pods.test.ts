@@ -5,6 +5,7 @@ import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
 import { type ExternalHost, underlayHostAddress } from '../support/bed/external.ts';
 import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
 import { endpointSlices, namespaceNamed, service, subnet } from '../support/expect/objects.ts';
+import { onLoopback, tcp, untilBlocked } from '../support/packets/blocked.ts';
 import { eventually } from '../support/packets/traffic.ts';
 import { seenAs, serveWhoAsks } from '../support/packets/who-asks.ts';
 
@@ -40,13 +41,24 @@ describe('Egress', function () {
   const seen = (pod: RunningPod, to: readonly string[] = [far.ipv4, far.ipv6]) =>
     Promise.all(to.map((address) => seenAs(pod.from, address, port, 1)));
   /** Waits until a pod is seen under these addresses; undefined means that it is not seen. */
-  async function assertSeen(pod: RunningPod, as: readonly (string | undefined)[], to?: readonly string[]) {
+  async function assertSeen(
+    pod: RunningPod,
+    as: readonly (string | undefined)[],
+    to: readonly string[] = [far.ipv4, far.ipv6],
+  ) {
     let last: readonly (string | undefined)[] = [];
     await eventually(`${pod.name} is seen as ${as.join(', ')}`, 45, async () => {
       last = await seen(pod, to);
       return last.every((address, index) => address === as[index]);
     }).catch(() => {});
     assert.deepEqual(last, as, `how the outside sees ${pod.name}`);
+    for (const address of to.filter((_, index) => as[index] === undefined))
+      await untilBlocked(
+        pod.name,
+        20,
+        tcp(pod.from, address, port),
+        onLoopback(cluster.bed.external.underlayHost, port),
+      );
   }
 
   before(async () => {

@@ -5,6 +5,7 @@ import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
 import { runSubnetes } from '../support/bed/subnetes.ts';
 import { endpointSlices, forPod, ip, namespaceNamed, service, subnet, vpc } from '../support/expect/objects.ts';
 import { networkPolicy } from '../support/expect/policies.ts';
+import { assertBlocked, tcp, untilBlocked } from '../support/packets/blocked.ts';
 import { eventually, fetchTcp, type Runner, serveTcp } from '../support/packets/traffic.ts';
 
 const tenants = ['red', 'blue'] as const;
@@ -22,7 +23,7 @@ describe('Services for nodes', function () {
   const clusterIPs = new Map<string, readonly string[]>();
 
   const addressesOf = (key: string): readonly string[] => clusterIPs.get(key) ?? assert.fail(key);
-  const hears = (from: Runner, address: string, name: string | undefined) =>
+  const hears = (from: Runner, address: string, name: string) =>
     eventually(`${address} answers ${name}`, 60, async () => (await fetchTcp(from, address, 443, 1))?.trim() === name);
   const told = (namespace: string, name: string, status: string) =>
     cluster.wait(
@@ -92,7 +93,9 @@ describe('Services for nodes', function () {
     ];
     await Promise.all(
       closed.flatMap(([what, from, addresses]) =>
-        addresses.map(async (address) => assert.equal(await fetchTcp(from, address, 443, 1), undefined, what)),
+        addresses.map((address) =>
+          assertBlocked(what, tcp(from, address, 443), tcp(n1, addressesOf('red/hook')[0], 443)),
+        ),
       ),
     );
     for (const address of twin.addresses)
@@ -104,7 +107,12 @@ describe('Services for nodes', function () {
     const from = [`${ipv4}/32`, `${ipv6}/128`].map((cidr) => ({ ipBlock: { cidr } }));
     await cluster.apply(networkPolicy('red', 'n1', { podSelector: {}, ingress: [{ from }] }));
     for (const address of addressesOf('red/hook')) {
-      await hears(cluster.fromNode('n2'), address, undefined);
+      await untilBlocked(
+        'n2',
+        60,
+        tcp(cluster.fromNode('n2'), address, 443),
+        tcp(cluster.fromNode('n1'), address, 443),
+      );
       await hears(cluster.fromNode('n1'), address, 'red');
     }
   });
@@ -117,7 +125,7 @@ describe('Services for nodes', function () {
     await cluster.restartAgent('n1');
     assert.equal(await fetchTcp(n1, address, 443, 10), 'blue\n');
     await cluster.apply(offering('blue'));
-    await hears(n1, address, undefined);
+    await untilBlocked('the withdrawn Service', 60, tcp(n1, address, 443), tcp(n1, addressesOf('red/hook')[0], 443));
     await told('blue', 'hook', 'False');
     await hears(n1, addressesOf('red/hook')[0] ?? '', 'red');
   });

@@ -4,6 +4,7 @@ import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
 import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
 import { endpointSlices, namespaceNamed, service, subnet, vpc } from '../support/expect/objects.ts';
 import { networkPolicy } from '../support/expect/policies.ts';
+import { assertBlocked, tcp, untilBlocked } from '../support/packets/blocked.ts';
 import {
   askUdp,
   assertReaches,
@@ -114,7 +115,7 @@ describe('Services', function () {
     const policyTypes = ['Ingress' as const, 'Egress' as const];
     await cluster.apply(networkPolicy('default', 'nothing', { podSelector: {}, policyTypes }));
     for (const address of addresses) {
-      await eventually('the policy is in force', 15, async () => (await answer(a.from, address, 1)) === undefined);
+      await untilBlocked('another pod', 15, tcp(a.from, address, 80), tcp(c.from, address, 80));
       assert.equal(await answer(c.from, address, 10), 'c', address);
     }
     await cluster.kubectl('delete', 'networkpolicy/nothing');
@@ -147,10 +148,7 @@ describe('Services', function () {
     }
     await serviceOf('near', [a], local);
     for (const address of addresses) {
-      await eventually(`no endpoint answers on n2 at ${address}`, 15, async () => !(await answer(d.from, address, 1)));
-      // One late answer looks like none.
-      await cluster.bed.flowsInForce();
-      assert.equal(await answer(d.from, address, 1), undefined);
+      await untilBlocked(`n2 at ${address}`, 15, tcp(d.from, address, 80), tcp(c.from, address, 80));
       assert.equal(await answer(c.from, address, 10), 'a', 'the control');
     }
     // The last one goes while it has endpoints, and the next one comes: ovn-controller must survive both (see NodeNetwork's rows).
@@ -312,7 +310,9 @@ describe('Services', function () {
     const ofBlue = await serviceOf('web', [blue], {}, 'blue');
     for (const address of ofRed) await answeredBy(redClient.from, address, 'red');
     for (const address of ofBlue) await answeredBy(blueClient.from, address, 'blue');
-    for (const address of ofRed) assert.equal(await answer(blueClient.from, address, 1), undefined);
-    for (const address of ofBlue) assert.equal(await answer(pods.c.from, address, 1), undefined);
+    for (const address of ofRed)
+      await assertBlocked('blue at red', tcp(blueClient.from, address, 80), tcp(redClient.from, address, 80));
+    for (const address of ofBlue)
+      await assertBlocked('default at blue', tcp(pods.c.from, address, 80), tcp(blueClient.from, address, 80));
   });
 });

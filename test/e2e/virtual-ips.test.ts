@@ -8,6 +8,7 @@ import { physicalNetwork } from '../support/expect/physical-network.ts';
 import { networkPolicy } from '../support/expect/policies.ts';
 import { inspect } from '../support/expect/traces.ts';
 import { announce, changeAddresses, vrrpHeard } from '../support/packets/announce.ts';
+import { tcp, untilBlocked } from '../support/packets/blocked.ts';
 import { eventually, fetchTcp, type Runner, serveTcp } from '../support/packets/traffic.ts';
 
 const port = 7020;
@@ -29,11 +30,19 @@ describe('a virtual IP', function () {
 
   const status = (path: string) =>
     cluster.kubectl('-n', 'ha', 'get', 'ips.subnetes.io/vip', '-o', `jsonpath={.status.${path}}`);
-  const hears = (who: string, from: Runner, address: string, name: string | undefined) =>
+  const hears = (who: string, from: Runner, address: string, name: string) =>
     eventually(
       `${who} hears ${name} at ${address}`,
       30,
       async () => (await fetchTcp(from, address, port, 1))?.trim() === name,
+    );
+  /** The control is the server's own node, which no policy keeps out. */
+  const keptOut = (client: RunningPod, address: string | undefined, server: RunningPod) =>
+    untilBlocked(
+      `${client.name} at ${address}`,
+      30,
+      tcp(client.from, address, port),
+      tcp(cluster.fromNode(server.node), server.ipv4, port),
     );
   const everybodyHears = async (name: string): Promise<void> => {
     const clients = {
@@ -123,7 +132,7 @@ describe('a virtual IP', function () {
   it('counts as its pods in policies, which do not stop their VRRP', async () => {
     const peer = { namespaceSelector: {}, podSelector: pair };
     await cluster.apply(networkPolicy('default', 'pair', { podSelector: {}, ingress: [{ from: [peer] }] }));
-    await hears('neighbour', neighbour.from, far.ipv4 ?? '', undefined);
+    await keptOut(neighbour, far.ipv4, far);
     for (const address of addresses) await eventually(`far admits ${address}`, 30, () => answered(b, address, far));
     for (const family of ['ipv4', 'ipv6'] as const)
       await eventually(
@@ -132,8 +141,8 @@ describe('a virtual IP', function () {
         async () => (await vrrpHeard(a.from, { b: b.from, neighbour: neighbour.from }, family)) === 'b',
       );
     await cluster.apply(networkPolicy('ha', 'closed', { podSelector: pair, policyTypes: ['Ingress', 'Egress'] }));
-    for (const address of addresses) await hears('far', far.from, address, undefined);
-    await hears('neighbour', neighbour.from, a.ipv4 ?? '', undefined);
+    for (const address of addresses) await keptOut(far, address, b);
+    await keptOut(neighbour, a.ipv4, a);
     for (const family of ['ipv4', 'ipv6'] as const)
       await eventually(
         `${family}: a still hears b`,
@@ -163,8 +172,8 @@ describe('a virtual IP', function () {
   it('ends when the admin withdraws the permission', async () => {
     await cluster.apply(subnetWith({ virtualIPs: namespaceNamed('other') }));
     for (const address of addresses) {
-      await hears('far', far.from, address, undefined);
-      await hears('neighbour', neighbour.from, address, undefined);
+      await keptOut(far, address, b);
+      await keptOut(neighbour, address, b);
     }
     await eventually('nobody holds it', 30, async () => (await status('holders')) === '');
     await hears('far', far.from, b.ipv4 ?? '', 'b');

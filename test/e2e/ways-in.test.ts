@@ -6,6 +6,7 @@ import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
 import type { ExternalHost } from '../support/bed/external.ts';
 import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
 import { endpointSlices, ip, namespaceNamed, service, subnet, vpc } from '../support/expect/objects.ts';
+import { assertBlocked, onLoopback, tcp, untilBlocked } from '../support/packets/blocked.ts';
 import { askUdp, eventually, fetchTcp, serveUdp } from '../support/packets/traffic.ts';
 import { seenAs, serveWhoAsks } from '../support/packets/who-asks.ts';
 
@@ -117,7 +118,7 @@ describe('ways in through a Gateway', function () {
       await assertSeen(host.from, toAttached, own, `the host at ${toAttached}, in an attached Vpc`);
       await assertSeen(db.from, own, toDb, `the pod of the private Vpc at ${own}`);
       await assertSeen(attached.from, own, toAttached, `the pod of the attached Vpc at ${own}`);
-      assert.equal(await seenAs(web.from, own, port, 1), undefined, 'a pod without one does not leave');
+      await assertBlocked('a pod without one', tcp(web.from, own, port), tcp(db.from, own, port));
     }
   });
 
@@ -220,7 +221,12 @@ describe('ways in through a Gateway', function () {
   it('floating addresses wait for a pod that is deleted, and find it on another node with another address', async () => {
     await cluster.deletePod('web', 'shop');
     await reason('db', 'Ready', 'Reserved');
-    await assertSeen(host.from, '192.0.2.150', undefined, 'the host at the address without a pod');
+    await untilBlocked(
+      'the host at the address without a pod',
+      patience,
+      tcp(host.from, '192.0.2.150', port),
+      onLoopback(db, port),
+    );
     const reborn = await cluster.runPod('web', { node: 'n1', namespace: 'shop' });
     assert.notEqual(reborn.ipv4, web.ipv4);
     await serveWhoAsks(cluster.bed.manifest, reborn.netns, port);
@@ -238,7 +244,7 @@ describe('ways in through a Gateway', function () {
     await reason('closed', 'ResolvedRefs', 'EgressNone', 'closed');
     await reason('stranger', 'ResolvedRefs', 'RefNotPermitted', 'stranger');
     await reason('second', 'Accepted', 'TargetTaken');
-    assert.equal(await seenAs(host.from, '192.0.2.170', port, 1), undefined);
+    await assertBlocked('a refused address', tcp(host.from, '192.0.2.170', port), tcp(host.from, '192.0.2.150', port));
     await cluster.kubectl('delete', '-n', 'shop', 'ips.subnetes.io/db');
     await assertSeen(
       host.from,
@@ -257,7 +263,12 @@ describe('ways in through a Gateway', function () {
       );
     };
     await permit('nobody');
-    await assertSeen(host.from, '192.0.2.151', undefined, 'the host at an address whose permission is withdrawn');
+    await untilBlocked(
+      'the host at an address whose permission is withdrawn',
+      patience,
+      tcp(host.from, '192.0.2.151', port),
+      onLoopback(db, port),
+    );
     await permit('shop');
     await assertSeen(host.from, '192.0.2.151', host.addresses[0], 'the host at an address that is permitted again');
   });
@@ -327,7 +338,7 @@ describe('ways in through a Gateway', function () {
         // The client's socket is connected, so it takes answers from this address only.
         await eventually(`${own} answers`, patience, () => askUdp(host.from, own, 53, source++));
         // The rows for fragments name the endpoints, and must open none of their ports.
-        assert.equal(await seenAs(host.from, own, port, 1), undefined);
+        await assertBlocked(`TCP at ${own}`, tcp(host.from, own, port), tcp(host.from, address.split(' ')[0], 80));
       }
       for (const own of address.split(' ')) assert.ok(await seenAs(host.from, own, 80, 10), own);
     });
@@ -348,7 +359,11 @@ describe('ways in through a Gateway', function () {
       const gateway = await cluster.kubectl('get', 'vgw', 'red', '-o', 'jsonpath={.status.addresses[0]}');
       for (const inside of [clusterIP, endpoints[0]!.ipv4!]) {
         await host.route(`${inside}/32`, gateway);
-        assert.equal(await seenAs(host.from, inside, inside === clusterIP ? 80 : port, 1), undefined, inside);
+        await assertBlocked(
+          inside,
+          tcp(host.from, inside, inside === clusterIP ? 80 : port),
+          tcp(host.from, address.split(' ')[0], 80),
+        );
       }
       assert.ok(await seenAs(host.from, address.split(' ')[0]!, 80, 3), 'the host itself still gets answers');
     });
@@ -452,7 +467,7 @@ describe('ways in through a Gateway', function () {
       await assertSeen(endpoints[1]!.from, host.addresses[0]!, gateway, 'an endpoint at the host');
       await cluster.apply(...on('late', 81, {}));
       await eventually('port 81 answers', patience, () => seenAs(host.from, gateway, 81, 1));
-      assert.equal(await seenAs(host.from, gateway, 82, 1), undefined);
+      await assertBlocked('port 82', tcp(host.from, gateway, 82), tcp(host.from, gateway, 81));
       const events = () => cluster.kubectl('get', 'events', '-n', 'shop', '-o', 'jsonpath={.items[*].reason}');
       await eventually('the third Service hears that its port is taken', patience, async () =>
         (await events()).includes('PortTaken'),

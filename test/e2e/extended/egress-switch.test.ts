@@ -6,6 +6,7 @@ import type { Cluster, RunningPod } from '../../support/bed/cluster.ts';
 import { underlayHostAddress } from '../../support/bed/external.ts';
 import { borrowCluster, returnCluster } from '../../support/bed/shared-cluster.ts';
 import { namespaceNamed, subnet, vpc } from '../../support/expect/objects.ts';
+import { onLoopback, tcp, untilBlocked } from '../../support/packets/blocked.ts';
 import { assertReaches, eventually, pingSeries } from '../../support/packets/traffic.ts';
 import { seenAs, serveWhoAsks } from '../../support/packets/who-asks.ts';
 
@@ -38,6 +39,8 @@ describe('a change of egress under running pods', function () {
       return seen.every((address, index) => address === as[index]);
     }).catch(() => {});
     assert.deepEqual(seen, as, when);
+    for (const address of [far.ipv4, far.ipv6].filter((_, index) => as[index] === undefined))
+      await untilBlocked(when, 20, tcp(pod.from, address, port), onLoopback(cluster.bed.external.underlayHost, port));
   }
 
   const node = (): readonly string[] => Object.values(cluster.bed.node('n1').address);

@@ -8,6 +8,7 @@ import type { ExternalHost } from '../../support/bed/external.ts';
 import { Daemon } from '../../support/bed/processes.ts';
 import { namespaceNamed, subnet, vpc } from '../../support/expect/objects.ts';
 import { inspect } from '../../support/expect/traces.ts';
+import { onLoopback, tcp, untilBlocked } from '../../support/packets/blocked.ts';
 import {
   assertReaches,
   eventually,
@@ -80,6 +81,8 @@ describe('egress by Gateways', function () {
       return seen.every((address, index) => address === as[index]);
     }).catch(() => {});
     assert.deepEqual(seen, as, `how ${host.name} sees ${who.name}`);
+    for (const address of host.addresses.slice(0, as.length).filter((_, index) => as[index] === undefined))
+      await untilBlocked(who.name, 20, tcp(who.from, address, port), onLoopback(host, port));
   }
 
   const patch = (what: string, change: unknown): Promise<string> =>

@@ -67,6 +67,23 @@ describe('an address that changes its holder', function () {
       return expected(seen.split(' ').filter(Boolean));
     }).catch((error: unknown) => assert.fail(`${pod.name} receives from ${seen || 'nobody'}: ${error}`));
   }
+  /** The pod's kernel has counted the datagrams for closed ports since the pod's start. */
+  async function assertNeverReached(pod: RunningPod): Promise<void> {
+    const { stdout } = await pod.from('nstat', [
+      '--ignore',
+      '--noupdate',
+      '--zeros',
+      '--json',
+      'UdpNoPorts',
+      'Udp6NoPorts',
+    ]);
+    assert.deepEqual(
+      JSON.parse(stdout).kernel,
+      { UdpNoPorts: 0, Udp6NoPorts: 0 },
+      `datagrams that reached ${pod.name}`,
+    );
+    assert.equal(await senders(pod), '');
+  }
   const none = (all: readonly string[]): boolean => all.length === 0;
 
   /** Runs a pod with certain addresses on n2, while n1 carries the Gateways. */
@@ -202,7 +219,7 @@ describe('an address that changes its holder', function () {
         holder('after-floated', 'blue', 11),
         holder('after-attached', 'blue', 12),
       ]);
-      for (const pod of next) await assertSenders(pod, none);
+      for (const pod of next) await assertNeverReached(pod);
       for (const pod of [bystander, heir, heirBlue]) await assertSenders(pod, (all) => all.length === 2);
       assert.doesNotMatch(await sets(), /10\.70\.1\.10\b|fd00:70:1::10\b/);
     });

@@ -6,6 +6,7 @@ import type { ExternalHost } from '../../support/bed/external.ts';
 import { borrowCluster, returnCluster } from '../../support/bed/shared-cluster.ts';
 import { endpointSlices, ip, namespaceNamed, service, subnet, vpc } from '../../support/expect/objects.ts';
 import { inspect } from '../../support/expect/traces.ts';
+import { assertBlocked, tcp, untilBlocked } from '../../support/packets/blocked.ts';
 import { Conversation, serveEcho } from '../../support/packets/conversation.ts';
 import { eventually, type Runner } from '../../support/packets/traffic.ts';
 import { seenAs, serveWhoAsks } from '../../support/packets/who-asks.ts';
@@ -190,8 +191,12 @@ describe('features that meet', function () {
         spec: { podSelector, ingress: [{ from: [{ ipBlock: { cidr: `${web.ipv4}/32` } }] }] },
       },
     );
-    await eventually('the host is kept out', 45, async () => (await seenAs(host.from, outside, port, 1)) === undefined);
+    await untilBlocked('the host', 45, tcp(host.from, outside, port), tcp(db.from, net1, port));
     for (const pod of [db, web]) await reaches(pod.from, net1, `${pod.name} reaches net1`);
-    assert.equal(await seenAs(far.from, two.ipv4!, port, 1), undefined, 'eth0 follows the NetworkPolicy alone');
+    await assertBlocked(
+      'eth0, which follows the NetworkPolicy alone,',
+      tcp(far.from, two.ipv4, port),
+      tcp(db.from, net1, port),
+    );
   });
 });
