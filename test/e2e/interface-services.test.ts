@@ -5,7 +5,7 @@ import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
 import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
 import { namespaceNamed, service, subnet, vpc } from '../support/expect/objects.ts';
 import { physicalNetwork } from '../support/expect/physical-network.ts';
-import { assertBlocked, tcp } from '../support/packets/blocked.ts';
+import { assertBlocked, onLoopback, tcp, untilBlocked } from '../support/packets/blocked.ts';
 import { eventually, fetchTcp, type Runner } from '../support/packets/traffic.ts';
 
 const port = 7030;
@@ -31,6 +31,7 @@ describe('a Service for an additional interface', function () {
   /** On n2, by their Vpc. */
   let web: RunningPod;
   let store: RunningPod;
+  let db: RunningPod;
 
   const get = (what: string, path: string) => cluster.kubectl('get', what, '-o', `jsonpath=${path}`);
   const clusterIPs = async (name: string) =>
@@ -77,7 +78,6 @@ describe('a Service for an additional interface', function () {
     );
     for (const name of networks) await cluster.wait(`vatt/${name}`);
     const ports = [{ name: 'data', containerPort: port }];
-    let db: RunningPod;
     [db, web, store] = await Promise.all([
       cluster.runPod('db', { node: 'n1', labels: { app: 'db' }, ports }),
       cluster.runPod('web', { node: 'n2' }),
@@ -123,7 +123,10 @@ describe('a Service for an additional interface', function () {
       await cluster.bed.kube.api.callIfThere('PATCH', '/api/v1/namespaces/default/pods/db/status', {
         status: { conditions: [{ type: 'Ready', status }] },
       });
-      await hears('a pod', store.from, 'storage', answer);
+      if (answer !== undefined) await hears('a pod', store.from, 'storage', answer);
+      else
+        for (const address of await clusterIPs('storage'))
+          await untilBlocked('a pod that is not ready', 30, tcp(store.from, address, 80), onLoopback(db, port));
     }
   });
 
