@@ -3,9 +3,12 @@
 import { kinds } from '../../../src/api/generated/kinds.ts';
 import { errorFromStatus } from '../../../src/kube/errors.ts';
 import {
+  type DeleteOptions,
   KubeClient,
   type KubeConnection,
   KubeError,
+  type KubeObject,
+  type ObjectRef,
   type ResourceType,
   resourcePath,
 } from '../../../src/kube/index.ts';
@@ -39,13 +42,13 @@ export class Api {
   }
 
   /** Sends a request that is safe to repeat, with the command's retries if it has any. */
-  retrying<T>(request: () => Promise<T>): Promise<T> {
+  #retrying<T>(request: () => Promise<T>): Promise<T> {
     return this.retries ? this.retries.run(request) : request();
   }
 
   /** Reads a path that is no resource, `/version`. @throws KubeError */
   async read<T>(path: string): Promise<T> {
-    return JSON.parse(await this.retrying(() => this.#send('GET', path))) as T;
+    return JSON.parse(await this.#retrying(() => this.#send('GET', path))) as T;
   }
 
   /** The address and the credentials for a WebSocket to a path. */
@@ -72,11 +75,24 @@ export class Api {
     if (rest !== '') yield rest;
   }
 
+  /** Reads an object. @throws KubeError */
+  get<T extends KubeObject>(type: ResourceType, ref: ObjectRef): Promise<T> {
+    return this.#retrying(() => this.client.get<T>(type, ref));
+  }
+
+  /** Sends a merge patch, which must be safe to repeat. @throws KubeError */
+  async patch(...request: Parameters<KubeClient['patch']>): Promise<void> {
+    await this.#retrying(() => this.client.patch(...request));
+  }
+
+  /** Deletes an object if it exists. @throws KubeError */
+  async remove(type: ResourceType, ref: ObjectRef, options?: DeleteOptions): Promise<void> {
+    await unlessMissing(this.#retrying(() => this.client.delete(type, ref, options)));
+  }
+
   /** An object; undefined when it, or its kind, does not exist. */
   async find(type: ResourceType, name: string, namespace?: string): Promise<Manifest | undefined> {
-    return unlessMissing(this.retrying(() => this.client.get(type, { name, namespace }))) as Promise<
-      Manifest | undefined
-    >;
+    return unlessMissing(this.get(type, { name, namespace })) as Promise<Manifest | undefined>;
   }
 
   /** The objects of a kind; none when the server does not know it. */
@@ -84,7 +100,7 @@ export class Api {
     type: ResourceType,
     selection: { namespace?: string; labelSelector?: string; fieldSelector?: string } = {},
   ): Promise<readonly T[]> {
-    const list = await unlessMissing(this.retrying(() => this.client.list(type, selection)));
+    const list = await unlessMissing(this.#retrying(() => this.client.list(type, selection)));
     return (list?.items ?? []) as unknown as readonly T[];
   }
 
@@ -95,7 +111,7 @@ export class Api {
     const before = await this.find(type, name, namespace);
     const path = `${resourcePath(type, { name, namespace })}?fieldManager=${fieldManager}&force=true`;
     const after = JSON.parse(
-      await this.retrying(() => this.#send('PATCH', path, JSON.stringify(manifest))),
+      await this.#retrying(() => this.#send('PATCH', path, JSON.stringify(manifest))),
     ) as Manifest;
     if (before === undefined) return 'created';
     return contentOf(before) === contentOf(after) ? 'unchanged' : 'changed';

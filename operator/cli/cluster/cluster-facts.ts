@@ -133,7 +133,7 @@ export async function readCluster(api: Api): Promise<ClusterFacts> {
     }),
     api.listAll<{ readonly spec?: { readonly cidrs?: readonly string[] } }>(serviceCidrObjects),
     kubeadmConfig(api),
-    unlessMissing(api.retrying(() => api.client.get(kinds.NetworkConfig, { name: 'default' }))),
+    unlessMissing(api.get(kinds.NetworkConfig, { name: 'default' })),
     api.listAll<Service>(services, { namespace: 'kube-system' }),
   ]);
   const split = (text: string | undefined) => (text ?? '').split(',').filter((part) => part !== '');

@@ -138,8 +138,7 @@ async function warnings(
 /** Labels the nodes, and only then asks for the label. Kubernetes replaces the pods one by one; devices, routes and rules stay meanwhile. */
 export async function confineFlannel(api: Api, { toLabel, sets }: FlannelPlan, patience: Patience): Promise<void> {
   const labels = { [foreignLabel]: foreignValues.flannel };
-  for (const { metadata } of toLabel)
-    await unlessMissing(api.retrying(() => api.client.patch(nodes, metadata, { metadata: { labels } })));
+  for (const { metadata } of toLabel) await unlessMissing(api.patch(nodes, metadata, { metadata: { labels } }));
   if (toLabel.length > 0) progress('ok', `${foreignLabel}=${foreignValues.flannel} is on ${nodeNames(toLabel)}`);
   for (const set of sets) await select(api, set, foreignValues.flannel, patience);
   progress('ok', `only nodes with that label run ${sets.map(nameOfSet).join(' and ')}`);
@@ -152,11 +151,9 @@ export async function releaseFlannel(api: Api, patience: Patience): Promise<bool
   const labelSelector = `${foreignLabel} in (${Object.values(foreignValues).join(',')})`;
   for (const { metadata } of await api.listAll<NodeObject>(nodes, { labelSelector }))
     await unlessMissing(
-      api.retrying(() =>
-        api.client.patch(nodes, metadata, {
-          metadata: { labels: { [foreignLabel]: null }, annotations: { [moveAnnotation]: null } },
-        }),
-      ),
+      api.patch(nodes, metadata, {
+        metadata: { labels: { [foreignLabel]: null }, annotations: { [moveAnnotation]: null } },
+      }),
     );
   return flannel !== undefined && isConfined(flannel);
 }
@@ -164,13 +161,11 @@ export async function releaseFlannel(api: Api, patience: Patience): Promise<bool
 /** Changes the selector, and waits until the DaemonSet's controller has seen that. */
 async function select(api: Api, set: DaemonSetObject, value: string | null, patience: Patience): Promise<void> {
   const { metadata } = set;
-  await api.retrying(() =>
-    api.client.patch(daemonSets, metadata, {
-      spec: { template: { spec: { nodeSelector: { [foreignLabel]: value } } } },
-    }),
-  );
+  await api.patch(daemonSets, metadata, {
+    spec: { template: { spec: { nodeSelector: { [foreignLabel]: value } } } },
+  });
   await waitUntil(nameOfSet(set), patience, async () => {
-    const now = await api.retrying(() => api.client.get<DaemonSetObject>(daemonSets, metadata));
+    const now = await api.get<DaemonSetObject>(daemonSets, metadata);
     return now.status?.observedGeneration === now.metadata.generation
       ? { result: undefined }
       : {

@@ -45,11 +45,7 @@ export async function removeBundledOvn(
   const removal = bundledOvnRemoval(settings, install, await clusterId(api.client));
   const { name } = removal.metadata;
   const remove = (manifest: Manifest) =>
-    unlessMissing(
-      api.retrying(() =>
-        api.client.delete(resourceOf(manifest), manifest.metadata, { propagationPolicy: 'Background' }),
-      ),
-    );
+    api.remove(resourceOf(manifest), manifest.metadata, { propagationPolicy: 'Background' });
   await api.apply(removal);
   await nodesWithout(api, name, ({ status }) => status?.phase === 'Running', signal);
   for (const manifest of bundledOvn(settings)) await remove(manifest);
@@ -58,9 +54,9 @@ export async function removeBundledOvn(
   const late = await nodesWithout(api, name, isReady, signal);
   await remove(removal);
   // The keeper has ended by now.
-  await unlessMissing(api.retrying(() => api.client.delete(configMaps, recordRef)));
+  await api.remove(configMaps, recordRef);
   for (const { metadata } of await api.listAll<NodeObject>(nodes, { labelSelector: databaseLabel }))
-    await unlessMissing(api.retrying(() => api.client.patch(nodes, metadata, { metadata: marksFor(metadata, false) })));
+    await unlessMissing(api.patch(nodes, metadata, { metadata: marksFor(metadata, false) }));
   return late;
 }
 

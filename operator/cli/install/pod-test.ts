@@ -12,7 +12,7 @@ import type { InstallSettings } from '../../install/settings.ts';
 import type { Outcome } from '../check/checks.ts';
 import { ports } from '../check/checks.ts';
 import { serviceAddresses } from '../check/connectivity.ts';
-import { type Api, unlessMissing } from '../cluster/api.ts';
+import type { Api } from '../cluster/api.ts';
 import { clusterDns, dnsAdvice } from '../cluster/cluster-dns.ts';
 import { conditionOf, type NodeObject } from '../cluster/cluster-facts.ts';
 import { inspect } from '../cluster/inspection.ts';
@@ -224,6 +224,5 @@ async function judge(
 export async function removeTestObjects(api: Api): Promise<void> {
   const selection = { namespace, labelSelector: `${temporaryLabel}=${testLabels[temporaryLabel]}` };
   for (const { type } of [sources.Pod, sources.Service, sources.NetworkPolicy])
-    for (const { metadata } of await api.listAll<KubeObject>(type, selection))
-      await unlessMissing(api.retrying(() => api.client.delete(type, metadata)));
+    for (const { metadata } of await api.listAll<KubeObject>(type, selection)) await api.remove(type, metadata);
 }

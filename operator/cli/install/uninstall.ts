@@ -118,9 +118,8 @@ async function removeOwnObjects(api: Api, { ovn }: InstallSettings): Promise<voi
   for (const type of Object.values(kinds))
     for (const { metadata } of await api.listAll<KubeObject>(type)) {
       const finalizers = metadata.finalizers?.filter((name) => name !== inUseFinalizer);
-      if (finalizers)
-        await unlessMissing(api.retrying(() => api.client.patch(type, metadata, { metadata: { finalizers } })));
-      await unlessMissing(api.retrying(() => api.client.delete(type, metadata)));
+      if (finalizers) await unlessMissing(api.patch(type, metadata, { metadata: { finalizers } }));
+      await api.remove(type, metadata);
     }
   progress('ok', 'all nodes are foreign, so none needs cleaning');
   if (!isBundled(ovn)) progress('warning', 'rows that Subnetes wrote into your OVN databases stay');
@@ -144,11 +143,7 @@ async function removeTheRest(api: Api, settings: InstallSettings, signal: AbortS
 /** Deletes objects and waits until they are gone. */
 async function deleteAll(api: Api, manifests: readonly Manifest[], signal: AbortSignal): Promise<void> {
   for (const manifest of manifests)
-    await unlessMissing(
-      api.retrying(() =>
-        api.client.delete(resourceOf(manifest), manifest.metadata, { propagationPolicy: 'Background' }),
-      ),
-    );
+    await api.remove(resourceOf(manifest), manifest.metadata, { propagationPolicy: 'Background' });
   for (const manifest of manifests) {
     const { name, namespace } = manifest.metadata;
     while ((await api.find(resourceOf(manifest), name, namespace)) !== undefined)

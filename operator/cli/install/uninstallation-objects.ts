@@ -1,7 +1,7 @@
 /** The objects of uninstall.yaml, as a person or a tool may have left them in the cluster. */
 import { systemNamespace } from '../../../src/api/index.ts';
 import { removal, removalName } from '../../install/removal.ts';
-import { type Api, resourceOf, unlessMissing } from '../cluster/api.ts';
+import { type Api, resourceOf } from '../cluster/api.ts';
 
 /**
  * Deletes them, if they exist. A confirmed uninstallation would otherwise clean a node again whenever its pod starts again, also under a new
@@ -14,10 +14,6 @@ export async function deleteUninstallation(api: Api): Promise<boolean> {
   if (found.every((object) => object === undefined)) return false;
   // The programs first: their roles go last.
   for (const manifest of [...objects].reverse())
-    await unlessMissing(
-      api.retrying(() =>
-        api.client.delete(resourceOf(manifest), manifest.metadata, { propagationPolicy: 'Background' }),
-      ),
-    );
+    await api.remove(resourceOf(manifest), manifest.metadata, { propagationPolicy: 'Background' });
   return true;
 }

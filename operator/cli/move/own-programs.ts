@@ -67,8 +67,8 @@ export async function fitControllers(api: Api, settings: InstallSettings, uncord
     return node.metadata.name === uncordoned ? { ...node, spec: { taints } } : node;
   });
   const replicas = controllerReplicas(all, settings);
-  await api.retrying(() => api.client.patch(deployments, metadata, { spec: { replicas } }));
-  await api.retrying(() => api.client.patch(budgets, metadata, { spec: { minAvailable: replicas === 1 ? 0 : 1 } }));
+  await api.patch(deployments, metadata, { spec: { replicas } });
+  await api.patch(budgets, metadata, { spec: { minAvailable: replicas === 1 ? 0 : 1 } });
 }
 
 /** The keeper takes the members off a cordoned node if another node is as good. This waits for that. */

@@ -15,7 +15,7 @@ import { sources } from '../../../src/model/sources.ts';
 import { overlaps, parseCidr } from '../../../src/net/cidr.ts';
 import { componentLabel, pathsOf } from '../../install/programs.ts';
 import type { InstallSettings } from '../../install/settings.ts';
-import { type Api, unlessMissing } from '../cluster/api.ts';
+import type { Api } from '../cluster/api.ts';
 import { conditionOf, type DaemonSetObject, type NodeObject, nodes } from '../cluster/cluster-facts.ts';
 import { isOwn, isReady, nodeNames } from '../cluster/node-states.ts';
 import { podTrouble } from '../cluster/pod-trouble.ts';
@@ -63,7 +63,7 @@ export const steps: Readonly<Record<Exclude<Step, 'done'>, (run: Run, node: Node
 
 /** Reads a Node. @throws KubeError */
 export const readNode = async (api: Api, name: string): Promise<NodeObject> =>
-  api.retrying(() => api.client.get<NodeObject & KubeObject>(nodes, { name }));
+  api.get<NodeObject & KubeObject>(nodes, { name });
 
 /** Writes how far the move is, and the label if one is given. */
 async function record(
@@ -75,7 +75,7 @@ async function record(
   const move: Move = { to, wasCordoned, ...(bootID === undefined ? {} : { bootID }) };
   const labels = label === undefined ? {} : { [foreignLabel]: label };
   const metadata = { labels, annotations: { [moveAnnotation]: JSON.stringify(move) } };
-  await api.retrying(() => api.client.patch(nodes, node.metadata, { metadata, spec: { unschedulable: true } }));
+  await api.patch(nodes, node.metadata, { metadata, spec: { unschedulable: true } });
 }
 
 async function drain(run: Run, node: NodeObject): Promise<void> {
@@ -151,7 +151,7 @@ async function clear(run: Run, node: NodeObject): Promise<void> {
     const left = (await podsOn(api, name)).filter((pod) => isOurs(pod) || sets.some((set) => isOf(set, pod)));
     // Kubernetes checks the affinity of other pods only when it schedules them.
     for (const pod of left.filter((each) => ownerOf(each)?.kind !== 'DaemonSet' && !each.metadata.deletionTimestamp))
-      await unlessMissing(api.retrying(() => api.client.delete(sources.Pod.type, pod.metadata)));
+      await api.remove(sources.Pod.type, pod.metadata);
     if (left.length === 0) return { result: undefined };
     return {
       state: 'the pods of the old network are ending',
@@ -159,7 +159,7 @@ async function clear(run: Run, node: NodeObject): Promise<void> {
     };
   });
   await nodeFiles(api, name, to, settings, patience);
-  if (to === 'Flannel') await unlessMissing(api.retrying(() => api.client.delete(kinds.NodeNetwork, { name })));
+  if (to === 'Flannel') await api.remove(kinds.NodeNetwork, { name });
   progress('ok', `${to === 'Flannel' ? 'Subnetes' : 'Flannel'} is off node ${name}, with its CNI configuration`);
   await record(run, node, { bootID: bootOf(await readNode(api, name)) });
 }
@@ -236,12 +236,10 @@ async function test(run: Run, before: NodeObject): Promise<void> {
   }
   const staysCordoned = moveOf(before)?.wasCordoned === true;
   await fitControllers(api, settings, staysCordoned ? undefined : name);
-  await api.retrying(() =>
-    api.client.patch(
-      nodes,
-      { name },
-      { metadata: { annotations: { [moveAnnotation]: null } }, spec: { unschedulable: staysCordoned || null } },
-    ),
+  await api.patch(
+    nodes,
+    { name },
+    { metadata: { annotations: { [moveAnnotation]: null } }, spec: { unschedulable: staysCordoned || null } },
   );
   progress('ok', staysCordoned ? `node ${name} stays cordoned, as it was` : `node ${name} takes pods again`);
 }
