@@ -59,7 +59,7 @@ export async function claimStoredState(options: StoredStateOptions): Promise<voi
 /** `undefined` if the API server does not answer. The agent's watches report why. */
 function askForCluster(connection: KubeConnection): Promise<string | undefined> {
   const client = new KubeClient(connection);
-  return clusterId(client, 5_000)
+  return clusterId(client, { deadlineMs: 5_000 })
     .catch(() => undefined)
     .finally(() => client.close());
 }

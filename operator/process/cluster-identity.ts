@@ -1,6 +1,6 @@
 /** Which cluster a program runs in. */
 import { readFile } from 'node:fs/promises';
-import type { KubeClient, ResourceType } from '../../src/kube/index.ts';
+import type { CallOptions, KubeClient, ResourceType } from '../../src/kube/index.ts';
 
 const namespaces: ResourceType = {
   group: '',
@@ -11,8 +11,8 @@ const namespaces: ResourceType = {
 };
 
 /** The uid of `kube-system`. A restore of etcd keeps it, and a new cluster has another. @throws KubeError */
-export async function clusterId(client: KubeClient, deadlineMs = 30_000): Promise<string> {
-  const { uid } = (await client.get(namespaces, { name: 'kube-system' }, { deadlineMs })).metadata;
+export async function clusterId(client: KubeClient, options: CallOptions = { deadlineMs: 30_000 }): Promise<string> {
+  const { uid } = (await client.get(namespaces, { name: 'kube-system' }, options)).metadata;
   if (!uid) throw new Error('the namespace kube-system has no uid');
   return uid;
 }

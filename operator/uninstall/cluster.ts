@@ -30,6 +30,7 @@ import { currentEpoch } from '../../src/northbound/epoch.ts';
 import { type DatabaseAccess, type DatabaseFlags, databaseAccess } from '../controller/databases/database-access.ts';
 import { componentLabel } from '../install/programs.ts';
 import { removalName } from '../install/removal.ts';
+import { clusterId } from '../process/cluster-identity.ts';
 import { northboundClient, removeFromDatabases } from './databases.ts';
 import { removeNodeConditions } from './node-conditions.ts';
 import { until } from './until.ts';
@@ -49,7 +50,6 @@ export interface ClusterRemovalOptions {
 const deployments: ResourceType = { ...apps('deployments', 'Deployment') };
 const daemonSets: ResourceType = { ...apps('daemonsets', 'DaemonSet') };
 const pods: ResourceType = core('pods', 'Pod', true);
-const namespaces: ResourceType = core('namespaces', 'Namespace', false);
 
 /** The kinds in the order in which their objects go: users before what they use, and who says where the databases are at the very end. */
 const order = Object.values(kinds)
@@ -152,8 +152,7 @@ async function cleanDatabases(
   signal: AbortSignal,
 ): Promise<void> {
   const { log } = options;
-  const installation =
-    options.installation ?? (await client.get(namespaces, { name: 'kube-system' }, { signal })).metadata.uid ?? '';
+  const installation = options.installation ?? (await clusterId(client, { signal }));
   const { items } = await client.list<KubeObject & Pick<NodeNetwork, 'status'>>(kinds.NodeNetwork, { signal });
   const chassis = items.flatMap(({ status }) => status?.chassis ?? []);
   const database = northboundClient(access, log);

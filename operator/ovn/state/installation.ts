@@ -30,7 +30,7 @@ export async function readInstallation(deadlineMs: number): Promise<Installation
   const client = new KubeClient(await loadConnection({ userAgent: 'subnetes-ovn-state' }));
   try {
     const [cluster, { metadata }, config] = await Promise.all([
-      clusterId(client, deadlineMs),
+      clusterId(client, { deadlineMs }),
       client.get(definitions, { name: installationDefinition }, { deadlineMs }),
       client
         .get<KubeObject & Pick<NetworkConfig, 'spec'>>(kinds.NetworkConfig, { name: defaultName }, { deadlineMs })
