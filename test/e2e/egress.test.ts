@@ -5,9 +5,8 @@ import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
 import { underlayHostAddress as outside } from '../support/bed/external.ts';
 import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
 import { namespaceNamed, subnet, vpc } from '../support/expect/objects.ts';
-import { onLoopback, tcp, untilBlocked } from '../support/packets/blocked.ts';
 import { assertReaches, assertSilent, eventually, ping } from '../support/packets/traffic.ts';
-import { seenAs, serveWhoAsks } from '../support/packets/who-asks.ts';
+import { serveWhoAsks, untilSeen } from '../support/packets/who-asks.ts';
 
 const port = 7000;
 const both = [outside.ipv4, outside.ipv6] as const;
@@ -34,19 +33,8 @@ describe('egress by the nodes', function () {
 
   /** Waits until the outside sees a pod under these addresses; undefined means that it does not see it. */
   async function assertSeen(pod: RunningPod, as: readonly (string | undefined)[], to: readonly string[] = both) {
-    let seen: readonly (string | undefined)[] = [];
-    await eventually(`${pod.name} is seen as ${as.join(', ')}`, 20, async () => {
-      seen = await Promise.all(to.map((address) => seenAs(pod.from, address, port, 1)));
-      return seen.every((address, index) => address === as[index]);
-    }).catch(() => {});
-    assert.deepEqual(seen, as, `how the outside sees ${pod.name}`);
-    for (const address of to.filter((_, index) => as[index] === undefined))
-      await untilBlocked(
-        pod.name,
-        20,
-        tcp(pod.from, address, port),
-        onLoopback(cluster.bed.external.underlayHost, port),
-      );
+    const server = { netns: cluster.bed.external.underlayHost.netns, addresses: to, port };
+    await untilSeen(`how the outside sees ${pod.name}`, 20, pod.from, server, as);
   }
 
   before(async () => {

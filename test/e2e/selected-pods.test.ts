@@ -5,9 +5,8 @@ import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
 import { type ExternalHost, underlayHostAddress } from '../support/bed/external.ts';
 import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
 import { endpointSlices, namespaceNamed, service, subnet } from '../support/expect/objects.ts';
-import { onLoopback, tcp, untilBlocked } from '../support/packets/blocked.ts';
 import { eventually } from '../support/packets/traffic.ts';
-import { seenAs, serveWhoAsks } from '../support/packets/who-asks.ts';
+import { seenAs, serveWhoAsks, untilSeen } from '../support/packets/who-asks.ts';
 
 const apiVersion = 'subnetes.io/v1alpha1';
 const port = 7001;
@@ -46,19 +45,8 @@ describe('Egress', function () {
     as: readonly (string | undefined)[],
     to: readonly string[] = [far.ipv4, far.ipv6],
   ) {
-    let last: readonly (string | undefined)[] = [];
-    await eventually(`${pod.name} is seen as ${as.join(', ')}`, 45, async () => {
-      last = await seen(pod, to);
-      return last.every((address, index) => address === as[index]);
-    }).catch(() => {});
-    assert.deepEqual(last, as, `how the outside sees ${pod.name}`);
-    for (const address of to.filter((_, index) => as[index] === undefined))
-      await untilBlocked(
-        pod.name,
-        20,
-        tcp(pod.from, address, port),
-        onLoopback(cluster.bed.external.underlayHost, port),
-      );
+    const server = { netns: cluster.bed.external.underlayHost.netns, addresses: to, port };
+    await untilSeen(`how the outside sees ${pod.name}`, 45, pod.from, server, as);
   }
 
   before(async () => {

@@ -6,9 +6,8 @@ import type { Cluster, RunningPod } from '../../support/bed/cluster.ts';
 import { underlayHostAddress } from '../../support/bed/external.ts';
 import { borrowCluster, returnCluster } from '../../support/bed/shared-cluster.ts';
 import { namespaceNamed, subnet, vpc } from '../../support/expect/objects.ts';
-import { onLoopback, tcp, untilBlocked } from '../../support/packets/blocked.ts';
 import { assertReaches, eventually, pingSeries } from '../../support/packets/traffic.ts';
-import { seenAs, serveWhoAsks } from '../../support/packets/who-asks.ts';
+import { serveWhoAsks, untilSeen } from '../../support/packets/who-asks.ts';
 
 const apiVersion = 'subnetes.io/v1alpha1';
 const port = 7000;
@@ -33,14 +32,8 @@ describe('a change of egress under running pods', function () {
     cluster.wait('subnets.subnetes.io/live', `jsonpath={.status.conditions[?(@.type=="Ready")].reason}=${reason}`, 60);
 
   async function assertSeen(as: readonly (string | undefined)[], when: string): Promise<void> {
-    let seen: readonly (string | undefined)[] = [];
-    await eventually(when, 30, async () => {
-      seen = await Promise.all([far.ipv4, far.ipv6].map((address) => seenAs(pod.from, address, port, 1)));
-      return seen.every((address, index) => address === as[index]);
-    }).catch(() => {});
-    assert.deepEqual(seen, as, when);
-    for (const address of [far.ipv4, far.ipv6].filter((_, index) => as[index] === undefined))
-      await untilBlocked(when, 20, tcp(pod.from, address, port), onLoopback(cluster.bed.external.underlayHost, port));
+    const server = { netns: cluster.bed.external.underlayHost.netns, addresses: [far.ipv4, far.ipv6], port };
+    await untilSeen(when, 30, pod.from, server, as);
   }
 
   const node = (): readonly string[] => Object.values(cluster.bed.node('n1').address);

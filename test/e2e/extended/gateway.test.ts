@@ -8,7 +8,6 @@ import type { ExternalHost } from '../../support/bed/external.ts';
 import { Daemon } from '../../support/bed/processes.ts';
 import { namespaceNamed, subnet, vpc } from '../../support/expect/objects.ts';
 import { inspect } from '../../support/expect/traces.ts';
-import { onLoopback, tcp, untilBlocked } from '../../support/packets/blocked.ts';
 import {
   assertReaches,
   eventually,
@@ -18,7 +17,7 @@ import {
   serveTcp,
   toldMtu,
 } from '../../support/packets/traffic.ts';
-import { seenAs, serveWhoAsks } from '../../support/packets/who-asks.ts';
+import { seenAs, serveWhoAsks, untilSeen } from '../../support/packets/who-asks.ts';
 
 const apiVersion = 'subnetes.io/v1alpha1';
 const port = 7000;
@@ -75,14 +74,8 @@ describe('egress by Gateways', function () {
 
   /** Waits until a host sees the pod under one of these addresses at each of its own; undefined means that it does not see it. */
   async function assertSeen(as: readonly (string | undefined)[], host = tagged, who = pod): Promise<void> {
-    let seen: readonly (string | undefined)[] = [];
-    await eventually(`${who.name} is seen as ${as.join(', ')}`, 20, async () => {
-      seen = await Promise.all(host.addresses.slice(0, as.length).map((address) => seenAs(who.from, address, port, 1)));
-      return seen.every((address, index) => address === as[index]);
-    }).catch(() => {});
-    assert.deepEqual(seen, as, `how ${host.name} sees ${who.name}`);
-    for (const address of host.addresses.slice(0, as.length).filter((_, index) => as[index] === undefined))
-      await untilBlocked(who.name, 20, tcp(who.from, address, port), onLoopback(host, port));
+    const server = { netns: host.netns, addresses: host.addresses.slice(0, as.length), port };
+    await untilSeen(`how ${host.name} sees ${who.name}`, 20, who.from, server, as);
   }
 
   const patch = (what: string, change: unknown): Promise<string> =>
