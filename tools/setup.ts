@@ -50,7 +50,7 @@ async function compile(): Promise<void> {
 async function unpackPackages(): Promise<void> {
   await installPackages(log);
   for (const version of new Set<OvnVersion>(
-    everything ? [chosenOvnVersion(), '23.03', '26.03'] : [chosenOvnVersion()],
+    everything ? [chosenOvnVersion(), '23.03', '25.03', '26.03'] : [chosenOvnVersion()],
   )) {
     try {
       await ovnRoot(version, log);

@@ -3,12 +3,14 @@ import { helmBinary } from '../../../tools/helm/build.ts';
 import { ovnImage } from '../../../tools/ovn-image.ts';
 import { productImage } from '../../../tools/product-image.ts';
 import { speakerRoot } from '../bed/bgp.ts';
+import { newOvnImage } from '../bed/bundled.ts';
 import type { TestFile } from './schedule.ts';
 
 const needs = [
   { named: /\bhelmBinary\(/, build: helmBinary },
   { named: /\b(?:productImage|bundledImages|asPods|demo\.ts)\b/, build: productImage },
-  { named: /\b(?:ovnImage|bundledImages)\b/, build: ovnImage },
+  { named: /\bovnImage\b/, build: ovnImage },
+  { named: /\b(?:newOvnImage|bundledImages)\b/, build: newOvnImage },
   { named: /\b(?:startSpeaker|BGPScene)\b/, build: speakerRoot },
 ] as const;
 

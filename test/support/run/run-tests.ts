@@ -138,7 +138,7 @@ async function availableVersions(versions: readonly OvnVersion[]): Promise<reado
       await ovnRoot(version, (line) => console.log(line));
       available.push(version);
     } catch (error) {
-      if (!(error instanceof OvnUnavailableError)) throw error;
+      if (!(error instanceof OvnUnavailableError) || process.env.CI) throw error;
       console.log(`tests on OVN ${version} are left out: ${error.message}`);
     }
   }
