@@ -84,7 +84,7 @@ demo: ## bring up a Kubernetes cluster of three nodes, apply the examples, show 
 demo-down: node_modules/.package-lock.json ## remove the demo
 	@$(RUN) test/support/run/sweep.ts demo
 
-kind: ## build the images with Docker, create a kind cluster and install Subnetes there; "kind delete cluster --name subnetes" removes it
+kind: ## build the images with Docker or podman, create a kind cluster and install Subnetes there; "kind delete cluster --name subnetes" removes it
 	@sh tools/kind/up.sh
 
 release: ## build the last commit into dist/release: package, chart, plugin for krew, images for both architectures, their sources, checksums, SBOM; publishes nothing
