@@ -38,7 +38,7 @@ describe('the npm package', function () {
     assert.ok(archive);
     await writeFile(join(project, 'package.json'), '{"name": "project", "private": true}');
     // From npm's cache where it has them: the package needs little else.
-    await run('npm', ['install', '--prefer-offline', '--no-audit', '--no-fund', `../../package/${archive}`], {
+    await run('npm', ['install', '--prefer-offline', '--no-audit', '--no-fund', `./${archive}`], {
       cwd: project,
     });
     const scopes = Object.keys(packageFile.dependencies).map((name) => name.split('/')[0]);

@@ -27,8 +27,8 @@ export async function plugInNic(root: string, functions: readonly StandInFunctio
   await writeFile(device(nic, 'net', 'uplink', 'phys_port_name'), 'p0\n');
   for (const [index, { address, name, representor }] of functions.entries()) {
     await mkdir(device(address, 'net', name ?? ''), { recursive: true });
-    await symlink(`../../${nic}`, device(address, 'physfn'));
-    await symlink(`../../${address}`, device(nic, `virtfn${index}`));
+    await symlink(`../${nic}`, device(address, 'physfn'));
+    await symlink(`../${address}`, device(nic, `virtfn${index}`));
     if (representor !== undefined) {
       await mkdir(device(nic, 'net', representor));
       await writeFile(device(nic, 'net', representor, 'phys_port_name'), `pf0vf${index}\n`);
