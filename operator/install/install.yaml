@@ -10871,7 +10871,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: controller
-          image: subnetes:0.2.0
+          image: subnetes:0.3.0
           terminationMessagePolicy: FallbackToLogsOnError
           command:
             - node
@@ -10978,7 +10978,7 @@ spec:
         - operator: Exists
       containers:
         - name: agent
-          image: subnetes:0.2.0
+          image: subnetes:0.3.0
           terminationMessagePolicy: FallbackToLogsOnError
           command:
             - node
@@ -11119,7 +11119,7 @@ spec:
           type: spc_t
       containers:
         - name: bgp
-          image: subnetes-bgp:0.2.0
+          image: subnetes-bgp:0.3.0
           terminationMessagePolicy: FallbackToLogsOnError
           command:
             - /usr/lib/subnetes/speaker.sh

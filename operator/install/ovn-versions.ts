@@ -16,7 +16,7 @@ export const largeClusterOvnVersion: BundledOvnVersion = '26.03';
 /** What the tag of an image with another OVN than the default ends in, such as `-26.03`. It must stay, because the databases have that version. */
 export const ovnVersionIn = (image = ''): string => /-\d\d\.\d\d$/.exec(image)?.[0] ?? '';
 
-/** The version in an image. `undefined` unless its tag is that of a release, as in `subnetes-ovn:0.2.0-26.03`. */
+/** The version in an image. `undefined` unless its tag is that of a release, as in `subnetes-ovn:0.3.0-26.03`. */
 export function ovnVersionOf(image: string): string | undefined {
   const tag = /:\d+\.\d+\.\d+(?:-(\d\d\.\d\d))?$/.exec(image);
   return tag ? (tag[1] ?? defaultOvnVersion) : undefined;

@@ -195,7 +195,7 @@ spec:
         - operator: Exists
       containers:
         - name: uninstall
-          image: subnetes:0.2.0
+          image: subnetes:0.3.0
           terminationMessagePolicy: FallbackToLogsOnError
           command:
             - node
@@ -325,7 +325,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: uninstall
-          image: subnetes:0.2.0
+          image: subnetes:0.3.0
           terminationMessagePolicy: FallbackToLogsOnError
           command:
             - node

@@ -39,7 +39,7 @@ export const valuesShape: Shape = object<ValuesFile>({
       tag: { type: ['string', 'integer'] },
       pullPolicy: oneOf('Always', 'IfNotPresent', 'Never'),
     },
-    { example: '{repository: registry.example/subnetes, tag: "0.2.0"}' },
+    { example: '{repository: registry.example/subnetes, tag: "0.3.0"}' },
   ),
   imagePullSecrets: listOf(
     object<Part<'imagePullSecrets'>[number]>({ name: text }, { required: ['name'], example: '{name: registry}' }),
@@ -57,7 +57,7 @@ export const valuesShape: Shape = object<ValuesFile>({
       ),
     ),
     databaseSelector: { ...text, example: 'labels as one text, such as pool=system' },
-    image: { ...text, example: 'the whole name, as registry.example/subnetes-ovn:0.2.0' },
+    image: { ...text, example: 'the whole name, as registry.example/subnetes-ovn:0.3.0' },
     version: { ...oneOf(...ovnVersions), type: ['string', 'number'] },
     tolerations: listOf(kubernetesShapes.Toleration),
     resources: object<Part<'ovn'>['resources']>({
@@ -84,9 +84,9 @@ export const valuesShape: Shape = object<ValuesFile>({
     resources: kubernetesShapes.ResourceRequirements,
     updateStrategy: kubernetesShapes.DaemonSetUpdateStrategy,
   }),
-  bgp: object<Part<'bgp'>>({ image: { ...text, example: 'the whole name, as registry.example/subnetes-bgp:0.2.0' } }),
+  bgp: object<Part<'bgp'>>({ image: { ...text, example: 'the whole name, as registry.example/subnetes-bgp:0.3.0' } }),
   dpdk: object<Part<'dpdk'>>({
-    image: { ...text, example: 'the whole name, as registry.example/subnetes-dpdk:0.2.0' },
+    image: { ...text, example: 'the whole name, as registry.example/subnetes-dpdk:0.3.0' },
     hugePageSize: oneOf('2Mi', '1Gi', 'None'),
     memoryGiB: { type: 'integer', minimum: 1 },
   }),
