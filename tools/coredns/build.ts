@@ -18,16 +18,23 @@ const module = fileURLToPath(new URL('.', import.meta.url));
  * @throws GoBuildError when it can't be built on this machine
  */
 export async function corednsBinary(log: (line: string) => void = console.error): Promise<string> {
+  const releases = process.env.COREDNS_RELEASES || 'https://github.com/coredns/coredns/releases/download';
+  const places = { path: searchPath, cache: condaFolder('coredns'), releases, version: await pinnedVersion() };
+  return (wantsPrebuilt() ? await prebuiltCoredns(places, log) : undefined) ?? compiledCoredns(log);
+}
+
+/** The pinned CoreDNS, for tests of its option `multicluster`: a prebuilt one may be too old to have it. */
+export async function compiledCoredns(log: (line: string) => void = console.error): Promise<string> {
+  const version = await pinnedVersion();
+  return goProgram({ name: 'coredns', module, cache: 'coredns', source: 'subnetes.io/test/coredns', version }, log);
+}
+
+async function pinnedVersion(): Promise<string> {
   const version = /^(?:require)?\s*github\.com\/coredns\/coredns (v\S+)/m.exec(
     await readFile(join(module, 'go.mod'), 'utf8'),
   )?.[1];
   if (version === undefined) throw new Error('go.mod requires no CoreDNS');
-  const releases = process.env.COREDNS_RELEASES || 'https://github.com/coredns/coredns/releases/download';
-  const places = { path: searchPath, cache: condaFolder('coredns'), releases, version };
-  return (
-    (wantsPrebuilt() ? await prebuiltCoredns(places, log) : undefined) ??
-    goProgram({ name: 'coredns', module, cache: 'coredns', source: 'subnetes.io/test/coredns', version }, log)
-  );
+  return version;
 }
 
 /** The path of CoreDNS: in the search path, from conda-forge, or of a release. Undefined if there is none. */

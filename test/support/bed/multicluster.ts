@@ -2,7 +2,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parse } from 'yaml';
-import { corednsBinary } from '../../../tools/coredns/build.ts';
+import { compiledCoredns } from '../../../tools/coredns/build.ts';
 import { multiclusterDefinitions } from '../../../tools/coredns/multicluster.ts';
 import { kubernetesBinary } from '../../../tools/kubernetes/build.ts';
 import { resolve } from '../packets/dns.ts';
@@ -70,7 +70,7 @@ export async function startClusterSetDns(cluster: Cluster): Promise<(name: strin
       }
     }\n`,
   );
-  const command = [await corednsBinary(), '-conf', corefile];
+  const command = [await compiledCoredns(), '-conf', corefile];
   await Daemon.start({
     name: 'coredns',
     manifest,

@@ -1,4 +1,5 @@
 // Builds what only some test files need, before any test runs: beside a compiler, the clusters of other tests miss their deadlines.
+import { compiledCoredns } from '../../../tools/coredns/build.ts';
 import { helmBinary } from '../../../tools/helm/build.ts';
 import { ovnImage } from '../../../tools/ovn-image.ts';
 import { productImage } from '../../../tools/product-image.ts';
@@ -12,6 +13,7 @@ const needs = [
   { named: /\bovnImage\b/, build: ovnImage },
   { named: /\b(?:newOvnImage|bundledImages)\b/, build: newOvnImage },
   { named: /\b(?:startSpeaker|BGPScene)\b/, build: speakerRoot },
+  { named: /\bstartClusterSetDns\(/, build: compiledCoredns },
 ] as const;
 
 /** Finds or builds what these files call for. After a failure their tests try again, and fail or skip themselves. */
