@@ -67,6 +67,7 @@ const owners = [
     'hybrid-overlay',
     'firewall',
     'kube-proxy',
+    'shared-limits',
     'tunnels',
     'untracked-tunnels',
   ],
