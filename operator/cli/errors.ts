@@ -1,14 +1,18 @@
 /** Errors of the command line: what a person can cure is a sentence, never a stack. */
-import { KubeError } from '../../src/kube/errors.ts';
+import { KubeconfigError, KubeError } from '../../src/kube/errors.ts';
 
 /** Something that the person at the command line can cure; the message says how. */
 export class UsageError extends Error {
   override readonly name = 'UsageError';
 }
 
+/** Whether an error is such a one, or a mistake in the kubeconfig. */
+export const isCurable = (error: unknown): error is Error =>
+  error instanceof UsageError || error instanceof KubeconfigError;
+
 /** What to print for an error: a sentence. For a fault of the program the stack is shown on request. */
 export function explain(error: unknown, server = 'the API server'): string {
-  if (error instanceof UsageError) return error.message;
+  if (isCurable(error)) return error.message;
   if (!(error instanceof KubeError)) {
     if (!(error instanceof Error)) return String(error);
     if (process.env.DEBUG) return error.stack ?? error.message;

@@ -41,6 +41,7 @@ const list = (text: string): readonly string[] =>
     .split(',')
     .map((part) => part.trim())
     .filter((part) => part !== '');
+const repeated = (text: string, earlier: readonly string[] = []): readonly string[] => [...earlier, text];
 const seconds = (text: string): number => {
   const [, amount, unit = 's'] = /^(\d+)(s|m|h)?$/.exec(text) ?? [];
   if (amount === undefined) throw new InvalidArgumentError('write it as 90s, 5m or 1h');
@@ -68,6 +69,9 @@ function command(name: string, description: string): Command {
     .description(description)
     .option('--kubeconfig <file>', 'kubeconfig to use instead of $KUBECONFIG or ~/.kube/config')
     .option('--context <name>', 'context of the kubeconfig')
+    .option('--as <user>', 'act as this user or service account')
+    .option('--as-group <group>', 'act as a member of this group; can be repeated', repeated)
+    .option('--as-uid <uid>', 'act with this uid')
     .addOption(new Option('-o, --output <format>', 'format of the result').choices(formats).default('text'));
 }
 

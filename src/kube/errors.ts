@@ -124,3 +124,8 @@ function defaultReason(status: number): string {
       return status >= 500 ? 'ServerError' : 'BadRequest';
   }
 }
+
+/** A mistake in a kubeconfig, or a failure of its credential plugin. The message names the cure. */
+export class KubeconfigError extends Error {
+  override readonly name = 'KubeconfigError';
+}

@@ -1,4 +1,33 @@
 /** What the client needs of HTTP. `transport.ts` is the implementation over sockets; a {@link KubeConnection} may bring another. */
+import type { Agent } from 'node:http';
+
+/** Headers by their names in lower case. A list is sent as several headers. */
+export type RequestHeaders = Readonly<Record<string, string | string[]>>;
+
+/** Everything needed to talk to one API server. Certificates and keys are PEM text. */
+export interface KubeConnection {
+  /** `https://host:port[/prefix]`; `http://` on loopback only. */
+  readonly server: string;
+  /** Authority that signed the server's certificate; absent: the system's authorities. */
+  readonly ca?: string | undefined;
+  readonly cert?: string | undefined;
+  readonly key?: string | undefined;
+  /** Bearer token for the next request; asked for each, so it caches. `renew`: the last one was answered with 401. */
+  readonly token?: ((renew?: boolean) => Promise<string | undefined>) | undefined;
+  /** Name to expect in the server's certificate when it differs from the host of the URL. */
+  readonly serverName?: string | undefined;
+  /** Do not check the server's certificate: only if a kubeconfig explicitly says so. */
+  readonly insecure?: boolean | undefined;
+  /** Headers of every request, such as those that make it act as another user. */
+  readonly headers?: RequestHeaders | undefined;
+  readonly userAgent?: string | undefined;
+  /** Creates a pool of connections that lead through the proxy of a kubeconfig. */
+  readonly proxyAgent?: (() => Agent) | undefined;
+  /** Carries the requests, instead of sockets of this process. */
+  readonly transport?: ((options: TransportOptions) => HttpTransport) | undefined;
+  /** Reads everything again: certificates and authorities are renewed while programs run. */
+  readonly reload?: (() => Promise<KubeConnection>) | undefined;
+}
 
 /** One attempt of one request. */
 export interface HttpRequest {

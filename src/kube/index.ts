@@ -25,7 +25,6 @@ export {
 export { KubeError, type StatusCause } from './errors.ts';
 export { EventRecorder, type EventRecorderOptions, type RecordedEvent, type Regarding } from './events.ts';
 export { KeyedQueue, type KeyedQueueOptions } from './keyed-queue.ts';
-export { credentialsOf, type KubeconfigEntry, serverOf, textField, tokenFile } from './kubeconfig-entries.ts';
 export { microTime } from './micro-time.ts';
 export type { ReflectorEvent } from './object-copy.ts';
 export { pause } from './pause.ts';
@@ -42,3 +41,4 @@ export {
   type ResourceType,
   resourcePath,
 } from './resource.ts';
+export { tokenFile } from './token-file.ts';

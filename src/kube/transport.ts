@@ -10,7 +10,7 @@ import { promisify } from 'node:util';
 import { gunzip } from 'node:zlib';
 import type { KubeConnection } from './connection.ts';
 import { KubeError } from './errors.ts';
-import type { HttpRequest, HttpResponse, HttpStream, HttpTransport, TransportOptions } from './http.ts';
+import type { HttpRequest, HttpResponse, HttpStream, HttpTransport, RequestHeaders, TransportOptions } from './http.ts';
 
 const gunzipAsync = promisify(gunzip);
 
@@ -134,9 +134,12 @@ export class Transport implements HttpTransport {
   /** What a client of another protocol, such as WebSocket, needs to reach a path with the same certificates, proxy and token. */
   async accessTo(
     path: string,
-  ): Promise<{ readonly url: string; readonly agent: HttpAgent; readonly headers: Record<string, string> }> {
+  ): Promise<{ readonly url: string; readonly agent: HttpAgent; readonly headers: RequestHeaders }> {
     const token = await this.#connection.token?.();
-    const headers = token === undefined ? {} : { authorization: `Bearer ${token}` };
+    const headers = {
+      ...this.#connection.headers,
+      ...(token === undefined ? {} : { authorization: `Bearer ${token}` }),
+    };
     return { url: this.#url.href.replace(/\/$/, '') + path, agent: this.#streams, headers };
   }
 
@@ -149,10 +152,11 @@ export class Transport implements HttpTransport {
     request.signal?.throwIfAborted();
     const started = performance.now();
     await this.#reload();
-    const headers: Record<string, string | number> = {
+    const headers: Record<string, string | string[] | number> = {
       accept: request.accept ?? 'application/json',
       'accept-encoding': 'gzip',
       'user-agent': this.#connection.userAgent ?? 'subnetes',
+      ...this.#connection.headers,
     };
     const token = await this.#connection.token?.(request.renewToken);
     if (token !== undefined) headers.authorization = `Bearer ${token}`;
@@ -243,7 +247,9 @@ class Exchange {
       return;
     }
     this.#sent = true;
-    this.#outgoing.end(this.#request.body);
+    // With a text as the body, Node.js would encode the headers as UTF-8 once more.
+    const { body } = this.#request;
+    this.#outgoing.end(body === undefined ? undefined : Buffer.from(body));
   }
 
   /** The header has come: the deadline no longer counts. */

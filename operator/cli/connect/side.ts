@@ -27,10 +27,17 @@ export interface PeerFlags extends ClusterFlags {
 }
 
 /** Where the other cluster is; `undefined` if the command line does not say. */
-export const peerFlagsOf = ({ kubeconfig, peerContext, peerKubeconfig }: PeerFlags): ClusterFlags | undefined =>
+export const peerFlagsOf = ({
+  kubeconfig,
+  peerContext,
+  peerKubeconfig,
+  as,
+  asGroup,
+  asUid,
+}: PeerFlags): ClusterFlags | undefined =>
   peerContext === undefined && peerKubeconfig === undefined
     ? undefined
-    : { kubeconfig: peerKubeconfig ?? kubeconfig, context: peerContext };
+    : { kubeconfig: peerKubeconfig ?? kubeconfig, context: peerContext, as, asGroup, asUid };
 
 /** A cluster with Subnetes. */
 export class Side {

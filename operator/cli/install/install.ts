@@ -17,7 +17,7 @@ import { type ClusterFacts, configMaps, type NodeObject, readCluster, secrets } 
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
 import { controllerReplicas, isDown, isOwn, nodeNames } from '../cluster/node-states.ts';
 import { Retries } from '../cluster/retries.ts';
-import { UsageError } from '../errors.ts';
+import { isCurable, UsageError } from '../errors.ts';
 import { kindSchemas } from '../kind-schemas.ts';
 import { type Format, progress, result } from '../report.ts';
 import { type Applied, applyAll } from './apply.ts';
@@ -63,7 +63,7 @@ export async function install(flags: InstallFlags, signal: AbortSignal): Promise
   const given = merged(certificates, ...files, settingsOfFlags(flags));
   if (given.apiServer !== undefined) splitHostPort(given.apiServer);
   const connection = await connectionOf(flags).catch((error: unknown) => {
-    if (flags.dryRun === true && flags.fromFlannel !== true && error instanceof UsageError) return undefined;
+    if (flags.dryRun === true && flags.fromFlannel !== true && isCurable(error)) return undefined;
     throw error;
   });
   if (connection === undefined) {

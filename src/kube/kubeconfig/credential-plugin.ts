@@ -3,10 +3,9 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { resolve } from 'node:path';
 import { text as readText } from 'node:stream/consumers';
-import type { KubeConnection } from '../../../src/kube/index.ts';
-import { UsageError } from '../errors.ts';
-
-type Fields = Readonly<Record<string, unknown>>;
+import { KubeconfigError } from '../errors.ts';
+import type { KubeConnection } from '../http.ts';
+import type { Entry, Fields } from './entry.ts';
 
 /** A plugin as a kubeconfig describes it. */
 export interface CredentialPlugin {
@@ -14,7 +13,7 @@ export interface CredentialPlugin {
   /** The kubeconfig's folder. */
   readonly folder: string;
   /** The cluster's entry in the kubeconfig, which some plugins ask for. */
-  readonly cluster: Fields;
+  readonly cluster: Entry;
 }
 
 interface Credentials {
@@ -24,7 +23,7 @@ interface Credentials {
   readonly expirationTimestamp?: string;
 }
 
-/** Asks a plugin, and again when its token is over or refused. @throws UsageError that names the plugin */
+/** Asks a plugin, and again when its token is over or refused. @throws KubeconfigError that names the plugin */
 export async function pluginCredentials(
   plugin: CredentialPlugin,
 ): Promise<Pick<KubeConnection, 'cert' | 'key' | 'token'>> {
@@ -48,7 +47,7 @@ async function ask({ exec, folder, cluster }: CredentialPlugin): Promise<Credent
   const interactive = process.stdin.isTTY === true && exec.interactiveMode !== 'Never';
   const fail = (problem: string, hint: unknown = undefined): never => {
     const more = typeof hint === 'string' && hint !== '' ? `\n${hint}` : '';
-    throw new UsageError(`the credential plugin ${command} of the kubeconfig ${problem}${more}`);
+    throw new KubeconfigError(`the credential plugin ${command} of the kubeconfig ${problem}${more}`);
   };
   if (exec.interactiveMode === 'Always' && !interactive) fail('asks questions: run this in a terminal');
   const request = {
@@ -80,7 +79,9 @@ async function ask({ exec, folder, cluster }: CredentialPlugin): Promise<Credent
 }
 
 /** The cluster as plugins get it (`ExecCredential.spec.cluster`). */
-function clusterInfo(cluster: Fields): Fields {
+function clusterInfo(entry: Entry): Fields {
+  const ca = entry.pem('certificate-authority');
+  const cluster: Fields = { ...entry.fields, 'certificate-authority-data': ca && Buffer.from(ca).toString('base64') };
   const names = [
     ...['server', 'tls-server-name', 'insecure-skip-tls-verify', 'certificate-authority-data', 'proxy-url'],
     'disable-compression',

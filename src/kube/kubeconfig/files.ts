@@ -1,0 +1,51 @@
+/** Reads and merges kubeconfigs as kubectl does: the first file that has a name or a value wins, and an empty file adds nothing. */
+import { readFileSync } from 'node:fs';
+import { parse } from 'yaml';
+import { KubeconfigError } from '../errors.ts';
+import { Entry, type Fields, isFields } from './entry.ts';
+
+/** The merged content of some files. */
+export interface Kubeconfig {
+  readonly files: readonly string[];
+  readonly currentContext: string | undefined;
+  readonly contexts: ReadonlyMap<string, Entry>;
+  readonly clusters: ReadonlyMap<string, Entry>;
+  readonly users: ReadonlyMap<string, Entry>;
+}
+
+/** @throws KubeconfigError if a file is missing or is no kubeconfig */
+export function readKubeconfig(files: readonly string[]): Kubeconfig {
+  const contents = files.map((file) => new Entry(file, 'the file', contentOf(file)));
+  return {
+    files,
+    currentContext: contents.map((content) => content.text('current-context')).find(Boolean),
+    contexts: entriesOf(contents, 'context'),
+    clusters: entriesOf(contents, 'cluster'),
+    users: entriesOf(contents, 'user'),
+  };
+}
+
+function entriesOf(contents: readonly Entry[], kind: string): ReadonlyMap<string, Entry> {
+  const entries = new Map<string, Entry>();
+  for (const content of contents) {
+    const list = content.fields[`${kind}s`] ?? [];
+    if (!Array.isArray(list) || !list.every(isFields)) return content.refuse(`has no list in ${kind}s: write one`);
+    for (const item of list) {
+      const name = String(item.name);
+      const title = `${kind} ${name}`;
+      if (!entries.has(name))
+        entries.set(name, new Entry(content.file, title, item).map(kind) ?? new Entry(content.file, title));
+    }
+  }
+  return entries;
+}
+
+function contentOf(file: string): Fields {
+  try {
+    const content: unknown = parse(readFileSync(file, 'utf8'), { merge: true }) ?? {};
+    if (!isFields(content)) throw new Error('it is no kubeconfig');
+    return content;
+  } catch (error) {
+    throw new KubeconfigError(`can't read the kubeconfig ${file}: ${(error as Error).message.split('\n')[0]}`);
+  }
+}

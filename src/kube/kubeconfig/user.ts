@@ -1,0 +1,83 @@
+/** What the user of a kubeconfig shows to the API server: credentials, and whom to act as. */
+import { resolve } from 'node:path';
+import type { KubeConnection, RequestHeaders } from '../http.ts';
+import { tokenFile } from '../token-file.ts';
+import { pluginCredentials } from './credential-plugin.ts';
+import type { Entry } from './entry.ts';
+
+/** kubectl's flags `--as`, `--as-group` and `--as-uid`. Each one replaces only its own field of the user. */
+export interface Impersonation {
+  readonly as?: string | undefined;
+  readonly asGroup?: readonly string[] | undefined;
+  readonly asUid?: string | undefined;
+}
+
+type Credentials = Pick<KubeConnection, 'cert' | 'key' | 'token' | 'headers'>;
+
+/** The headers that make the API server act as another user. */
+export function impersonationHeaders(user: Entry, flags: Impersonation): RequestHeaders {
+  const name = flags.as || user.text('as');
+  const uid = flags.asUid || user.text('as-uid');
+  const extra = user.map('as-user-extra');
+  const all: Record<string, readonly string[]> = {
+    'impersonate-user': name ? [name] : [],
+    'impersonate-uid': uid ? [uid] : [],
+    'impersonate-group': flags.asGroup ?? user.texts('as-groups'),
+  };
+  for (const key of Object.keys(extra?.fields ?? {})) all[`impersonate-extra-${escaped(key)}`] = extra!.texts(key);
+  const headers = Object.entries(all).filter(([, values]) => values.length > 0);
+  if (!name && headers.length > 0) user.refuse('would act with other groups or another uid, but as nobody: add --as');
+  if (headers.some(([, values]) => values.some((value) => /\p{Cc}/u.test(value))))
+    user.refuse('would act under a name with a control character: remove it');
+  // Node.js sends each character of a header as one byte, and the server reads UTF-8.
+  const asBytes = (value: string): string => Buffer.from(value).toString('latin1');
+  return Object.fromEntries(headers.map(([header, values]) => [header, values.map(asBytes)]));
+}
+
+/** Percent-encodes what the name of a header can't have. */
+const escaped = (key: string): string =>
+  key.replace(/[^\w!#$&'*+.^`|~-]/gu, (character) => Buffer.from(character).toString('hex').replace(/../g, '%$&'));
+
+/** As in kubectl, a credential plugin runs only if the user has no other credentials. */
+export async function credentialsOf(user: Entry, cluster: Entry): Promise<Credentials> {
+  const cert = user.pem('client-certificate');
+  const key = cert && (user.pem('client-key') ?? user.refuse('has a client certificate without a key: add client-key'));
+  const [token, username] = [tokenOf(user), user.text('username')];
+  const [exec, provider] = [user.map('exec'), user.map('auth-provider')];
+  if (token && username) user.refuse('has both a token and a username: remove one');
+  if (exec && provider) user.refuse('has both exec and auth-provider: remove one');
+  if (username) {
+    const secret = Buffer.from(`${username}:${user.text('password') ?? ''}`).toString('base64');
+    return { cert, key, headers: { authorization: `Basic ${secret}` } };
+  }
+  if (exec && !token && !cert) return pluginCredentials({ exec: exec.fields, folder: user.folder, cluster });
+  return { cert, key, token: token ?? (provider && (await providerToken(provider))) };
+}
+
+/** The file counts before the token, because it is the one that is renewed. */
+function tokenOf(user: Entry): KubeConnection['token'] {
+  const [file, token] = [user.text('tokenFile'), user.text('token')];
+  if (file === undefined) return token === undefined ? undefined : async () => token;
+  const read = tokenFile(resolve(user.folder, file));
+  return (renew) =>
+    read(renew).catch((error: Error) => token ?? user.refuse(`has a tokenFile that can't be read: ${error.message}`));
+}
+
+async function providerToken(provider: Entry): Promise<KubeConnection['token']> {
+  if (provider.text('name') === 'oidc') {
+    // Renewing it here could use up the refresh token that kubectl keeps in the file.
+    const token = provider.map('config')?.text('id-token');
+    if (token === undefined) provider.refuse('has no id-token: run a kubectl command first, or use an exec plugin');
+    return async () => token;
+  }
+  // Loading the library costs half a second and 70 MiB.
+  const { KubeConfig } = await import('@kubernetes/client-node');
+  const config = new KubeConfig();
+  const user = { name: 'user', authProvider: provider.fields };
+  config.loadFromClusterAndUser({ name: 'cluster', server: '', skipTLSVerify: false }, user);
+  return async () => {
+    const headers: Record<string, string> = {};
+    await config.applyToHTTPSOptions({ headers });
+    return headers.Authorization?.replace(/^Bearer /, '');
+  };
+}

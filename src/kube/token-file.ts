@@ -1,0 +1,19 @@
+/** Tokens in files. */
+import { readFile } from 'node:fs/promises';
+
+/** The kubelet replaces a token at 80 % of its life (at least 10 minutes), so a minute-old copy is always valid. */
+const TOKEN_CACHE_MS = 60_000;
+
+/** A token that another program renews in a file: read again once a minute, and when the server refused it. */
+export function tokenFile(path: string, cacheMs = TOKEN_CACHE_MS): (renew?: boolean) => Promise<string> {
+  let cached: { readonly token: string; readonly readAt: number } | undefined;
+  return async (renew = false) => {
+    const now = performance.now();
+    if (cached === undefined || renew || now - cached.readAt >= cacheMs) {
+      const token = (await readFile(path, 'utf8')).trim();
+      if (token === '') throw new Error(`${path} is empty: no token to authenticate with`);
+      cached = { token, readAt: now };
+    }
+    return cached.token;
+  };
+}
