@@ -277,6 +277,7 @@ program
   )
   .argument('<path...>', 'files, folders, or - for standard input')
   .addOption(new Option('-o, --output <format>', 'format of the result').choices(formats).default('text'))
+  .option('-n, --namespace <name>', 'namespace of objects without one (default: default)')
   .action(async (plugin: PluginName, paths: readonly string[], flags: MigrateFlags) =>
     run<MigrateFlags>(async (all) => (await import('./manifests/migrate.ts')).migrate(plugin, paths, all))(flags),
   );
@@ -307,7 +308,10 @@ command('topology', 'show a map of the network in your browser, with egress path
   .option('--trace <file...>', 'output of subnetes trace -o json to show on the map; - for standard input')
   .addOption(flowsFile())
   .addOption(new Option('--watch', 'watch connections, and show who talks to whom').conflicts('flows'))
-  .option('-n, --namespace <name>', 'namespace whose connections --watch shows (default: all)')
+  .option(
+    '-n, --namespace <name>',
+    'namespace whose connections --watch shows (default: all), and of objects without one',
+  )
   .option('--port <number>', 'port on 127.0.0.1; 0 chooses a free one', port, 0)
   .action(async (paths: readonly string[], flags: TopologyFlags) =>
     runTidily<TopologyFlags>(async (all, signal) =>

@@ -5,7 +5,7 @@ import { corrected, corrections } from '../../../src/manifests/fix.ts';
 import { knownKind } from '../../../src/manifests/server/kinds.ts';
 import { type LintFinding, lint } from '../../../src/preview/lint/lint.ts';
 import { doing, marked, progress, result } from '../report.ts';
-import { type NamedManifest, readManifests } from './manifest-files.ts';
+import { type NamedManifest, readFiles, readManifests, tellAssumed } from './manifest-files.ts';
 import { sarif } from './sarif.ts';
 
 /** Flags of the command. */
@@ -17,11 +17,9 @@ export interface LintFlags {
 
 /** Checks the manifests below some paths. */
 export async function lintFiles(paths: readonly string[], flags: LintFlags): Promise<number> {
-  let manifests = await readManifests(paths);
-  if (flags.fix) {
-    const count = await fixFiles(manifests);
-    if (count > 0) manifests = await readManifests(paths);
-  }
+  if (flags.fix) await fixFiles(await readFiles(paths));
+  const manifests = await readManifests(paths);
+  tellAssumed(manifests, 'default', 'write it into them or into a kustomization');
   const findings = lint(manifests, () => doing('checking the objects'));
   const counts = countsOf(manifests, findings);
   const errors = findings.filter(({ severity }) => severity === 'error').length;
@@ -71,17 +69,14 @@ function summary(manifests: readonly NamedManifest[], findings: readonly LintFin
   return `${checked}: ${count('error')}, ${count('warning')}.${cure}`;
 }
 
-/** Writes corrections into the files. Returns how many there were. */
-async function fixFiles(manifests: readonly NamedManifest[]): Promise<number> {
-  let count = 0;
+/** Writes corrections into the files. */
+async function fixFiles(manifests: readonly NamedManifest[]): Promise<void> {
   for (const { file, text, documents } of manifests) {
     // Two objects can share a value by a YAML alias.
     const all = new Map(documents.flatMap(corrections).map((each) => [each.start, each]));
-    if (all.size === 0 || file === '-') continue;
+    if (all.size === 0) continue;
     await writeFile(file, corrected(text, [...all.values()]));
     for (const { field, before, after } of all.values())
       progress('ok', `${file}: ${field} is now ${after} (was ${before})`);
-    count += all.size;
   }
-  return count;
 }

@@ -1,58 +1,102 @@
-/** Finds and reads manifests: files, folders, and `-` for standard input, in the encodings in which editors and shells save them. */
-import { createReadStream } from 'node:fs';
-import { readdir, stat } from 'node:fs/promises';
-import { join } from 'node:path';
-import { ownKind } from '../../../src/manifests/complete.ts';
-import { type ManifestFile, type ManifestObject, readManifest } from '../../../src/manifests/documents.ts';
+/** Finds and reads manifests: files, folders as their owners deploy them, and `-` for standard input. */
+import { existsSync, statSync } from 'node:fs';
+import { stat } from 'node:fs/promises';
+import { dirname, resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { nameOf, ownKind } from '../../../src/manifests/complete.ts';
+import type { ManifestFile, ManifestObject } from '../../../src/manifests/documents.ts';
+import { lacksNamespace, withNamespace } from '../../../src/manifests/namespaces.ts';
 import { knownKind } from '../../../src/manifests/server/kinds.ts';
 import { paced } from '../../../src/manifests/tick.ts';
 import { fieldFindings, type LintFinding, textFindings } from '../../../src/preview/lint/lint.ts';
+import { counted, some } from '../../../src/preview/words.ts';
 import { UsageError } from '../errors.ts';
-import { doing } from '../report.ts';
+import { doing, progress } from '../report.ts';
+import { deliveriesOf, type Input, manifestsBelow, rootsIn, sourcesOf } from './folders.ts';
+import { InputReader, type NamedManifest } from './inputs.ts';
+import { isComponent, isFolder, kustomizationIn } from './kustomize.ts';
 
-/** A manifest and its text. */
-export interface NamedManifest extends ManifestFile {
-  readonly file: string;
-  readonly text: string;
-}
+export type { NamedManifest };
 
-/** Of all files together. Reading takes about 30 times as much memory. */
-const mostMiB = 32;
-
-/** Reads every manifest below the paths, in the order of the names. @throws UsageError when a path holds none, or they are too large */
+/** Reads what the paths deploy. @throws UsageError when a path holds nothing, a build fails, or they are too large */
 export async function readManifests(paths: readonly string[]): Promise<readonly NamedManifest[]> {
-  const files = (await Promise.all(paths.map(manifestsIn))).flat();
-  const contents: Buffer[] = [];
-  let size = 0;
-  // All before the first is parsed, and by streams: a pipe does not tell its size.
-  for (const file of files) {
-    const chunks: Buffer[] = [];
-    for await (const chunk of chunksOf(file)) {
-      size += chunk.length;
-      if (size > mostMiB * 2 ** 20)
-        throw new UsageError(
-          `with ${shown(file)} the input has more than ${mostMiB} MiB: name fewer files, or leave out kinds such as ConfigMap and Secret`,
-        );
-      chunks.push(chunk);
+  const reader = new InputReader();
+  const found = paths.flatMap((path) => manifestsIn(path, rootsIn)).map((path): Input => ({ path }));
+  const results = new Map<Input, NamedManifest | Error>();
+  const read = async (inputs: readonly Input[]): Promise<void> => {
+    for (const [index, result] of (await reader.read(inputs)).entries()) results.set(inputs[index]!, result);
+  };
+  await read(found);
+  const folders = paths.filter(isFolder);
+  const [delivered, replaced, ignored] = [new Set<string>(), new Set<string>(), new Set<string>()];
+  // The loop also visits what it adds, because a delivered folder may deliver others.
+  for (const [{ path }, result] of results) {
+    const objects = result instanceof Error ? [] : result.documents.map(({ object }) => object);
+    for (const delivery of objects.flatMap((object) => folders.flatMap((root) => deliveriesOf(object, path, root)))) {
+      const inputs = delivery.inputs.filter((input) => !delivered.has(JSON.stringify(input)));
+      for (const input of inputs) delivered.add(JSON.stringify(input));
+      for (const source of inputs.flatMap(sourcesOf)) replaced.add(resolve(source));
+      for (const setting of delivery.ignored) ignored.add(setting);
+      await read(inputs);
     }
-    contents.push(Buffer.concat(chunks));
   }
-  const step = paced(() => doing(`reading ${files.length} files`));
-  return files.map((file, index) => {
-    step();
-    const text = decode(file, contents[index]!);
-    return { file, text, ...readManifest(file, text, () => doing(`reading ${shown(file)}`)) };
-  });
+  for (const input of found) if (replaced.has(resolve(input.path))) results.delete(input);
+  const manifests = [...results.values()].map(unlessFailed);
+  refuseAlternatives(manifests);
+  for (const setting of ignored)
+    progress('warning', `${setting} is not applied here, so the deployed objects may differ`);
+  if (manifests.some(({ isBuilt }) => isBuilt)) tellUnused(folders, [...results.keys()]);
+  return manifests;
 }
 
-const shown = (file: string): string => (file === '-' ? 'standard input' : file);
+/** Every file below the paths as it is written, whatever a kustomization makes of it. */
+export async function readFiles(paths: readonly string[]): Promise<readonly NamedManifest[]> {
+  const inputs = paths
+    .flatMap((path) => manifestsIn(path, manifestsBelow))
+    .filter(isFile)
+    .map((path) => ({ path }));
+  return (await new InputReader().read(inputs)).map(unlessFailed);
+}
 
-async function* chunksOf(file: string): AsyncGenerator<Buffer> {
-  try {
-    yield* file === '-' ? process.stdin : createReadStream(file);
-  } catch (error) {
-    throw new UsageError(`can't read ${shown(file)}: ${(error as Error).message}`);
-  }
+/** A pipe can be read only once. */
+const isFile = (path: string): boolean => statSync(path, { throwIfNoEntry: false })?.isFile() === true;
+
+function unlessFailed(result: NamedManifest | Error): NamedManifest {
+  if (result instanceof Error) throw result;
+  return result;
+}
+
+/** Overlays such as staging and production are never deployed together. */
+function refuseAlternatives(manifests: readonly NamedManifest[]): void {
+  const first = new Map<string, { readonly file: string; readonly spec: unknown }>();
+  for (const { file, documents } of manifests.filter(({ isBuilt }) => isBuilt))
+    for (const { object } of documents) {
+      const id = `${object.apiVersion} ${nameOf(object)}`;
+      const other = first.get(id);
+      if (other && !isDeepStrictEqual(other.spec, object.spec))
+        throw new UsageError(
+          `${other.file} and ${file} build different versions of ${nameOf(object)}: name only the folders of one cluster`,
+        );
+      first.set(id, { file, spec: object.spec });
+    }
+}
+
+/** Names the folders with manifests of which the kustomization above them uses nothing. */
+function tellUnused(roots: readonly string[], inputs: readonly Input[]): void {
+  const used = new Set(inputs.flatMap(sourcesOf).map((path) => resolve(isFolder(path) ? path : dirname(path))));
+  const all = new Set(roots.flatMap((root) => manifestsBelow(root)).map((file) => dirname(file)));
+  const unused = [...all].filter((folder) => !used.has(resolve(folder)) && !isComponent(folder));
+  if (unused.length > 0)
+    progress('warning', `no kustomization deploys ${some(unused)}: name such a folder if it should be read`);
+}
+
+/** Says which objects get a namespace that the user has not named. */
+export function tellAssumed(manifests: readonly ManifestFile[], namespace: string, cure = 'name it with -n'): void {
+  const objects = manifests.flatMap(({ documents }) => documents.map(({ object }) => object)).filter(lacksNamespace);
+  if (objects.length === 0) return;
+  const names = some(objects.map(({ kind, metadata }) => `${kind}/${metadata.name}`));
+  const subject = `${counted(objects.length, 'object')} without one (${names})`;
+  progress('warning', `assuming namespace ${namespace} for ${subject}. If you deploy to another, ${cure}`);
 }
 
 /** A finding, with the object that it is about. */
@@ -89,15 +133,25 @@ export const isFatal = ({ severity, cause, about }: Found): boolean =>
     (knownKind(about) !== undefined && about.kind === 'ClusterNetworkPolicy'));
 
 /** The objects of every manifest below the paths, without empty values. @throws UsageError when one cannot be read */
-export async function readObjects(paths: readonly string[]): Promise<readonly ManifestObject[]> {
+export async function readObjects(paths: readonly string[], namespace?: string): Promise<readonly ManifestObject[]> {
   const manifests = await readManifests(paths);
   refuse(findingsIn(manifests).filter(isFatal));
-  return manifests.flatMap(({ documents }) => documents.map(({ object }) => object));
+  if (namespace === undefined) tellAssumed(manifests, 'default');
+  return manifests.flatMap(({ documents }) =>
+    documents.map(({ object }) => withNamespace(object, namespace ?? 'default')),
+  );
 }
 
 /** Another text whenever a manifest below the paths was written, added or removed. */
 export async function versionOf(paths: readonly string[]): Promise<string> {
-  const files = (await Promise.all(paths.map(manifestsIn))).flat().filter((file) => file !== '-');
+  const withBases = (folder: string): readonly string[] => [
+    ...manifestsBelow(folder),
+    ...rootsIn(folder)
+      .filter(isFolder)
+      .flatMap((path) => sourcesOf({ path }))
+      .map((path) => kustomizationIn(path) ?? path),
+  ];
+  const files = paths.flatMap((path) => manifestsIn(path, withBases)).filter((file) => file !== '-');
   const versions = files.map(async (file) => {
     const { mtimeMs, size } = await stat(file);
     return `${file} ${mtimeMs} ${size}`;
@@ -105,30 +159,10 @@ export async function versionOf(paths: readonly string[]): Promise<string> {
   return (await Promise.all(versions)).join('\n');
 }
 
-async function manifestsIn(path: string): Promise<readonly string[]> {
+function manifestsIn(path: string, list: (folder: string) => readonly string[]): readonly string[] {
   if (path === '-') return [path];
-  const found = await stat(path).catch(() => undefined);
-  if (!found) throw new UsageError(`there is no file or folder ${path}`);
-  if (!found.isDirectory()) return [path];
-  const names = await readdir(path, { recursive: true });
-  const manifests = names.filter(
-    (name) => /\.(ya?ml|json)$/i.test(name) && !/(^|[\\/])(node_modules|\.git)[\\/]/.test(name),
-  );
+  if (!existsSync(path)) throw new UsageError(`there is no file or folder ${path}`);
+  const manifests = isFolder(path) ? list(path) : [path];
   if (manifests.length === 0) throw new UsageError(`folder ${path} has no .yaml, .yml or .json file`);
-  return manifests.sort().map((name) => join(path, name));
-}
-
-/** UTF-8, or UTF-16 with a byte-order mark, as PowerShell's `>` writes it. */
-function decode(file: string, content: Buffer): string {
-  const encoding =
-    content[0] === 0xff && content[1] === 0xfe
-      ? 'utf-16le'
-      : content[0] === 0xfe && content[1] === 0xff
-        ? 'utf-16be'
-        : 'utf-8';
-  try {
-    return new TextDecoder(encoding, { fatal: true }).decode(content);
-  } catch {
-    throw new UsageError(`${shown(file)} is neither UTF-8 nor UTF-16: save it as UTF-8`);
-  }
+  return manifests;
 }

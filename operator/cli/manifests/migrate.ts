@@ -10,6 +10,7 @@ export type { PluginName };
 /** Flags of the command. */
 export interface MigrateFlags {
   readonly output: Format;
+  readonly namespace?: string;
 }
 
 const counted = (count: number, one: string, many = `${one}s`): string => `${count} ${count === 1 ? one : many}`;
@@ -21,7 +22,7 @@ function lineOf({ object, field, reason, converted, opens }: Remainder): string 
 
 /** Prints the objects on standard output, and what has no counterpart on standard error. Exits with 1 if `lint` finds an error in them. */
 export async function migrate(plugin: PluginName, paths: readonly string[], flags: MigrateFlags): Promise<number> {
-  const input = await readObjects(paths);
+  const input = await readObjects(paths, flags.namespace);
   doing(`converting ${counted(input.length, 'object')}`);
   const { objects, remainders, unneeded, kept } = convert(plugin, input);
   if (objects.length + remainders.length + unneeded.length === 0)

@@ -6,7 +6,7 @@ import type { PlanOptions } from '../../../src/preview/plan/plan.ts';
 import { asCluster } from '../../../src/preview/surroundings.ts';
 import { type Api, unlessForbidden, unlessMissing } from '../cluster/api.ts';
 import { UsageError } from '../errors.ts';
-import { type Found, findingsIn, isFatal, located, readManifests, refuse } from './manifest-files.ts';
+import { type Found, findingsIn, isFatal, located, readManifests, refuse, tellAssumed } from './manifest-files.ts';
 
 /** The flags that kubectl has too. */
 export interface ApplyFlags {
@@ -29,8 +29,9 @@ const isDoubtful = ({ cause, about }: Found): boolean =>
   cause === 'legacy' || (cause === 'unknown' && /^(?:Pod|Node|Job|Deployment|\w+Set)$/.test(about?.kind ?? ''));
 
 /** The objects of files that stand for a cluster. @throws UsageError for one that no cluster can have */
-export async function readAsCluster(paths: readonly string[], namespace: string): Promise<readonly ManifestObject[]> {
+export async function readAsCluster(paths: readonly string[], namespace?: string): Promise<readonly ManifestObject[]> {
   const manifests = await readManifests(paths);
+  if (namespace === undefined) tellAssumed(manifests, 'default');
   const isWrong = (found: Found): boolean =>
     found.severity === 'error' && found.cause !== 'missing' && !isDoubtful(found);
   refuse(findingsIn(manifests).filter((found) => isFatal(found) || isWrong(found)));

@@ -20,7 +20,7 @@ import { readableObjects, tell } from '../cluster/readable-objects.ts';
 import { UsageError } from '../errors.ts';
 import { doing, type Format, marked, progress, result } from '../report.ts';
 import { type ObservationFlags, readFlows, watchFor } from '../traffic/observe.ts';
-import { readManifests } from './manifest-files.ts';
+import { readManifests, tellAssumed } from './manifest-files.ts';
 import { type ApplyFlags, mannerOf, planInput, readAsCluster } from './plan-input.ts';
 
 /** Flags of the command. */
@@ -49,7 +49,9 @@ export async function planFiles(
       ? await clusterToChange(flags)
       : new Api(await connectionOf(flags));
   const namespace = api ? namespaceOf(flags) : (flags.namespace ?? 'default');
-  const objects = () => (api ? objectsFor(api, manifests, namespace) : readAsCluster(flags.against ?? [], namespace));
+  if (flags.namespace === undefined) tellAssumed(manifests, namespace);
+  const objects = () =>
+    api ? objectsFor(api, manifests, namespace) : readAsCluster(flags.against ?? [], flags.namespace);
   const { present, wanted, warnings } = await planInput(manifests, objects, { ...flags, api, namespace })
     .then(async (input) => {
       // After the manifests were checked, so that nobody waits for a mistake.

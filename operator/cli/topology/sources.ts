@@ -7,7 +7,7 @@ import { isOptional, previewedKinds, type SourceKind, sources } from '../../../s
 import { type Api, unlessForbidden, unlessMissing } from '../cluster/api.ts';
 import { mayList } from '../cluster/cluster-objects.ts';
 import { readKinds } from '../cluster/reading.ts';
-import { readManifests, readObjects, versionOf } from '../manifests/manifest-files.ts';
+import { readManifests, readObjects, tellAssumed, versionOf } from '../manifests/manifest-files.ts';
 import { planInput, type Target } from '../manifests/plan-input.ts';
 import { progress } from '../report.ts';
 
@@ -40,9 +40,14 @@ export function planSources(
   paths: readonly string[],
   cluster: ObjectSource,
   target: Target,
+  isNamespaceAssumed = false,
 ): { readonly present: ObjectSource; readonly planned: ObjectSource } {
   const version = () => versionOf(paths);
-  const manifests = cached(version, () => readManifests(paths));
+  const manifests = cached(version, async () => {
+    const read = await readManifests(paths);
+    if (isNamespaceAssumed) tellAssumed(read, target.namespace);
+    return read;
+  });
   const told = new Set<string>();
   const input = cached(
     async () => `${await cluster.version()}\n${await version()}`,

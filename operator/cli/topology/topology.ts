@@ -6,6 +6,7 @@ import type { TraceAnswer } from '../../../src/explain/page/topology.ts';
 import { Api } from '../cluster/api.ts';
 import { type ClusterFlags, connectionOf, NoKubeconfig, namespaceOf } from '../cluster/kubeconfig.ts';
 import { UsageError } from '../errors.ts';
+import { readObjects } from '../manifests/manifest-files.ts';
 import { clusterToChange } from '../manifests/plan.ts';
 import { type ApplyFlags, mannerOf, readAsCluster } from '../manifests/plan-input.ts';
 import { type Format, print, result } from '../report.ts';
@@ -35,7 +36,7 @@ export async function showTopology(paths: readonly string[], flags: TopologyFlag
   const api =
     paths.length > 0 ? undefined : await (flags.plan && !flags.watch ? clusterToChange(flags) : clusterToShow(flags));
   const namespace = api ? namespaceOf(flags) : (flags.namespace ?? 'default');
-  const manifests = flags.plan ? manifestSource(paths, () => readAsCluster(paths, namespace)) : manifestSource(paths);
+  const manifests = manifestSource(paths, () => (flags.plan ? readAsCluster : readObjects)(paths, flags.namespace));
   const present = api ? await clusterSource(api, signal, flags.plan ? undefined : flags.namespace) : manifests;
   const filter = flags.namespace === undefined ? {} : { namespace: flags.namespace };
   const watching = new AbortController();
@@ -49,7 +50,7 @@ export async function showTopology(paths: readonly string[], flags: TopologyFlag
         : paths.join(', ') || (flags.plan ? 'a new cluster' : (flags.flows ?? []).join(', ')),
       stored: api !== undefined,
       present,
-      ...(flags.plan ? planSources(flags.plan, present, { api, namespace }) : {}),
+      ...(flags.plan ? planSources(flags.plan, present, { api, namespace }, flags.namespace === undefined) : {}),
       manner: mannerOf(flags),
       ...(traces ? { traces } : {}),
       ...(traffic ? { traffic } : {}),

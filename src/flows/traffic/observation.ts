@@ -1,6 +1,9 @@
 /** Observed flows, each distinct connection once with its count, and what the watch may have missed. */
 import type { Flow, FlowEnd, FlowEvent } from '../../model/flows/flow.ts';
 import { hairpinAddresses, linkEnds } from '../../net/internal-ranges.ts';
+import { counted, some } from '../../preview/words.ts';
+
+export { counted, some };
 
 /** Flows that differ only in time and source port. `flow` is the latest. */
 export interface Connection {
@@ -86,10 +89,6 @@ function withService(flow: Flow): Flow {
   return to.kind !== 'Service' || service || port === undefined ? flow : { ...flow, service: { ...to, port } };
 }
 
-/** `1 connection`, `2 connections`. */
-export const counted = (count: number, one: string, many = `${one}s`): string =>
-  `${count.toLocaleString('en')} ${count === 1 ? one : many}`;
-
 /** `12 connections in 5 min`. */
 export function coverageText({ since = '', until = '', flows }: Coverage): string {
   const seconds = Math.round((Date.parse(until) - Date.parse(since)) / 1000);
@@ -106,10 +105,6 @@ export const gapsOf = ({ leftOut, silent, interrupted }: Coverage): readonly str
   ...(interrupted ? ['A restart interrupted the watch, so connections of that time may be missing. Watch again.'] : []),
   ...(silent.length > 0 ? [`No flows came from ${silent.length === 1 ? 'node' : 'nodes'} ${some(silent)}.`] : []),
 ];
-
-/** The first few of some names. */
-export const some = (names: readonly string[], most = 3): string =>
-  `${names.slice(0, most).join(', ')}${names.length > most ? ` and ${names.length - most} more` : ''}`;
 
 /** `TCP 5432`, `ICMP`. */
 export const portText = ({ protocol, port }: Pick<Flow, 'protocol' | 'port'>): string =>

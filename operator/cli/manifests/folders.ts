@@ -1,0 +1,93 @@
+/** What a folder deploys: plain files, kustomizations, and the folders that objects of Flux and Argo CD point to. */
+import { readdirSync } from 'node:fs';
+import { dirname, join, relative, resolve, sep } from 'node:path';
+import { groupOf } from '../../../src/manifests/complete.ts';
+import type { ManifestObject } from '../../../src/manifests/documents.ts';
+import { type Fields, isFields } from '../../../src/manifests/server/shape.ts';
+import { isComponent, isFolder, kustomizationIn, type Overlay, partsOf } from './kustomize.ts';
+
+/** A file to read, or a folder to build. */
+export interface Input {
+  readonly path: string;
+  readonly overlay?: Overlay;
+  /** The namespace of objects that name none. */
+  readonly namespace?: string;
+}
+
+/** The manifests below a folder, sorted. A folder for which `isWhole` holds is listed instead of its content. */
+export function manifestsBelow(folder: string, isWhole: (folder: string) => boolean = () => false): readonly string[] {
+  if (isWhole(folder)) return [folder];
+  const names = readdirSync(folder).filter((name) => name !== 'node_modules' && name !== '.git');
+  const paths = names.map((name) => join(folder, name));
+  return paths
+    .flatMap((path) => (isFolder(path) ? manifestsBelow(path, isWhole) : /\.(ya?ml|json)$/i.test(path) ? [path] : []))
+    .sort();
+}
+
+/** The plain files and the outermost kustomizations of a folder, without the bases and components of those. */
+export function rootsIn(folder: string): readonly string[] {
+  const all = manifestsBelow(folder, (each) => kustomizationIn(each) !== undefined);
+  const used = new Set(all.flatMap((path) => partsOf(path).filter((part) => part !== path)));
+  const roots = all.filter((path) => !used.has(path) && !isComponent(path));
+  return roots.length > 0 ? roots : all;
+}
+
+/** The files and folders that an input is made of. */
+export const sourcesOf = ({ path, overlay }: Input): readonly string[] =>
+  (overlay ? [...overlay.resources, ...overlay.components] : [path]).flatMap((each) => [each, ...partsOf(each)]);
+
+export const isWithin = (path: string, folder: string): boolean => relative(folder, path).split(sep)[0] !== '..';
+
+/** How an object of Flux or Argo CD deploys a folder. */
+export interface Delivery {
+  readonly inputs: readonly Input[];
+  /** Its settings that change the objects, and are not applied here. */
+  readonly ignored: readonly string[];
+}
+
+/**
+ * The folders within `root` that an object deploys.
+ * @param origin where the object was read. A path that leads back there means another repository, or adds nothing.
+ */
+export function deliveriesOf(object: ManifestObject, origin: string, root: string): readonly Delivery[] {
+  const spec = isFields(object.spec) ? object.spec : {};
+  const folderOf = ({ path }: Fields): readonly string[] => {
+    const folder = typeof path === 'string' ? folderAt(path, root) : undefined;
+    return folder === undefined || isWithin(origin, folder) ? [] : [folder];
+  };
+  if (object.kind === 'Kustomization' && groupOf(object) === 'kustomize.toolkit.fluxcd.io')
+    return folderOf(spec).map((folder) => byFlux(folder, spec));
+  if (object.kind !== 'Application' || groupOf(object) !== 'argoproj.io') return [];
+  const sources = [spec.sources ?? spec.source].flat().filter(isFields);
+  return sources.flatMap((source) => folderOf(source).map((folder) => byArgo(folder, source, spec.destination)));
+}
+
+/** Such a path counts from the top of the repository, which is `root` or a folder above it. */
+function folderAt(path: string, root: string): string | undefined {
+  for (let top = resolve(root); ; top = dirname(top)) {
+    const folder = join(top, path);
+    if (isWithin(folder, root) && isFolder(folder)) return join(root, relative(root, folder));
+    if (top === dirname(top)) return undefined;
+  }
+}
+
+function byFlux(folder: string, spec: Fields): Delivery {
+  const { targetNamespace: namespace, namePrefix, nameSuffix, patches, commonMetadata } = spec;
+  const labels = isFields(commonMetadata) && commonMetadata.labels ? [{ pairs: commonMetadata.labels }] : undefined;
+  const components = [spec.components ?? []].flat().map((path) => join(folder, String(path)));
+  const overlay = { resources: rootsIn(folder), components, namespace, namePrefix, nameSuffix, patches, labels };
+  return {
+    inputs: overlay.resources.length > 0 ? [{ path: folder, overlay }] : [],
+    ignored: spec.postBuild ? ["Flux's postBuild"] : [],
+  };
+}
+
+function byArgo(folder: string, source: Fields, destination: unknown): Delivery {
+  const namespace = isFields(destination) ? destination.namespace : undefined;
+  return {
+    inputs: rootsIn(folder).map((path) => (typeof namespace === 'string' ? { path, namespace } : { path })),
+    ignored: ['kustomize', 'helm', 'plugin']
+      .filter((field) => source[field])
+      .map((field) => `Argo CD's source.${field}`),
+  };
+}

@@ -1,0 +1,118 @@
+/** Reads files and the output of kustomizations, in the encodings in which editors and shells save them, up to a limit for all together. */
+import { createReadStream, readFileSync } from 'node:fs';
+import { type ManifestDocument, type ManifestFile, readManifest } from '../../../src/manifests/documents.ts';
+import { withNamespace } from '../../../src/manifests/namespaces.ts';
+import { paced } from '../../../src/manifests/tick.ts';
+import { UsageError } from '../errors.ts';
+import { doing } from '../report.ts';
+import { type Input, sourcesOf } from './folders.ts';
+import { build, isFolder, kustomizationIn } from './kustomize.ts';
+
+/** A manifest and its text. */
+export interface NamedManifest extends ManifestFile {
+  readonly file: string;
+  readonly text: string;
+  /** The text is the output of kustomize for the folder `file`. */
+  readonly isBuilt: boolean;
+}
+
+/** Reading takes about 30 times as much memory. */
+const MAX_MIB = 32;
+const MAX_BYTES = MAX_MIB * 2 ** 20;
+
+const needsBuild = ({ path }: Input): boolean => path !== '-' && isFolder(path);
+
+/** Reads the inputs of one command. */
+export class InputReader {
+  #bytes = 0;
+
+  /** The manifest of each input, or the error of its build. @throws UsageError if a file can't be read, or all are too large */
+  async read(inputs: readonly Input[]): Promise<readonly (NamedManifest | Error)[]> {
+    const contents: (Buffer | Error)[] = [];
+    // All before the first is parsed, so that too much input is refused at once.
+    for (const input of inputs) contents.push(await this.#contentOf(input));
+    const step = paced(() => doing(`reading ${inputs.length} files`));
+    return contents.map((content, index) => {
+      step();
+      return content instanceof Error ? content : parsed(inputs[index]!, content);
+    });
+  }
+
+  async #contentOf(input: Input): Promise<Buffer | Error> {
+    const { path, overlay } = input;
+    if (needsBuild(input)) {
+      doing(`building ${path}`);
+      const output = await build(path, MAX_BYTES, overlay).catch((error: Error) => error);
+      return output instanceof Error ? output : this.#counted(path, output);
+    }
+    const chunks: Buffer[] = [];
+    // A pipe does not tell its size.
+    for await (const chunk of chunksOf(path)) chunks.push(this.#counted(path, chunk));
+    return Buffer.concat(chunks);
+  }
+
+  #counted(file: string, chunk: Buffer): Buffer {
+    this.#bytes += chunk.length;
+    if (this.#bytes <= MAX_BYTES) return chunk;
+    throw new UsageError(
+      `with ${shown(file)} the input has more than ${MAX_MIB} MiB: name fewer files, or leave out ConfigMaps, Secrets and the pods of workloads`,
+    );
+  }
+}
+
+function parsed(input: Input, content: Buffer): NamedManifest {
+  const { path: file, namespace } = input;
+  const text = decode(file, content);
+  const manifest = readManifest(file, text, () => doing(`reading ${shown(file)}`));
+  const isBuilt = needsBuild(input);
+  const documents = (isBuilt ? atSources(input, manifest.documents) : manifest.documents).map((each) =>
+    namespace === undefined
+      ? each
+      : { ...each, object: withNamespace(each.object, namespace), written: withNamespace(each.written, namespace) },
+  );
+  return { ...manifest, file, text, isBuilt, documents };
+}
+
+/** Gives built objects the places of their sources, because nobody can open a line of the output. */
+function atSources(input: Input, built: readonly ManifestDocument[]): readonly ManifestDocument[] {
+  let sources: readonly ManifestDocument[] | undefined;
+  const sourceOf = ({ object: { kind, metadata } }: ManifestDocument): ManifestDocument | undefined => {
+    sources ??= sourcesOf(input)
+      .filter((path) => /\.(ya?ml|json)$/i.test(path) && !isFolder(path))
+      .flatMap((file) => readManifest(file, readFileSync(file, 'utf8')).documents);
+    // A kustomization may add a prefix or a suffix to the name.
+    const similar = sources.filter(
+      ({ object }) => object.kind === kind && metadata.name.includes(object.metadata.name),
+    );
+    const likeness = ({ object }: ManifestDocument): number =>
+      2 * object.metadata.name.length + Number(object.metadata.namespace === metadata.namespace);
+    return similar.sort((a, b) => likeness(b) - likeness(a))[0];
+  };
+  const top = { file: kustomizationIn(input.path) ?? input.path, line: 1, column: 1 };
+  return built.map((document) => ({ ...document, place: (field) => sourceOf(document)?.place(field) ?? top }));
+}
+
+const shown = (file: string): string => (file === '-' ? 'standard input' : file);
+
+async function* chunksOf(file: string): AsyncGenerator<Buffer> {
+  try {
+    yield* file === '-' ? process.stdin : createReadStream(file);
+  } catch (error) {
+    throw new UsageError(`can't read ${shown(file)}: ${(error as Error).message}`);
+  }
+}
+
+/** UTF-8, or UTF-16 with a byte-order mark, as PowerShell's `>` writes it. */
+function decode(file: string, content: Buffer): string {
+  const encoding =
+    content[0] === 0xff && content[1] === 0xfe
+      ? 'utf-16le'
+      : content[0] === 0xfe && content[1] === 0xff
+        ? 'utf-16be'
+        : 'utf-8';
+  try {
+    return new TextDecoder(encoding, { fatal: true }).decode(content);
+  } catch {
+    throw new UsageError(`${shown(file)} is neither UTF-8 nor UTF-16: save it as UTF-8`);
+  }
+}

@@ -1,0 +1,90 @@
+/** Kustomizations: which files they use, and their output from the user's own `kustomize` or `kubectl`. */
+import { execFile } from 'node:child_process';
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { mkdtemp, realpath, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join, relative, resolve } from 'node:path';
+import { promisify } from 'node:util';
+import { parse } from 'yaml';
+import { type Fields, isFields } from '../../../src/manifests/server/shape.ts';
+import { UsageError } from '../errors.ts';
+
+export const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory();
+
+/** The kustomization file of a folder, if it has one. */
+export const kustomizationIn = (folder: string): string | undefined =>
+  ['kustomization.yaml', 'kustomization.yml', 'Kustomization'].map((name) => join(folder, name)).find(existsSync);
+
+function contentOf(folder: string): Fields {
+  const file = kustomizationIn(folder);
+  try {
+    const content: unknown = file && parse(readFileSync(file, 'utf8'), { logLevel: 'error' });
+    return isFields(content) ? content : {};
+  } catch {
+    // The build names the mistake.
+    return {};
+  }
+}
+
+/** A component only adds to other kustomizations. */
+export const isComponent = (folder: string): boolean => contentOf(folder).kind === 'Component';
+
+const MAX_DEPTH = 32;
+
+/** The local files and folders that a kustomization uses, at any depth. Resources come before patches. */
+export function partsOf(folder: string): readonly string[] {
+  const found = new Set<string>();
+  const visit = (parent: string, depth: number): void => {
+    const content = contentOf(parent);
+    for (const field of ['resources', 'bases', 'components', 'patches', 'patchesStrategicMerge', 'patchesJson6902'])
+      for (const entry of [content[field]].flat()) {
+        const name: unknown = isFields(entry) ? entry.path : entry;
+        const path = typeof name === 'string' ? join(parent, name) : '';
+        if (found.has(path) || !existsSync(path)) continue;
+        found.add(path);
+        if (depth < MAX_DEPTH) visit(path, depth + 1);
+      }
+  };
+  visit(folder, 0);
+  return [...found];
+}
+
+/** What Flux adds to the kustomization that it builds. Paths count from the working folder. */
+export interface Overlay extends Fields {
+  readonly resources: readonly string[];
+  readonly components: readonly string[];
+}
+
+/** The output of a folder, or of an overlay over it. @throws UsageError that names the command to run instead */
+export async function build(folder: string, maxBytes: number, overlay?: Overlay): Promise<Buffer> {
+  if (!overlay) return run(folder, [resolve(folder)], maxBytes);
+  const temporary = await realpath(await mkdtemp(join(tmpdir(), 'subnetes-kustomize-')));
+  try {
+    const moved = (paths: readonly string[]): readonly string[] => paths.map((path) => relative(temporary, path));
+    const content = { ...overlay, resources: moved(overlay.resources), components: moved(overlay.components) };
+    await writeFile(join(temporary, 'kustomization.yaml'), JSON.stringify(content));
+    // Flux, too, lets a kustomization use files outside its folder.
+    return await run(folder, [temporary, '--load-restrictor=LoadRestrictionsNone'], maxBytes);
+  } finally {
+    await rm(temporary, { recursive: true });
+  }
+}
+
+const builders = [
+  ['kustomize', 'build'],
+  ['kubectl', 'kustomize'],
+] as const;
+
+async function run(folder: string, args: readonly string[], maxBuffer: number): Promise<Buffer> {
+  const cure = `Build it as you deploy it, and give - as the path: kubectl kustomize ${folder} | subnetes … -`;
+  for (const [program, command] of builders) {
+    try {
+      return (await promisify(execFile)(program, [command, ...args], { encoding: 'buffer', maxBuffer })).stdout;
+    } catch (error) {
+      const { code, stderr = '', message } = error as NodeJS.ErrnoException & { readonly stderr?: Buffer };
+      if (code !== 'ENOENT')
+        throw new UsageError(`${program} can't build ${folder}: ${String(stderr).trim() || message}\n${cure}`);
+    }
+  }
+  throw new UsageError(`${folder} needs kustomize, but neither kustomize nor kubectl is installed.\n${cure}`);
+}

@@ -1,0 +1,122 @@
+// Folders are read as their owners deploy them, with a real kubectl.
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { versionOf } from '../../../../operator/cli/manifests/manifest-files.ts';
+import { kubernetesBinary } from '../../../../tools/kubernetes/build.ts';
+import { distribution } from '../../../support/bed/distribution.ts';
+import { deployment } from '../../../support/flows/samples.ts';
+
+const object = (apiVersion: string, kind: string, name: string, spec: string): string =>
+  `apiVersion: ${apiVersion}\nkind: ${kind}\nmetadata: {name: ${name}}\nspec: {${spec}}\n`;
+const closed = object('networking.k8s.io/v1', 'NetworkPolicy', 'closed', 'podSelector: {}');
+const ban = object(
+  'cilium.io/v2',
+  'CiliumNetworkPolicy',
+  'ban',
+  'endpointSelector: {}, egressDeny: [{toCIDR: [192.0.2.0/24]}]',
+);
+const flux = (name: string, spec: string): string =>
+  object('kustomize.toolkit.fluxcd.io/v1', 'Kustomization', name, spec);
+
+describe('a folder of manifests', function () {
+  this.timeout(600_000);
+  let cwd: string;
+
+  beforeEach(async () => {
+    cwd = await mkdtemp(join(tmpdir(), 'subnetes-folders-'));
+    await symlink(await kubernetesBinary('kubectl'), join(cwd, 'kubectl'));
+  });
+  afterEach(() => rm(cwd, { recursive: true }));
+
+  async function write(files: Readonly<Record<string, string>>): Promise<void> {
+    for (const [name, text] of Object.entries(files)) {
+      await mkdir(dirname(join(cwd, name)), { recursive: true });
+      await writeFile(join(cwd, name), text);
+    }
+  }
+
+  function run(line: string): string {
+    const args = [distribution('cli/subnetes.js'), ...line.split(' ')];
+    const { status, stderr, stdout } = spawnSync(process.execPath, args, { cwd, env: { PATH: cwd, HOME: cwd } });
+    return `${status} ${stderr}${stdout}`;
+  }
+
+  it('gets the namespace of its kustomization, and a file alone says what is assumed', async () => {
+    await write({
+      'app/kustomization.yaml': 'namespace: shop\nresources: [closed.yaml, ban.yaml]',
+      'app/closed.yaml': closed,
+      'app/ban.yaml': ban,
+      'app/old/closed.yaml': closed,
+      'now.yaml': deployment('web'),
+    });
+    assert.match(run('plan app --against now.yaml'), /deploys app\/old.*\+ NetworkPolicy\/shop\/closed.*shop, 2 pods/s);
+    for (const line of ['migrate cilium app', 'migrate cilium app/ban.yaml -n shop'])
+      assert.match(run(line), /^0 (?!.*assuming).*metadata\.name: shop/s);
+    for (const line of ['migrate cilium app/ban.yaml', 'plan app/closed.yaml', 'lint app/closed.yaml'])
+      assert.match(run(line), /assuming namespace default for 1 object/);
+  });
+
+  it('is built without its bases, and refused with overlays that exclude each other', async () => {
+    const overlay = (name: string, replicas: number): Record<string, string> => ({
+      [`app/${name}/kustomization.yaml`]: 'resources: [../base]\npatches: [{path: patch.yaml}]',
+      [`app/${name}/patch.yaml`]: object('apps/v1', 'Deployment', 'web, namespace: shop', `replicas: ${replicas}`),
+    });
+    await write({
+      'app/base/kustomization.yaml': 'resources: [web.yaml]',
+      'app/base/web.yaml': `---\n${deployment('web')}`,
+    });
+    await write(overlay('live', 3));
+    assert.match(run('lint app'), /^0 .*1 object checked: no mistakes/s);
+    await write(overlay('test', 1));
+    assert.match(run('lint app'), /^1 .*app\/live and app\/test build different versions of Deployment\/shop\/web/s);
+    const version = await versionOf([join(cwd, 'app/live')]);
+    await write({ 'app/base/web.yaml': '' });
+    assert.notEqual(await versionOf([join(cwd, 'app/live')]), version);
+  });
+
+  it('has its mistakes named and fixed in the source files', async () => {
+    await write({
+      'app/kustomization.yaml': 'namespace: shop\nnamePrefix: live-\nresources: [net.yaml]',
+      'app/net.yaml': object('subnetes.io/v1alpha1', 'Subnet', 'web', 'vpc: default, cidrs: [10.1.0.5/24]'),
+    });
+    assert.match(run('lint app'), /^1 .*app\/net\.yaml:4:\d+ +Subnet\/live-web/s);
+    assert.match(run('lint --fix app'), /^0 /);
+    assert.match(await readFile(join(cwd, 'app/net.yaml'), 'utf8'), /name: web.*10\.1\.0\.0\/24/s);
+  });
+
+  it('follows Flux and Argo CD to the folders that they deploy', async () => {
+    await write({
+      'k8s/apps/kustomization.yaml': 'resources: [ci/flux.yaml]',
+      'k8s/apps/ci/flux.yaml': flux('ci', 'path: ./k8s/apps/ci/app, targetNamespace: ci, postBuild: {}'),
+      'k8s/apps/ci/app/kustomization.yaml': 'resources: [closed.yaml]',
+      'k8s/apps/ci/app/closed.yaml': closed,
+      'k8s/lab.yaml': flux('lab', 'path: ./k8s/lab, targetNamespace: lab, namePrefix: a-'),
+      'k8s/lab/closed.yaml': closed,
+      'k8s/foreign.yaml': flux('foreign', 'path: ./, targetNamespace: foreign'),
+      'k8s/argo.yaml': object(
+        'argoproj.io/v1alpha1',
+        'Application',
+        'a',
+        'source: {path: k8s/shop}, destination: {namespace: shop}',
+      ),
+      'k8s/shop/closed.yaml': closed,
+    });
+    const said = run('plan k8s');
+    assert.deepEqual(
+      said.match(/(?<=\+ NetworkPolicy\/)\S+/g)?.sort(),
+      ['ci/closed', 'lab/a-closed', 'shop/closed'],
+      said,
+    );
+    assert.match(said, /postBuild is not applied/);
+  });
+
+  it('stops and names the command if it cannot be built', async () => {
+    await write({ 'app/kustomization.yaml': 'resources: [missing.yaml]' });
+    assert.match(run('lint app'), /^1 .*kubectl can't build app: .*missing\.yaml.*kubectl kustomize app \| subnetes/s);
+    await rm(join(cwd, 'kubectl'));
+    assert.match(run('lint app'), /^1 .*neither kustomize nor kubectl.*kubectl kustomize app \| subnetes/s);
+  });
+});
