@@ -278,6 +278,14 @@ program
   .argument('<path...>', 'files, folders, or - for standard input')
   .addOption(new Option('-o, --output <format>', 'format of the result').choices(formats).default('text'))
   .option('-n, --namespace <name>', 'namespace of objects without one (default: default)')
+  .option('--api-servers <addresses>', 'addresses or networks of the API servers (default: from the files)', list)
+  .option('--pod-cidrs <ranges>', "ranges of pods, which Cilium's networks never mean (default: from the files)", list)
+  .option(
+    '--join-cidrs <ranges>',
+    'join network, from which nodes reach pods (default: that of a new installation)',
+    list,
+  )
+  .option('--cluster-name <name>', "this cluster's name in Cilium (default: from the files, else default)")
   .action(async (plugin: PluginName, paths: readonly string[], flags: MigrateFlags) =>
     run<MigrateFlags>(async (all) => (await import('./manifests/migrate.ts')).migrate(plugin, paths, all))(flags),
   );

@@ -37,13 +37,10 @@ export function migrateAdminPolicies(migration: Migration, { admin = [], baselin
   for (const { spec } of [...first.map(({ from }) => from), ...present.filter(isAdmin)])
     for (const direction of directions)
       for (const rule of spec.at(direction).items())
-        if (
-          rule.at('action').value === 'Pass' &&
-          admin.some((each) => each[direction]?.some(({ action }) => action === 'Deny'))
-        )
+        if (rule.at('action').value === 'Pass' && admin.some((each) => each[direction]?.length))
           rule.note(
-            "Pass now also skips the plugin's own policies, which are in tier Admin too. Move those that must deny before it.",
-            true,
+            "Pass now also skips the plugin's own policies, which are in tier Admin too. Move those that must decide before it.",
+            'both',
           );
   for (const { spec } of baseline.length > 0 ? present.filter((each) => !isAdmin(each)) : [])
     spec
@@ -59,7 +56,7 @@ function policyOf(source: Source, name: string, priority: number | undefined): r
   const { spec } = source;
   const subject = podsOf(spec.at('subject'));
   if (!subject || spec.at('subject').rest.length > 0) {
-    source.leave('Its subject is neither namespaces nor pods. Write a ClusterNetworkPolicy.', true);
+    source.leave('Its subject is neither namespaces nor pods. Write a ClusterNetworkPolicy.', 'both');
     return [];
   }
   const rules = (direction: Direction) =>
@@ -91,7 +88,7 @@ function peerOf(peer: Field): Fields | undefined {
 function ruleOf(rule: Field, direction: Direction): readonly ClusterRule[] {
   const name = rule.at('name').text();
   const action = rule.at('action').oneOf('Allow', 'Deny', 'Pass');
-  const opens = action !== 'Allow';
+  const mark = action === 'Allow' ? 'less' : action === 'Deny' || 'both';
   const ports = rule.at('ports').items().map(portOf);
   const peers = rule
     .at(peersField[direction])
@@ -101,13 +98,13 @@ function ruleOf(rule: Field, direction: Direction): readonly ClusterRule[] {
       if (peer && field.rest.length === 0) return [peer];
       field.leave(
         'A ClusterNetworkPolicy has no such peer. For sameLabels, write one policy for each value of the label.',
-        opens,
+        mark,
       );
       return [];
     });
   if (action !== undefined && rule.rest.length === 0 && peers.length > 0)
     return [{ name, action: action === 'Allow' ? 'Accept' : action, peers, ports }];
-  leaveRule(rule, opens, 'A ClusterNetworkPolicy needs an action and a peer.');
+  leaveRule(rule, mark, 'A ClusterNetworkPolicy needs an action and a peer.');
   return [];
 }
 

@@ -1,20 +1,15 @@
 /** Writes ClusterNetworkPolicies within the limits of their API, in a given order. */
-import type { Field, Fields, Source } from './field.ts';
+import type { Field, Fields, Mark, Source } from './field.ts';
 import type { Migration } from './migration.ts';
+import type { Direction, Port } from './rules.ts';
 import { numbered, partsOf, written } from './values.ts';
 
-export type Direction = 'ingress' | 'egress';
+export type { Direction, Port };
+
 export const directions: readonly Direction[] = ['ingress', 'egress'];
 
 /** The field of a rule that lists its peers. */
 export const peersField = { ingress: 'from', egress: 'to' } as const;
-
-/** Ports of one protocol. Without `port` all of them. */
-export interface Port {
-  readonly protocol: string;
-  readonly port?: number | string | undefined;
-  readonly endPort?: number | undefined;
-}
 
 /** Whether a text can be the name of a container's port. */
 export const isPortName = (text: string): boolean => /^(?=.*[a-z])[a-z0-9-]{1,15}$/.test(text);
@@ -45,10 +40,10 @@ const lastPriority = 1000;
 const usualPriority = 500;
 
 /** Reports a rule that is left out as a whole, because a part of it would match more. @param otherwise the reason, if no field is to blame */
-export function leaveRule(rule: Field, opens: boolean, otherwise: string): void {
+export function leaveRule(rule: Field, mark: Mark, otherwise: string): void {
   const fields = rule.rest.map(({ title }) => title.slice(rule.title.length).replace(/^\./, '')).filter(Boolean);
   const cause = fields.length > 0 ? `Subnetes has no counterpart of ${fields.join(', ')}.` : otherwise;
-  rule.leave(`${cause} The rule is left out${opens ? '' : ', so it allows nothing'}.`, opens);
+  rule.leave(`${cause} The rule is left out${mark === 'less' ? ', so it allows nothing' : ''}.`, mark);
 }
 
 /**
@@ -85,7 +80,7 @@ export function writeClusterPolicies(
       if (next > lastPriority)
         from.note(
           `Tier ${tier} has no priority left, so it shares ${lastPriority} with others. Join some policies.`,
-          true,
+          'both',
         );
       const spec = {
         tier,

@@ -22,7 +22,17 @@ export interface Remainder {
   readonly converted?: true;
   /** Connections that were denied may now be allowed. */
   readonly opens?: true;
+  /** Connections that were allowed may now be denied. */
+  readonly closes?: true;
 }
+
+/** Whether a remainder may allow more connections (`true`), fewer, or both. */
+export type Mark = boolean | 'less' | 'both';
+
+const marksOf = (mark: Mark): Pick<Remainder, 'opens' | 'closes'> => ({
+  ...(mark === true || mark === 'both' ? { opens: true } : {}),
+  ...(mark === 'less' || mark === 'both' ? { closes: true } : {}),
+});
 
 /** What was done with the values of one object. */
 export class Account {
@@ -205,15 +215,15 @@ export class Field {
   }
 
   /** Reports that it is not converted. */
-  leave(reason: string, opens = false): void {
-    this.#report(this.#account.remainders, reason, opens ? { opens } : {});
+  leave(reason: string, mark: Mark = false): void {
+    this.#report(this.#account.remainders, reason, marksOf(mark));
     this.#account.isUsed = true;
     this.#account.settled.add(this.#key);
   }
 
   /** Reports what is different about it after the conversion. */
-  note(reason: string, opens = false): void {
-    this.#report(this.#account.remainders, reason, { converted: true, ...(opens ? { opens } : {}) });
+  note(reason: string, mark: Mark = false): void {
+    this.#report(this.#account.remainders, reason, { converted: true, ...marksOf(mark) });
   }
 
   /** Declares that nothing is lost without it. */
@@ -229,10 +239,10 @@ export class Field {
   }
 
   /** Reports these fields of a map, each with its reason, unless it is switched off. */
-  explain(reasons: Readonly<Record<string, string>>, opens = false): void {
+  explain(reasons: Readonly<Record<string, string>>, mark: Mark = false): void {
     for (const [key, reason] of Object.entries(reasons)) {
       const field = this.at(key);
-      if (field.isSet) field.leave(reason, opens);
+      if (field.isSet) field.leave(reason, mark);
       else field.unneeded('It is switched off.');
     }
   }
@@ -262,11 +272,12 @@ export class Field {
     return `${isKey && this.path[at] === 'labels' ? 'label ' : ''}${text.join('')}`;
   }
 
-  #report(list: Remainder[], reason: string, more: Pick<Remainder, 'converted' | 'opens'>): void {
+  #report(list: Remainder[], reason: string, more: Pick<Remainder, 'converted' | 'opens' | 'closes'>): void {
     const { path } = this;
-    if (list.some((each) => each.reason === reason && JSON.stringify(each.path) === this.#key)) return;
+    const known = list.find((each) => each.reason === reason && JSON.stringify(each.path) === this.#key);
     const field = path.length === 0 ? {} : { field: this.title };
-    list.push({ object: idOf(this.#account.object), ...field, path, reason, ...more });
+    if (known) Object.assign(known, more);
+    else list.push({ object: idOf(this.#account.object), ...field, path, reason, ...more });
   }
 }
 

@@ -1,14 +1,16 @@
 /** Converts the objects of another network plugin, lists all that was not converted, and checks the result. */
 import { stringify } from 'yaml';
-import { idOf } from '../manifests/complete.ts';
+import { idOf, nameOf, ownKind, sourceKind } from '../manifests/complete.ts';
 import { type ManifestObject, readManifest } from '../manifests/documents.ts';
+import type { Tick } from '../manifests/tick.ts';
 import { type LintFinding, lint } from '../preview/lint/lint.ts';
 import { calico } from './calico/index.ts';
 import { cilium } from './cilium/index.ts';
+import { type Effect, effectOf } from './effect.ts';
 import type { Field, Remainder, Source } from './field.ts';
 import { kubeOvn } from './kube-ovn/index.ts';
 import { metalLb } from './metallb/index.ts';
-import { Migration, ofTools, type Plugin } from './migration.ts';
+import { Migration, type MigrationOptions, ofTools, type Plugin } from './migration.ts';
 import { ovnKubernetes } from './ovn-kubernetes/index.ts';
 
 export const plugins = {
@@ -30,6 +32,16 @@ export interface Migrated {
   readonly unneeded: readonly Remainder[];
   /** Objects of no network plugin. They stay as they are, apart from the remainders that name them. */
   readonly kept: readonly string[];
+  /** Plans the new objects over the kept ones. */
+  check(tick?: Tick): Checked;
+}
+
+/** The outcome of that plan. */
+export interface Checked {
+  /** What `lint` says about the new objects. */
+  readonly findings: readonly LintFinding[];
+  /** Absent after an error, and for plugins whose policies are not modelled. */
+  readonly connections?: Effect | undefined;
 }
 
 /** Kinds in the order in which they are best applied. Policies come before the Subnets that let pods start. */
@@ -45,17 +57,28 @@ const order = [
 ];
 
 /** Converts the objects of some manifests together. */
-export function migrate(name: PluginName, objects: readonly ManifestObject[]): Migrated {
+export function migrate(
+  name: PluginName,
+  objects: readonly ManifestObject[],
+  options: MigrationOptions = {},
+): Migrated {
   const plugin: Plugin = plugins[name];
-  const migration = new Migration(plugin, objects);
+  const migration = new Migration(plugin, objects, options);
   plugin.convert(migration);
   const kept = migration.current.filter((source) => !listRest(plugin, source));
   const rank = ({ kind }: ManifestObject): number => (order.includes(kind) ? order.indexOf(kind) : order.length);
+  const written = migration.objects.toSorted((a, b) => rank(a) - rank(b));
   return {
-    objects: migration.objects.toSorted((a, b) => rank(a) - rank(b)),
+    objects: written,
     remainders: migration.sources.flatMap(({ account }) => account.remainders),
     unneeded: migration.sources.flatMap(({ account }) => account.unneeded),
     kept: kept.map(({ account }) => idOf(account.object)),
+    check(tick) {
+      const present = kept.map(({ account }) => account.object);
+      const findings = checkOutput(manifestOf(written), present, tick);
+      const isSound = findings.every(({ severity }) => severity !== 'error');
+      return { findings, connections: isSound ? effectOf(migration, present, tick) : undefined };
+    },
   };
 }
 
@@ -64,8 +87,20 @@ export const manifestOf = (objects: readonly ManifestObject[]): string =>
   // Version 1.1 quotes the words that kubectl would read as true or false.
   objects.map((object) => stringify(object, { version: '1.1', aliasDuplicateObjects: false })).join('---\n');
 
-/** What `subnetes lint` says about that manifest. */
-export const checkOutput = (manifest: string): readonly LintFinding[] => lint([readManifest('output', manifest)]);
+/** What `subnetes lint` says about that manifest, beside the networks and cluster-wide policies among the objects that stay. */
+export function checkOutput(
+  manifest: string,
+  kept: readonly ManifestObject[] = [],
+  tick?: Tick,
+): readonly LintFinding[] {
+  const output = readManifest('output', manifest, tick);
+  const names = new Set(output.documents.map(({ object }) => nameOf(object)));
+  const others = kept
+    .filter((each) => (ownKind(each) || sourceKind(each) === 'ClusterNetworkPolicy') && !names.has(nameOf(each)))
+    // The older of two objects wins a conflict, so that the finding is about the new one.
+    .map((each) => ({ ...each, metadata: { creationTimestamp: '2000-01-01T00:00:00Z', ...each.metadata } }));
+  return lint([readManifest('kept', manifestOf(others)), output], tick).filter(({ place }) => place.file === 'output');
+}
 
 /** Kinds of several plugins that Subnetes does not read. Each name ends its group. */
 const sharedKinds: Readonly<Record<string, readonly [group: string, advice: string]>> = {
@@ -123,7 +158,7 @@ function listRest(plugin: Plugin, source: Source): boolean {
   if (isOwn && plugin.records?.test(kind)) source.unneeded('The plugin keeps its own state in it.');
   else if (!account.isUsed || kind === 'ConfigMap') {
     const advice = other ?? settingsOf(plugin) ?? sharedAdvice ?? lookUp(plugin.kinds, kind);
-    source.leave(advice ?? 'Subnetes has no such kind.', isPolicy(kind));
+    source.leave(advice ?? 'Subnetes has no such kind.', isPolicy(kind) && 'both');
   } else {
     listKeys(plugin, source, source.at('metadata'));
     // The API server and the plugin write these.
@@ -131,7 +166,7 @@ function listRest(plugin: Plugin, source: Source): boolean {
     for (const key of ofServer) source.at('metadata', key).take();
     for (const field of source.rest) {
       if (field.path[0] === 'metadata') field.leave('No new object gets it.');
-      else field.leave('Subnetes has no such setting, or not with this value.', isPolicy(kind));
+      else field.leave('Subnetes has no such setting, or not with this value.', isPolicy(kind) && 'both');
     }
   }
   return true;
@@ -157,7 +192,7 @@ function listKeys(plugin: Plugin, source: Source, field: Field): void {
     const key = last === 'matchLabels' ? each.path.at(-1) : each.path.at(-1) === 'key' ? each.value : '';
     if (typeof each.value === 'object') listKeys(plugin, source, each);
     else if (isSelecting && plugin.keys.test(String(key)))
-      each.leave('Only the other plugin sets this label. Select by a label of the pods or namespaces.', true);
+      each.leave('Only the other plugin sets this label. Select by a label of the pods or namespaces.', 'both');
   }
 }
 

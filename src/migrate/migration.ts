@@ -1,9 +1,11 @@
 /** A migration under way: the objects that it reads, and those that it writes. */
-import { apiVersion, type KindName } from '../api/index.ts';
+import { apiVersion, defaultName, type KindName } from '../api/index.ts';
 import type { ManifestObject } from '../manifests/documents.ts';
+import { knownKind } from '../manifests/server/kinds.ts';
 import { equal } from '../store/equal.ts';
 import { getOrCreate } from '../store/get-or-create.ts';
 import { type Field, type Fields, Source } from './field.ts';
+import type { Tier } from './rules.ts';
 import { nameLabel, numbered, written } from './values.ts';
 
 /** A network plugin whose objects can be read. */
@@ -49,7 +51,20 @@ export const ofTools =
 /** The kinds that a migration writes. */
 export type WrittenKind = KindName | 'NetworkPolicy' | 'ClusterNetworkPolicy';
 
+/** What the user says about the cluster. It counts before what the files say. */
+export interface MigrationOptions {
+  readonly apiServers?: readonly string[] | undefined;
+  readonly podCidrs?: readonly string[] | undefined;
+  readonly joinCidrs?: readonly string[] | undefined;
+  readonly clusterName?: string | undefined;
+}
+
 export class Migration {
+  readonly options: MigrationOptions;
+  /** The object that each written one replaces. */
+  readonly origins = new Map<ManifestObject, Source | undefined>();
+  /** The plugin's policies as it enforces them, if they are modelled. */
+  formerTiers: readonly Tier[] | undefined;
   readonly sources: readonly Source[];
   readonly objects: ManifestObject[] = [];
   readonly #plugin: Plugin;
@@ -57,7 +72,8 @@ export class Migration {
   readonly #byName = new Map<string, Source[]>();
   readonly #written = new Set<string>();
 
-  constructor(plugin: Plugin, objects: readonly ManifestObject[]) {
+  constructor(plugin: Plugin, objects: readonly ManifestObject[], options: MigrationOptions) {
+    this.options = options;
     this.#plugin = plugin;
     this.sources = objects.map((object) => new Source(object));
     const last = new Map<string, Source>();
@@ -95,27 +111,55 @@ export class Migration {
     return this.of('Namespace', coreGroup);
   }
 
+  /** The namespaces that the files have or name. */
+  get knownNamespaces(): readonly string[] {
+    const names = this.current.flatMap((each) =>
+      each.kind === 'Namespace' ? each.name : each.at('metadata', 'namespace').peek || [],
+    );
+    return [...new Set(names)];
+  }
+
   /** The labels of a namespace, as far as the files have them. */
   labelsOfNamespace(name: string): Readonly<Record<string, string>> {
     return { ...this.named('Namespace', name, coreGroup)?.labels, [nameLabel]: name };
   }
 
-  /** Writes an object. If another one has its name, it gets a number. @returns its name */
+  /** Writes an object. If another one has its name, written or kept, it gets a number. @returns its name */
   add(kind: WrittenKind, wanted: string, spec: Fields, { namespace, from }: Place = {}): string {
+    // In these kinds an empty list allows nothing, unlike an absent one.
+    const own = written(spec, kind === 'SecurityGroup' ? ['ingress', 'egress'] : ['clusterServices']);
+    // An installation has one default network, so that can't get another name.
+    const isDefault = wanted === defaultName && (kind === 'Vpc' || kind === 'Subnet');
+    const wouldReplace = (name: string): boolean => {
+      const kept = this.#kept(kind, name, namespace);
+      return kept !== undefined && !equal(kept.spec.value, own);
+    };
+    const isTaken = (name: string): boolean =>
+      this.#written.has(`${kind} ${namespace} ${name}`) || (!isDefault && wouldReplace(name));
     let name = wanted;
-    for (let index = 1; this.#written.has(`${kind} ${namespace} ${name}`); index++) name = numbered(wanted, index);
+    for (let index = 1; isTaken(name); index++) name = numbered(wanted, index);
+    if (wouldReplace(name))
+      this.#kept(kind, name, namespace)?.note(
+        `The output has another ${kind} ${name}. Join the two before you apply it.`,
+        'both',
+      );
     this.#written.add(`${kind} ${namespace} ${name}`);
-    if (name !== wanted && ['Vpc', 'Subnet', 'ProviderNetwork'].includes(kind))
+    if (name !== wanted && ['Vpc', 'Subnet', 'ProviderNetwork', 'Gateway', 'LoadBalancerIPPool'].includes(kind))
       from?.note(`Another ${kind} is called ${wanted}, so this one is ${name}. Check the objects that name it.`);
     const metadata = {
       name,
       ...(namespace === undefined ? {} : { namespace }),
       ...(from ? this.#metadataOf(from) : {}),
     };
-    // In these kinds an empty list allows nothing, unlike an absent one.
-    const own = written(spec, kind === 'SecurityGroup' ? ['ingress', 'egress'] : ['clusterServices']);
     this.objects.push({ apiVersion: versions[kind] ?? apiVersion, kind, metadata, spec: own });
+    this.origins.set(this.objects.at(-1)!, from);
     return name;
+  }
+
+  #kept(kind: WrittenKind, name: string, namespace: string | undefined): Source | undefined {
+    return this.#byName
+      .get(`${kind} ${name}`)
+      ?.find((each) => knownKind(each.account.object) && each.namespace === (namespace ?? each.namespace));
   }
 
   #metadataOf(source: Source): Fields {

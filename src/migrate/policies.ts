@@ -7,76 +7,48 @@
  *
  * A ClusterNetworkPolicy knows no clients but pods. For the others, a policy of many namespaces also becomes a NetworkPolicy in each.
  */
-import type { LabelSelector } from '../api/index.ts';
 import { selects } from '../model/kubernetes/selector.ts';
 import { formatCidr, parseCidr, without } from '../net/cidr.ts';
 import { equal } from '../store/equal.ts';
 import { getOrCreate } from '../store/get-or-create.ts';
 import { migrateAdminPolicies } from './admin-network-policies.ts';
-import { type ClusterPolicy, type ClusterRule, type Direction, type Port, peersField } from './cluster-policies.ts';
-import type { Field, Fields, Source } from './field.ts';
+import { type ClusterPolicy, type ClusterRule, type Direction, peersField } from './cluster-policies.ts';
+import type { Fields } from './field.ts';
 import type { Migration } from './migration.ts';
-import { everywhere, nameLabel, partsOf, type Requirement, rangesOf, selectorFrom, written } from './values.ts';
+import { mayMeet } from './rule-meeting.ts';
+import {
+  allPods,
+  inNamespace,
+  narrower,
+  networkPeers,
+  type Peer,
+  type PodSet,
+  type Policy,
+  type Rule,
+  wider,
+} from './rules.ts';
+import { inOneList } from './tiers.ts';
+import { everywhere, nameLabel, partsOf, rangesOf, selectorFrom, written } from './values.ts';
 
-/** The pods that fulfil all conditions. */
-export interface PodSet {
-  readonly namespaces: readonly Requirement[];
-  readonly pods: readonly Requirement[];
+/** Calico's other tiers. */
+export interface OuterTiers {
+  /** The rules of each tier before that of Kubernetes' NetworkPolicies. They begin tier Admin. */
+  readonly earlier?: readonly (readonly Rule[])[];
+  /** The rules of the tiers after it. They end tier Baseline. */
+  readonly later?: readonly Rule[];
 }
-
-export const allPods: PodSet = { namespaces: [], pods: [] };
-
-export const inNamespace = (name: string): PodSet => ({
-  namespaces: [{ key: nameLabel, operator: 'In', values: [name] }],
-  pods: [],
-});
-
-/** The pods that are in one of the left sets and in one of the right ones. */
-export const inBoth = (left: readonly PodSet[], right: readonly PodSet[]): readonly PodSet[] =>
-  left.flatMap((a) =>
-    right.map((b) => ({ namespaces: [...a.namespaces, ...b.namespaces], pods: [...a.pods, ...b.pods] })),
-  );
-
-/** The other end of a connection. */
-export type Peer =
-  | { readonly type: 'anybody' }
-  | { readonly type: 'pods'; readonly set: PodSet }
-  | { readonly type: 'networks'; readonly cidr: string; readonly except: readonly string[] }
-  | { readonly type: 'nodes'; readonly selector: LabelSelector }
-  | { readonly type: 'name'; readonly name: string };
-
-export interface Policy {
-  readonly from: Source;
-  readonly name: string;
-  /** Absent: it is a policy of the cluster. */
-  readonly namespace: string | undefined;
-  readonly subjects: readonly PodSet[];
-  /** The directions in which its pods drop what no rule allows. */
-  readonly isolates: readonly Direction[];
-}
-
-export interface Rule {
-  readonly policy: Policy;
-  readonly field: Field;
-  readonly direction: Direction;
-  readonly allows: boolean;
-  /** Those of the policy, or a part of them. */
-  readonly subjects: readonly PodSet[];
-  readonly peers: readonly Peer[];
-  /** None: every protocol. */
-  readonly ports: readonly Port[];
-}
-
-/** Whether two rules may be about the same pod. */
-export const mayMeet = (a: Rule, b: Rule): boolean =>
-  a.direction === b.direction &&
-  (a.policy.namespace ?? b.policy.namespace) === (b.policy.namespace ?? a.policy.namespace);
 
 /** Writes the policies. @param rules those of all policies; the first that matches decides */
-export function writePolicies(migration: Migration, policies: readonly Policy[], rules: readonly Rule[]): void {
-  const known = knownNamespaces(migration);
+export function writePolicies(
+  migration: Migration,
+  policies: readonly Policy[],
+  rules: readonly Rule[],
+  { earlier = [], later = [] }: OuterTiers = {},
+): void {
+  const known = migration.knownNamespaces;
   const byPolicy = new Map<Policy, Rule[]>();
-  for (const rule of rules) getOrCreate(byPolicy, rule.policy, () => []).push(rule);
+  for (const rule of [...earlier.flat().filter(({ passes }) => !passes), ...rules])
+    getOrCreate(byPolicy, rule.policy, () => []).push(rule);
   for (const policy of policies) {
     const own = byPolicy.get(policy) ?? [];
     const allowing = own.flatMap((rule, index) => (rule.allows ? withoutDenied(rule, own.slice(0, index)) : []));
@@ -86,10 +58,14 @@ export function writePolicies(migration: Migration, policies: readonly Policy[],
   const denials = rules.flatMap((rule, index) => (rule.allows ? [] : [{ rule, index }]));
   const admin = rules.flatMap((rule, at) => {
     const isBeforeDenial = denials.some(({ rule: other, index }) => index > at && mayMeet(rule, other));
-    const converted = adminRule(rule, isBeforeDenial);
-    return converted ? [{ rule, converted }] : [];
+    return adminPart(rule, isBeforeDenial);
   });
-  migrateAdminPolicies(migration, { admin: inRuns(admin), baseline: policies.flatMap(baselineOf) });
+  const first = earlier.map((tier) => tier.flatMap((rule) => adminPart(rule, true)));
+  const last = later.flatMap((rule) => adminPart(rule, true));
+  migrateAdminPolicies(migration, {
+    admin: inRuns(inOneList(first, admin, 'Pass')),
+    baseline: [...policies.flatMap(baselineOf), ...inRuns(last)],
+  });
 }
 
 /** A ClusterNetworkPolicy can't deny clients by address. So a rule does not admit the networks that its policy has denied before. */
@@ -104,17 +80,20 @@ function withoutDenied(rule: Rule, earlier: readonly Rule[]): Rule {
     if (peer.type !== 'anybody') return [peer];
     return [{ type: 'pods', set: allPods }, ...everywhere.flatMap((cidr) => networkPeers(cidr, denied))];
   });
+  if (
+    rule.peers.some(
+      (peer) => peer.type === 'networks' && peer.isOutside && networkPeers(peer.cidr, denied).length === 0,
+    )
+  )
+    rule.field.note(
+      'A network that this policy denies has these addresses, so they are left out, also those of nodes.',
+      'less',
+    );
   return { ...rule, peers };
 }
 
 const cidrsOf = ({ cidr, except }: Extract<Peer, { type: 'networks' }>): readonly string[] =>
   without(parseCidr(cidr)!, rangesOf(except)).map(formatCidr);
-
-const knownNamespaces = ({ current }: Migration): readonly string[] => [
-  ...new Set(
-    current.flatMap((each) => (each.kind === 'Namespace' ? each.name : each.at('metadata', 'namespace').peek || [])),
-  ),
-];
 
 /** Clients that are no pods, for a policy of the cluster. */
 function writeForOutside(
@@ -143,7 +122,9 @@ function writeForOutside(
       : `It is written for ${covered.join(', ')}. Copy it to each further namespace`;
   policy.from.note(
     `A ClusterNetworkPolicy denies only clients that are pods. Other clients need a NetworkPolicy in each namespace. ${where}.`,
-    true,
+    allowing.some(({ direction, peers }) => direction === 'ingress' && peers.some(({ type }) => type !== 'pods'))
+      ? 'both'
+      : true,
   );
 }
 
@@ -202,30 +183,31 @@ function networkPolicyPeer(peer: Peer, namespace: string): readonly Fields[] {
   ];
 }
 
-/** The rule in tier Admin, for the peers that need one. */
-function adminRule(rule: Rule, isBeforeDenial: boolean): ClusterRule | undefined {
-  const { policy, field, direction, allows, ports } = rule;
+/** The rule for a ClusterNetworkPolicy, with the peers that need one. */
+function adminPart(rule: Rule, isBeforeDenial: boolean): readonly Rule[] {
+  const { policy, field, direction, allows, passes, ports } = rule;
   const isolates = policy.isolates.includes(direction);
   const hasNetworkPolicy = allows && isolates && policy.namespace !== undefined;
-  const needed = rule.peers.filter(
+  const peers = rule.peers.filter(
     ({ type }) => !hasNetworkPolicy || isBeforeDenial || type === 'name' || type === 'nodes',
   );
-  if (direction === 'ingress' && needed.some(({ type }) => type !== 'pods')) {
+  const action = passes ? undefined : allows;
+  if (direction === 'ingress' && peers.some(({ type }) => type !== 'pods')) {
     const limit = 'A ClusterNetworkPolicy knows only clients that are pods, by their labels.';
-    if (!allows)
+    if (action === false)
       field.note(
         `${limit} Other clients get in if any NetworkPolicy admits them, or if none selects the pod. Check those of these pods.`,
         true,
       );
-    else if (!isolates) field.note(`${limit} Admit the others in the NetworkPolicies that select these pods.`);
-    else if (needed.some(({ type }) => type === 'networks') && (isBeforeDenial || policy.namespace === undefined))
-      field.note(`${limit} It may deny pods that have these addresses.`);
+    else if (allows && !isolates)
+      field.note(`${limit} Admit the others in the NetworkPolicies that select these pods.`, 'less');
+    else if (peers.some((peer) => peer.type === 'networks' && !peer.isOutside))
+      field.note(`${limit} It may deny pods that have these addresses.`, narrower(action));
   }
-  const peers = needed.flatMap((peer) => clusterPeers(peer, direction));
-  if (peers.length === 0) return undefined;
+  if (!peers.some((peer) => clusterPeers(peer, direction).length > 0)) return [];
   if (ports.some(({ port }) => typeof port === 'string'))
-    field.note('In a ClusterNetworkPolicy, a named port has the protocol that the pod gives it.', allows);
-  return { action: allows ? 'Accept' : 'Deny', peers, ports };
+    field.note('In a ClusterNetworkPolicy, a named port has the protocol that the pod gives it.', wider(action));
+  return [{ ...rule, peers }];
 }
 
 function clusterPeers(peer: Peer, direction: Direction): readonly Fields[] {
@@ -239,27 +221,25 @@ function clusterPeers(peer: Peer, direction: Direction): readonly Fields[] {
   }));
 }
 
-/** A network without some others; nothing if they cover it. Both must be valid. */
-export function networkPeers(cidr: string, others: readonly string[]): readonly Peer[] {
-  const network = parseCidr(cidr)!;
-  if (without(network, rangesOf(others)).length === 0) return [];
-  const except = others.filter((other) => without(parseCidr(other)!, [network]).length === 0);
-  return [{ type: 'networks', cidr, except: [...new Set(except)] }];
-}
-
 const podsOf = ({ namespaces, pods }: PodSet): Fields =>
   pods.length === 0
     ? { namespaces: selectorFrom(namespaces) }
     : { pods: { namespaceSelector: selectorFrom(namespaces), podSelector: selectorFrom(pods) } };
 
 /** A ClusterNetworkPolicy has one subject, so each run of rules with the same pods becomes one for each set of them. */
-function inRuns(rules: readonly { readonly rule: Rule; readonly converted: ClusterRule }[]): readonly ClusterPolicy[] {
+function inRuns(rules: readonly Rule[]): readonly ClusterPolicy[] {
   const runs: { first: Rule; ingress: ClusterRule[]; egress: ClusterRule[] }[] = [];
-  for (const { rule, converted } of rules) {
+  for (const rule of rules) {
+    const peers = rule.peers.flatMap((peer) => clusterPeers(peer, rule.direction));
+    if (peers.length === 0) continue;
     const { first } = runs.at(-1) ?? {};
     if (first?.policy !== rule.policy || !equal(first.subjects, rule.subjects))
       runs.push({ first: rule, ingress: [], egress: [] });
-    runs.at(-1)![rule.direction].push(converted);
+    runs.at(-1)![rule.direction].push({
+      action: rule.passes ? 'Pass' : rule.allows ? 'Accept' : 'Deny',
+      peers,
+      ports: rule.ports,
+    });
   }
   return runs.flatMap(({ first: { policy, subjects }, ingress, egress }) => {
     const name = policy.namespace === undefined ? policy.name : `${policy.namespace}-${policy.name}`;

@@ -1,52 +1,102 @@
-/** `subnetes migrate`: objects of other network plugins as objects of Subnetes, and what is left over. */
+/** `subnetes migrate`: objects of other network plugins as objects of Subnetes, what is left over, and who loses or gains connections. */
+import type { Effect } from '../../../src/migrate/effect.ts';
 import type { Remainder } from '../../../src/migrate/field.ts';
-import { checkOutput, migrate as convert, manifestOf, type PluginName } from '../../../src/migrate/index.ts';
+import {
+  type Checked,
+  migrate as convert,
+  type Migrated,
+  manifestOf,
+  type PluginName,
+} from '../../../src/migrate/index.ts';
+import type { MigrationOptions } from '../../../src/migrate/migration.ts';
+import { networkOf } from '../../../src/migrate/values.ts';
+import { parseCidr } from '../../../src/net/cidr.ts';
+import { counted, some } from '../../../src/preview/words.ts';
+import { getOrCreate } from '../../../src/store/get-or-create.ts';
 import { UsageError } from '../errors.ts';
+import { tellReach } from '../reach.ts';
 import { doing, type Format, print, progress, result } from '../report.ts';
 import { readObjects } from './manifest-files.ts';
 
 export type { PluginName };
 
 /** Flags of the command. */
-export interface MigrateFlags {
+export interface MigrateFlags extends MigrationOptions {
   readonly output: Format;
   readonly namespace?: string;
 }
 
-const counted = (count: number, one: string, many = `${one}s`): string => `${count} ${count === 1 ? one : many}`;
-
-function lineOf({ object, field, reason, converted, opens }: Remainder): string {
-  const state = [converted ? 'differs' : 'not converted', ...(opens ? ['allows more'] : [])].join(', ');
-  return `${object}${field === undefined ? '' : ` ${field}`} (${state}): ${reason}`;
-}
-
 /** Prints the objects on standard output, and what has no counterpart on standard error. Exits with 1 if `lint` finds an error in them. */
 export async function migrate(plugin: PluginName, paths: readonly string[], flags: MigrateFlags): Promise<number> {
+  const options = {
+    clusterName: flags.clusterName,
+    apiServers: networks('--api-servers', flags.apiServers),
+    podCidrs: networks('--pod-cidrs', flags.podCidrs),
+    joinCidrs: networks('--join-cidrs', flags.joinCidrs),
+  };
   const input = await readObjects(paths, flags.namespace);
   doing(`converting ${counted(input.length, 'object')}`);
-  const { objects, remainders, unneeded, kept } = convert(plugin, input);
+  const migrated = convert(plugin, input, options);
+  const { objects, remainders, unneeded, kept } = migrated;
   if (objects.length + remainders.length + unneeded.length === 0)
     throw new UsageError(`${paths.join(', ')} has no objects of ${plugin}: write them with kubectl get -o yaml`);
-  const manifest = manifestOf(objects);
-  doing(`checking ${counted(objects.length, 'object')}`);
-  const findings = checkOutput(manifest);
-  const errors = findings.filter(({ severity }) => severity === 'error').length;
-  if (flags.output === 'json') result('json', { objects, remainders, unneeded, kept, findings }, '');
+  const checked = migrated.check(() => doing(`checking ${counted(objects.length, 'object')}`));
+  if (flags.output === 'json') result('json', { objects, remainders, unneeded, kept, ...checked }, '');
   else {
-    if (objects.length > 0) print('stdout', manifest.trimEnd());
-    // What allows more comes last, where people look.
-    const opening = remainders.filter(({ opens }) => opens);
-    for (const each of remainders) if (!each.opens) progress('warning', lineOf(each));
-    for (const { severity, object = 'output', code, message } of findings)
-      progress(severity, `new ${object} (${code}): ${message}`);
-    for (const each of opening) progress('error', lineOf(each));
-    const summary = [
-      `${counted(objects.length, 'object')} written${errors > 0 ? `, with ${counted(errors, 'error')}` : ''}`,
-      `${counted(remainders.length, 'thing')} to check${opening.length > 0 ? `, of which ${opening.length} may allow more connections` : ''}`,
-      ...(unneeded.length > 0 ? [`${counted(unneeded.length, 'value')} not needed (-o json lists them)`] : []),
-      ...(kept.length > 0 ? [`${counted(kept.length, 'other object')} to keep`] : []),
-    ];
-    progress(errors > 0 ? 'error' : remainders.length + findings.length > 0 ? 'warning' : 'ok', summary.join('; '));
+    if (objects.length > 0) print('stdout', manifestOf(objects).trimEnd());
+    report(migrated, checked);
   }
-  return errors > 0 ? 1 : 0;
+  return checked.findings.some(({ severity }) => severity === 'error') ? 1 : 0;
+}
+
+function networks(flag: string, texts: readonly string[] | undefined): readonly string[] | undefined {
+  const cidrs = texts?.map(networkOf);
+  if (cidrs?.length === 0 || cidrs?.some((cidr) => !parseCidr(cidr)))
+    throw new UsageError(`${flag} takes addresses or networks: write it as 192.0.2.10,198.51.100.0/24`);
+  return cidrs;
+}
+
+/** One line for all places that have the same reason. */
+function linesOf(remainders: readonly Remainder[]): readonly string[] {
+  const places = new Map<string, string[]>();
+  for (const { object, field, reason, converted, opens, closes } of remainders) {
+    const marks = [
+      converted ? 'differs' : 'not converted',
+      ...(opens ? ['allows more'] : []),
+      ...(closes ? ['allows less'] : []),
+    ];
+    getOrCreate(places, `(${marks.join(', ')}): ${reason}`, () => []).push(
+      field === undefined ? object : `${object} ${field}`,
+    );
+  }
+  return [...places].map(([text, all]) => `${some(all)} ${text}`);
+}
+
+/** What changes connections comes last, where people look. */
+function report({ objects, remainders, unneeded, kept }: Migrated, { findings, connections }: Checked): void {
+  for (const line of linesOf(remainders.filter(({ opens, closes }) => !opens && !closes))) progress('warning', line);
+  for (const { severity, object = 'output', code, message } of findings)
+    progress(severity, `new ${object} (${code}): ${message}`);
+  for (const line of linesOf(remainders.filter(({ opens, closes }) => opens || closes))) progress('error', line);
+  const errors = findings.filter(({ severity }) => severity === 'error').length;
+  const opening = remainders.filter(({ opens }) => opens).length;
+  const closing = remainders.filter(({ closes }) => closes).length;
+  const changing = opening + closing > 0 ? `, of which ${opening} may allow more connections and ${closing} fewer` : '';
+  const summary = [
+    `${counted(objects.length, 'object')} written${errors > 0 ? `, with ${counted(errors, 'error')}` : ''}`,
+    `${counted(remainders.length, 'thing')} to check${changing}`,
+    ...(unneeded.length > 0 ? [`${counted(unneeded.length, 'value')} not needed (-o json lists them)`] : []),
+    ...(kept.length > 0 ? [`${counted(kept.length, 'other object')} to keep`] : []),
+  ];
+  progress(errors > 0 ? 'error' : remainders.length + findings.length > 0 ? 'warning' : 'ok', summary.join('; '));
+  if (connections) tellEffect(connections, opening + closing > 0);
+}
+
+function tellEffect({ mayLose, mayGain, withoutDns, ...reach }: Effect, hasMarks: boolean): void {
+  // Beside marks, "no change" would promise too much.
+  if (!hasMarks || reach.changes.length + reach.skipped.length > 0) tellReach(reach);
+  if (mayLose.length > 0) progress('warning', `${some(mayLose)} may lose connections: see "allows less" above`);
+  if (mayGain.length > 0) progress('warning', `${some(mayGain)} may gain connections: see "allows more" above`);
+  if (withoutDns.length > 0)
+    progress('error', `${some(withoutDns)} will resolve no names: no rule allows UDP 53 to the cluster's DNS server`);
 }

@@ -41,7 +41,6 @@ export const calico: Plugin = {
     StagedGlobalNetworkPolicy: staged,
     StagedKubernetesNetworkPolicy: staged,
     StagedNetworkPolicy: staged,
-    Tier: 'ClusterNetworkPolicies have the tiers Admin and Baseline.',
   },
   records: /^(BlockAffinity|CalicoNodeStatus|ClusterInformation|IPAMBlock|IPAMHandle|TigeraStatus|WorkloadEndpoint)$/,
   isWritten: (key) =>

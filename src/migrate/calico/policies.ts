@@ -1,7 +1,8 @@
-/** Calico's NetworkPolicies and GlobalNetworkPolicies of the tier `default`. */
+/** Calico's NetworkPolicies and GlobalNetworkPolicies. */
 import { selects } from '../../model/kubernetes/selector.ts';
 import { parseCidr } from '../../net/cidr.ts';
 import { isIPv6Text } from '../../net/text.ts';
+import { noService, type PeerUse, serviceBackends } from '../cluster-peers.ts';
 import { type Direction, directions, isPortName, leaveRule, type Port } from '../cluster-policies.ts';
 import type { Field, Source } from '../field.ts';
 import type { Migration } from '../migration.ts';
@@ -9,54 +10,23 @@ import {
   allPods,
   inBoth,
   inNamespace,
-  mayMeet,
+  narrower,
   networkPeers,
   type Peer,
   type PodSet,
   type Policy,
   type Rule,
-  writePolicies,
-} from '../policies.ts';
+  wider,
+} from '../rules.ts';
 import { everywhere, nameLabel, networkOf, selectorFrom } from '../values.ts';
 import { parseSelector, podsInNamespaces, podsSelected } from './selectors.ts';
-
-/** Where Calico puts the NetworkPolicies of Kubernetes among its own. */
-const orderOfKubernetes = 1000;
-
-interface Ordered {
-  readonly policy: Policy;
-  readonly order: number;
-  readonly rules: readonly Rule[];
-}
+import { type Ordered, writeTiers } from './tiers.ts';
 
 export function migrateCalicoPolicies(migration: Migration): void {
-  const all = [...migration.of('GlobalNetworkPolicy'), ...migration.of('NetworkPolicy')]
-    .flatMap((source) => policyOf(migration, source))
-    .sort((a, b) => (a.order === b.order ? (a.policy.name < b.policy.name ? -1 : 1) : a.order - b.order));
-  const rules = all.flatMap(({ order, rules }) => rules.map((rule) => ({ order, rule })));
-  const needed = rules.filter(({ order, rule }, at) => {
-    if (rule.allows) return true;
-    const others = rules.flatMap((each, index) =>
-      each.rule.allows && mayMeet(rule, each.rule) ? [{ ...each, index }] : [],
-    );
-    const tie = others.find((each) => each.order === order && each.rule.policy.namespace !== rule.policy.namespace);
-    if (tie)
-      rule.field.note(
-        `Policy ${tie.rule.policy.name} has the same order, so their names decide which comes first.`,
-        true,
-      );
-    if (order <= orderOfKubernetes) return true;
-    if (others.some(({ index }) => index > at)) {
-      rule.field.note('It now also denies what a NetworkPolicy of Kubernetes allows: those came first in Calico.');
-      return true;
-    }
-    rule.field.unneeded('No later rule allows anything, and what no rule allows is dropped.');
-    return false;
-  });
-  writePolicies(
+  const sources = [...migration.of('GlobalNetworkPolicy'), ...migration.of('NetworkPolicy')];
+  writeTiers(
     migration,
-    all.map(({ policy }) => policy),
-    needed.map(({ rule }) => rule),
+    sources.flatMap((source) => policyOf(migration, source)),
   );
 }
 
@@ -66,10 +36,13 @@ function policyOf(migration: Migration, source: Source): readonly Ordered[] {
   const subjects = subjectsOf(spec, namespace);
   const problem = problemOf(source, subjects);
   if (problem !== undefined || !subjects) {
-    source.leave(`${problem} The policy is left out.`, true);
+    source.leave(
+      `${problem} The policy is left out.`,
+      spec.at('preDNAT').isSet || spec.at('doNotTrack').isSet || 'both',
+    );
     return [];
   }
-  spec.at('tier').take();
+  const tier = spec.at('tier').text() || 'default';
   spec.without('It is switched off.', 'preDNAT', 'doNotTrack');
   spec.without('It tunes Calico.', 'performanceHints');
   spec.explain({ applyOnForward: 'Policies apply to pods, not to what nodes forward.' }, true);
@@ -95,13 +68,10 @@ function policyOf(migration: Migration, source: Source): readonly Ordered[] {
           .flatMap((field) => ruleOf(migration, policy, field, direction))
       : [];
   });
-  return [{ policy, order: spec.at('order').number() ?? Number.POSITIVE_INFINITY, rules }];
+  return [{ policy, tier, order: spec.at('order').number() ?? Number.POSITIVE_INFINITY, rules }];
 }
 
 function problemOf({ kind, name, spec }: Source, subjects: readonly PodSet[] | undefined): string | undefined {
-  const tier = spec.at('tier').value || 'default';
-  if (tier !== 'default')
-    return `Subnetes has no tier ${String(tier)}: write ClusterNetworkPolicies of tier Admin or Baseline.`;
   if (/^(knp|kanp|kbanp|kcnp)\./.test(name))
     return "It is Calico's view of a policy of Kubernetes: keep or add that one.";
   if (spec.at('preDNAT').isSet || spec.at('doNotTrack').isSet)
@@ -148,16 +118,12 @@ const hasSelector = (end: Field): boolean =>
 
 function ruleOf(migration: Migration, policy: Policy, field: Field, direction: Direction): readonly Rule[] {
   const action = field.at('action').oneOf('Allow', 'Deny', 'Log', 'Pass');
-  if (action === 'Log' || action === 'Pass') {
-    if (action === 'Log') field.leave('Create a FlowExport with content: PolicyDecisions.');
-    else
-      field.leave(
-        'Pass skips the later rules, for the next tier. It is left out, so they decide. Write Allow or Deny.',
-        true,
-      );
+  if (action === 'Log') {
+    field.leave('Create a FlowExport with content: PolicyDecisions.');
     return [];
   }
-  const allows = action === 'Allow';
+  const [allows, passes] = [action === 'Allow', action === 'Pass'];
+  const use = { migration, direction, allows: passes ? undefined : allows };
   field.without('It describes the rule.', 'metadata');
   const [far, near] = (direction === 'ingress' ? ['source', 'destination'] : ['destination', 'source']).map((key) =>
     field.at(key),
@@ -165,8 +131,9 @@ function ruleOf(migration: Migration, policy: Policy, field: Field, direction: D
   const own = hasSelector(near!) ? selected(near!, policy.namespace) : [allPods];
   const isKnown =
     policy.namespace === undefined || own?.every(({ namespaces }) => namespaces.every(({ key }) => key === nameLabel));
-  const peers = peersOf(migration, field, far!, policy.namespace, allows);
-  const ports = portsOf(field);
+  const { peers, ports } = far!.at('services').exists
+    ? ofService(use, field, far!.at('services'), policy.namespace)
+    : { peers: peersOf(migration, field, far!, policy.namespace, use.allows), ports: portsOf(field) };
   if (
     action === undefined ||
     !own ||
@@ -176,17 +143,34 @@ function ruleOf(migration: Migration, policy: Policy, field: Field, direction: D
     field.rest.length > 0
   ) {
     const reason = [peers, ports].find((each) => typeof each === 'string');
-    if (reason === undefined) leaveRule(field, !allows, action ? noSelector : 'It has no action.');
-    else field.leave(`${reason} The rule is left out${allows ? ', so it allows nothing' : ''}.`, !allows);
+    if (reason === undefined) leaveRule(field, narrower(use.allows), action ? noSelector : 'It has no action.');
+    else field.leave(`${reason} The rule is left out${allows ? ', so it allows nothing' : ''}.`, narrower(use.allows));
     return [];
   }
   const subjects = inBoth(policy.subjects, own);
-  if (peers.length > 0 && subjects.length > 0) return [{ policy, field, direction, allows, subjects, peers, ports }];
+  if (peers.length > 0 && subjects.length > 0)
+    return [{ policy, field, direction, allows, passes, subjects, peers, ports }];
   field.unneeded('It matches nothing.');
   return [];
 }
 
 const noSelector = 'No label selector of Kubernetes says what its selector says.';
+
+/** As a destination, a Service also stands for the ports of its endpoints. */
+function ofService(
+  use: PeerUse,
+  rule: Field,
+  service: Field,
+  namespace = 'default',
+): { readonly peers: readonly Peer[] | string; readonly ports: readonly Port[] | string } {
+  const found = serviceBackends(use, service, service.at('namespace').text() || namespace, service.at('name').text());
+  const own = portsOf(rule);
+  if (!found || use.direction === 'ingress' || typeof own === 'string')
+    return { peers: found?.peers ?? noService, ports: own };
+  if (own.some(({ port }) => port !== undefined)) return { peers: [], ports: 'It has both a Service and ports.' };
+  const ports = found.ports.filter(({ protocol }) => own.every((each) => each.protocol === protocol));
+  return { peers: found.peers, ports: ports.length > 0 ? ports : 'The Service has no port of its protocol.' };
+}
 
 /** The peers of a rule, or why there are none. */
 function peersOf(
@@ -194,14 +178,13 @@ function peersOf(
   rule: Field,
   end: Field,
   namespace: string | undefined,
-  allows: boolean,
+  allows: boolean | undefined,
 ): readonly Peer[] | string {
   const [nets, notNets] = ['nets', 'notNets'].map((key) => end.at(key).texts().map(networkOf));
   const wrong = [...nets!, ...notNets!].find((cidr) => !parseCidr(cidr));
   if (wrong !== undefined) return `${wrong} is no network.`;
   const version = rule.at('ipVersion');
   const isMeant = (cidr: string): boolean => !version.exists || isIPv6Text(cidr) === (version.value === 6);
-  if (end.at('services').exists) return "Policies name pods, not Services: select the Service's pods.";
   if (end.at('serviceAccounts').exists)
     return 'Policies select by labels, not by service accounts: give the pods a label.';
   if (!hasSelector(end)) {
@@ -214,7 +197,7 @@ function peersOf(
     return (nets!.length > 0 ? nets! : all).filter(isMeant).flatMap((cidr) => networkPeers(cidr, notNets!));
   }
   if (nets!.length + notNets!.length > 0) return 'A peer is a selector or a network, not both at once.';
-  if (version.oneOf(4, 6)) version.note('A rule about pods applies to both families.', allows);
+  if (version.oneOf(4, 6)) version.note('A rule about pods applies to both families.', wider(allows));
   const isGlobal = end.at('namespaceSelector').peek.trim() === 'global()';
   const sets = isGlobal ? [] : selected(end, namespace);
   if (!sets) return noSelector;
@@ -225,7 +208,7 @@ function peersOf(
   if (isGlobal && networks.length === 0)
     return 'It selects HostEndpoints, or GlobalNetworkSets that these files do not have.';
   if (isGlobal) for (const key of ['selector', 'notSelector', 'namespaceSelector']) end.at(key).text();
-  if (!allows && networks.length === 0 && end.at('selector').isSet)
+  if (allows === false && networks.length === 0 && end.at('selector').isSet)
     end.at('selector').note('It now denies pods only. If it also selects NetworkSets, add them to these files.');
   return [...sets.map((set): Peer => ({ type: 'pods', set })), ...networks];
 }

@@ -1,5 +1,5 @@
 /** Calico's selectors, such as `app == 'db' && !has(test)`, as alternatives of Kubernetes' label selectors. */
-import { inBoth, type PodSet } from '../policies.ts';
+import { inBoth, type PodSet } from '../rules.ts';
 import { nameLabel, type Requirement } from '../values.ts';
 
 /** A selector matches if all conditions of one alternative hold. */

@@ -9,12 +9,14 @@ import {
   askForAddress,
   listClasses,
   type PodPool,
+  type ServicePool,
   shareAddress,
   writePodPools,
   writeServicePool,
 } from '../pools.ts';
 import { nameLabel, networkOf, noBgp, type Requirement, requirementsOf, selectorFrom } from '../values.ts';
 import { migrateLimits, Workloads } from '../workloads.ts';
+import { migrateBgp } from './bgp.ts';
 import { migrateCiliumPolicies } from './policies.ts';
 
 const choosePool = 'No Subnet selects these pods. Add the CiliumPodIPPool to these files, or write the selectors.';
@@ -59,11 +61,13 @@ export const cilium: Plugin = {
     const own = migration.of('CiliumPodIPPool').flatMap(podPoolOf);
     const pools = [...clusterPool(migration, own), ...own];
     writePodPools(migration, workloads, pools, asking);
-    for (const pool of migration.of('CiliumLoadBalancerIPPool')) migrateServicePool(migration, pool);
-    migrateCiliumPolicies(
+    const servicePools = migration.of('CiliumLoadBalancerIPPool').flatMap(servicePoolOf);
+    const isAnnounced = migrateBgp(
       migration,
-      pools.flatMap(({ cidrs }) => cidrs),
+      servicePools.flatMap(({ from, ranges }) => (ranges.length > 0 ? from.name : [])),
     );
+    for (const pool of servicePools) writeServicePool(migration, { ...pool, isAnnounced });
+    migrateCiliumPolicies(migration, migration.options.podCidrs ?? pools.flatMap(({ cidrs }) => cidrs));
     migrateLimits(migration, workloads);
     listClasses(migration, /^io\.cilium\//);
   },
@@ -141,12 +145,12 @@ function split(
   };
 }
 
-function migrateServicePool(migration: Migration, from: Source): void {
+function servicePoolOf(from: Source): readonly ServicePool[] {
   const { spec } = from;
   const selector = split(spec.at('serviceSelector'), 'io.kubernetes.service');
   if (!selector || spec.at('disabled').flag() === true) {
     from.leave(selector ? 'It is disabled, so no new Service gets an address of it.' : noSelector);
-    return;
+    return [];
   }
   // Without quotes, YAML reads these words as true and false.
   const ends = spec.at('allowFirstLastIPs').oneOf<unknown>('Yes', 'No', true, false);
@@ -166,11 +170,13 @@ function migrateServicePool(migration: Migration, from: Source): void {
       if (!range) block.leave('It is neither a network nor a range.');
       return range ?? [];
     });
-  writeServicePool(migration, {
-    from,
-    ranges,
-    isAutomatic: true,
-    serviceSelector: selectorOf(selector.own),
-    namespaceSelector: selectorOf(selector.namespaces),
-  });
+  return [
+    {
+      from,
+      ranges,
+      isAutomatic: true,
+      serviceSelector: selectorOf(selector.own),
+      namespaceSelector: selectorOf(selector.namespaces),
+    },
+  ];
 }

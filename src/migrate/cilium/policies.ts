@@ -1,31 +1,27 @@
 /** CiliumNetworkPolicies and CiliumClusterwideNetworkPolicies, as far as they are about addresses and ports. A rule that denies always wins. */
+
+import { selects } from '../../model/kubernetes/selector.ts';
 import { canonicalName } from '../../model/policies/domain-names.ts';
-import { formatCidr, parseCidr, without } from '../../net/cidr.ts';
+import { parseCidr } from '../../net/cidr.ts';
+import { apiServerPeers, knownApiServers, nodePeers, noService, serviceBackends } from '../cluster-peers.ts';
 import { type Direction, directions, isPortName, leaveRule, type Port, peersField } from '../cluster-policies.ts';
 import type { Field, Source } from '../field.ts';
-import type { Migration } from '../migration.ts';
+import { coreGroup, type Migration } from '../migration.ts';
+import { writePolicies } from '../policies.ts';
 import {
   allPods,
   inBoth,
   inNamespace,
+  isInside,
+  narrower,
   networkPeers,
   type Peer,
   type PodSet,
   type Policy,
   type Rule,
-  writePolicies,
-} from '../policies.ts';
-import {
-  anyOverlap,
-  everywhere,
-  nameLabel,
-  networkOf,
-  numbered,
-  peekCidrs,
-  type Requirement,
-  rangesOf,
-  requirementsOf,
-} from '../values.ts';
+  wider,
+} from '../rules.ts';
+import { everywhere, nameLabel, networkOf, numbered, peekCidrs, type Requirement, requirementsOf } from '../values.ts';
 
 /** A rule that is being read. */
 interface Reading {
@@ -42,7 +38,9 @@ export function migrateCiliumPolicies(migration: Migration, podCidrs: readonly s
     (source) => {
       source.without('It describes the policy.', 'description');
       const specs = [source.spec, ...source.at('specs').items()].filter(({ exists }) => exists);
-      return specs.flatMap((spec, index) => policyOf(source, spec, index).map((policy) => ({ policy, spec })));
+      return specs.flatMap((spec, index) =>
+        policyOf(migration, source, spec, index).map((policy) => ({ policy, spec })),
+      );
     },
   );
   const rules = [false, true].flatMap((allows) =>
@@ -56,22 +54,18 @@ export function migrateCiliumPolicies(migration: Migration, podCidrs: readonly s
     ),
   );
   for (const { spec } of migration.of('NetworkPolicy', /^networking\.k8s\.io$/)) listBlocks(spec);
-  writePolicies(
-    migration,
-    all.map(({ policy }) => policy),
-    rules,
-  );
+  const policies = all.map(({ policy }) => policy);
+  migration.formerTiers = [{ policies, rules, kubernetesAt: rules.length }];
+  writePolicies(migration, policies, rules);
 }
 
-function policyOf(from: Source, spec: Field, index: number): readonly Policy[] {
+function policyOf(migration: Migration, from: Source, spec: Field, index: number): readonly Policy[] {
   const namespace = from.kind === 'CiliumNetworkPolicy' ? from.namespace : undefined;
-  const set = podSetOf(spec.at('endpointSelector'));
-  const isByLabel = namespace !== undefined && set?.namespaces.some(({ key }) => key !== nameLabel);
-  if (!set || isByLabel) {
-    const reason = spec.at('nodeSelector').exists
-      ? 'It protects nodes, and Subnetes has policies for pods only.'
-      : noSelector;
-    spec.leave(`${reason} The policy is left out.`, true);
+  const set = podSetOf(migration, spec.at('endpointSelector'));
+  if (typeof set === 'string' || (namespace !== undefined && set.namespaces.some(({ key }) => key !== nameLabel))) {
+    if (spec.at('nodeSelector').exists)
+      spec.leave('It protects nodes, and Subnetes has policies for pods only. The policy is left out.', true);
+    else spec.leave(`${typeof set === 'string' ? set : noSelector} The policy is left out.`, 'both');
     return [];
   }
   spec.without('It describes the policy.', 'description', 'labels');
@@ -89,10 +83,10 @@ function policyOf(from: Source, spec: Field, index: number): readonly Policy[] {
 }
 
 const noSelector =
-  "Policies select by the labels of pods and namespaces, not by service accounts, clusters or Cilium's reserved labels.";
+  "Policies select by the labels of pods and namespaces, not by service accounts or Cilium's reserved labels.";
 
-/** Cilium's labels have a source in front, and those of an endpoint include the name and the labels of its namespace. */
-function podSetOf(field: Field): PodSet | undefined {
+/** Cilium's labels have a source in front, and those of an endpoint include the name and the labels of its namespace. A text says why there is no set. */
+function podSetOf(migration: Migration, field: Field): PodSet | string {
   const selector = field.selector();
   const namespaces: Requirement[] = [];
   const pods: Requirement[] = [];
@@ -101,15 +95,23 @@ function podSetOf(field: Field): PodSet | undefined {
     const ofNamespace =
       key === 'io.kubernetes.pod.namespace' ? nameLabel : /^io\.cilium\.k8s\.namespace\.labels\.(.+)/.exec(key)?.[1];
     if (ofNamespace !== undefined) namespaces.push({ ...requirement, key: ofNamespace });
-    else if (key.includes(':') || key.startsWith('io.cilium.')) return undefined;
+    else if (key === 'io.cilium.k8s.policy.cluster') {
+      const cluster = clusterName(migration);
+      if (!selects({ matchExpressions: [requirement] }, { [requirement.key]: cluster }))
+        return `It selects pods of another cluster than "${cluster}". If that is not this cluster's name, give --cluster-name.`;
+    } else if (key.includes(':') || key.startsWith('io.cilium.')) return noSelector;
     else pods.push({ ...requirement, key });
   }
-  return selector && { namespaces, pods };
+  return selector ? { namespaces, pods } : noSelector;
 }
+
+const clusterName = (migration: Migration): string =>
+  migration.options.clusterName ??
+  (migration.named('ConfigMap', 'cilium-config', coreGroup)?.at('data', 'cluster-name').peek || 'default');
 
 /** Reports a part of a rule that is left out. */
 function omit({ allows }: Reading, field: Field, reason: string): readonly never[] {
-  field.leave(`${reason} It is left out${allows ? ', so it allows nothing' : ''}.`, !allows);
+  field.leave(`${reason} It is left out${allows ? ', so it allows nothing' : ''}.`, narrower(allows));
   return [];
 }
 
@@ -136,7 +138,7 @@ function rulesOf(reading: Reading, field: Field): readonly Rule[] {
     list.items().flatMap((item) => peersOf(reading, kind, item, list.peekAll)),
   );
   if (field.rest.length > 0) {
-    leaveRule(field, !allows, 'It is no rule.');
+    leaveRule(field, narrower(allows), 'It is no rule.');
     return [];
   }
   // A rule with neither peers nor ports matches nothing. It only makes the pods drop the rest.
@@ -191,8 +193,8 @@ function peersOf(
   const { policy, direction } = reading;
   switch (kind) {
     case 'Endpoints': {
-      const set = podSetOf(item);
-      if (!set) return omit(reading, item, noSelector);
+      const set = podSetOf(reading.migration, item);
+      if (typeof set === 'string') return omit(reading, item, set);
       const isHere = policy.namespace !== undefined && set.namespaces.length === 0;
       return [{ type: 'pods', set: isHere ? inBoth([inNamespace(policy.namespace)], [set])[0]! : set }];
     }
@@ -207,23 +209,40 @@ function peersOf(
         ? domainName(reading, item)
         : omit(reading, item, 'Names can only be allowed.');
     case 'Nodes': {
-      const selector = direction === 'egress' ? item.selector() : undefined;
-      return selector ? [{ type: 'nodes', selector }] : omit(reading, item, byAddress);
+      const selector = item.selector();
+      return selector ? nodePeers(reading, item, selector) : omit(reading, item, 'It is no label selector.');
     }
     case 'Services':
-      return omit(reading, item, "Policies name pods, not Services: select the Service's pods.");
+      return services(reading, item);
     case 'Groups':
       return omit(reading, item, 'Subnetes knows no groups of a cloud: write their networks.');
   }
 }
 
-const byAddress = 'Write an ipBlock with the InternalIPs of these nodes.';
-
-/** Where clusters have their pods and nodes. */
-const privateCidrs = ['10.0.0.0/8', '172.16.0.0/12', '192.168.0.0/16', '100.64.0.0/10', 'fc00::/7'];
-
-const isInside = (cidrs: readonly string[], except: readonly string[]): boolean =>
-  rangesOf(cidrs).some((range) => anyOverlap(without(range, rangesOf(except)).map(formatCidr), privateCidrs));
+/** Without a namespace, Cilium means the Services of all. */
+function services(reading: Reading, item: Field): readonly Peer[] {
+  const [byName, byLabels] = [item.at('k8sService'), item.at('k8sServiceSelector')];
+  const namespace = (byName.exists ? byName : byLabels).at('namespace').text();
+  const name = byName.at('serviceName').text();
+  const selector = byName.exists ? undefined : byLabels.at('selector').selector();
+  const isOne = name !== '' && namespace !== '';
+  const known = reading.migration
+    .of('Service', coreGroup)
+    .filter(
+      (each) => ['', each.namespace].includes(namespace) && (each.name === name || selects(selector, each.labels)),
+    );
+  const backends = (isOne ? [{ namespace, name }] : known).map((each) =>
+    serviceBackends(reading, item, each.namespace, each.name),
+  );
+  const peers = backends.flatMap((each) => each?.peers ?? []);
+  if (peers.length === 0) return omit(reading, item, noService);
+  if (!isOne)
+    item.note(
+      'It now means only the Services whose selectors or endpoints these files have.',
+      narrower(reading.allows),
+    );
+  return peers;
+}
 
 /** Cilium reads an ipBlock of Kubernetes' own policies in its way too. */
 function listBlocks(spec: Field): void {
@@ -251,10 +270,10 @@ function outside(reading: Reading, field: Field, texts: readonly string[], excep
   const whom = podCidrs.length > 0 ? 'nodes' : 'pods and nodes';
   if (isInside(cidrs, holes) && peers.length > 0 && (allows || reading.direction === 'egress'))
     field.note(
-      `It now also ${allows ? 'allows' : 'denies'} ${whom} that have these addresses. Take their ranges out.`,
-      allows,
+      `It now also ${allows ? 'allows' : 'denies'} ${whom} that have these addresses. ${podCidrs.length > 0 ? 'Take their ranges out' : 'Give --pod-cidrs to take the pods out'}.`,
+      wider(allows),
     );
-  return peers;
+  return peers.map((peer) => ({ ...peer, isOutside: true }));
 }
 
 function cidrSet(reading: Reading, item: Field): readonly Peer[] {
@@ -273,7 +292,6 @@ function cidrSet(reading: Reading, item: Field): readonly Peer[] {
 function entity(reading: Reading, item: Field, all: readonly string[]): readonly Peer[] {
   const { direction, allows } = reading;
   const name = item.text();
-  const nodes: Peer = { type: 'nodes', selector: {} };
   if (name === 'all') return [{ type: 'anybody' }];
   if (name === 'none') return [];
   if (/^world(-ipv[46])?$/.test(name))
@@ -284,28 +302,27 @@ function entity(reading: Reading, item: Field, all: readonly string[]): readonly
       [],
     );
   if (name === 'cluster') {
-    if (direction === 'ingress') item.note(`It now means pods only. ${byAddress}`, !allows);
-    return [{ type: 'pods', set: allPods }, ...(direction === 'egress' ? [nodes] : [])];
+    const servers = knownApiServers(reading.migration);
+    if (servers.length === 0 && direction === 'egress')
+      item.note('It now means pods and nodes. If the API servers are no nodes, give --api-servers.', narrower(allows));
+    return [{ type: 'pods', set: allPods }, ...nodePeers(reading, item), ...servers];
   }
+  if (name === 'kube-apiserver') return apiServerPeers(reading, item);
+  if (name === 'health' || name === 'init') {
+    item.note('Only Cilium has such endpoints, so no rule is needed.');
+    return [];
+  }
+  if (name === 'ingress')
+    return omit(reading, item, "It means Cilium's own proxy: select the pods of your new ingress controller.");
+  if (name !== 'host' && name !== 'remote-node') return omit(reading, item, `Subnetes knows no entity ${name}.`);
   if (name === 'host' && direction === 'ingress') {
     item.note("A pod's own node always reaches the pod.", !allows);
     return [];
   }
-  if (name !== 'host' && name !== 'remote-node')
-    return omit(
-      reading,
-      item,
-      name === 'kube-apiserver'
-        ? 'Write an ipBlock with the addresses of the API servers.'
-        : `Subnetes knows no entity ${name}.`,
-    );
-  if (direction === 'ingress') return omit(reading, item, byAddress);
-  if (all.includes('host') && all.includes('remote-node')) return name === 'host' ? [nodes] : [];
-  return omit(
-    reading,
-    item,
-    "Policies can't tell a pod's own node from the others: select nodes in a ClusterNetworkPolicy.",
-  );
+  const hasBoth = all.includes('host') && all.includes('remote-node');
+  if (direction === 'egress' && !hasBoth)
+    item.note("It now means all nodes, because policies can't tell a pod's own node from the others.", wider(allows));
+  return hasBoth && name === 'host' ? [] : nodePeers(reading, item);
 }
 
 function domainName(reading: Reading, item: Field): readonly Peer[] {

@@ -26,7 +26,7 @@ export function migrateSecurityGroups(migration: Migration, workloads: Workloads
     const field = workload.annotations.at(annotation);
     for (const name of field.texts()) {
       if (migration.named('SecurityGroup', name)) getOrCreate(members, name, () => []).push(workload);
-      else field.leave(`These files do not have SecurityGroup ${name}.`, true);
+      else field.leave(`These files do not have SecurityGroup ${name}.`, 'both');
     }
   }
   const namespacesOf = (group: string): readonly string[] => [
@@ -53,7 +53,7 @@ export function migrateSecurityGroups(migration: Migration, workloads: Workloads
       if (!podSelector) {
         group.leave(
           `No label tells its pods in namespace ${namespace} from others: give them one, and write a SecurityGroup that selects it.`,
-          true,
+          'both',
         );
         continue;
       }
@@ -64,7 +64,7 @@ export function migrateSecurityGroups(migration: Migration, workloads: Workloads
         { namespace, from: group },
       );
       if (actual !== groupNamed(name))
-        group.note(`It is called ${actual} in namespace ${namespace}. Correct the rules that name it.`, true);
+        group.note(`It is called ${actual} in namespace ${namespace}. Correct the rules that name it.`, 'both');
       if (withPolicies.has(namespace))
         group.note(
           `Its pods in namespace ${namespace} now also accept what a NetworkPolicy allows: groups and policies add up.`,
@@ -111,9 +111,9 @@ function rulesOf(
     else rule.without('The addresses show it.', 'ipVersion');
     for (const key of ['sourcePortRangeMin', 'sourcePortRangeMax']) rule.at(key).oneOf(0);
     const ports = portsOf(rule);
-    if (ports === undefined || rule.rest.length > 0) leaveRule(rule, false, 'It has no ports.');
+    if (ports === undefined || rule.rest.length > 0) leaveRule(rule, 'less', 'It has no ports.');
     else if (peers.length === 0)
-      rule.leave(isGroup ? `These files have no pods of SecurityGroup ${remote}.` : 'It has no address.');
+      rule.leave(isGroup ? `These files have no pods of SecurityGroup ${remote}.` : 'It has no address.', 'less');
     else allow(ports, peers);
   }
   const found = [...byPorts].flatMap(([ports, all]) =>
@@ -128,6 +128,7 @@ function rulesOf(
   if (found.length > mostRules)
     list(group).leave(
       `A SecurityGroup has at most ${mostRules} rules in one direction. Write the others into a second one: groups add up.`,
+      'less',
     );
   return found.slice(0, mostRules);
 }

@@ -128,7 +128,7 @@ function migrateSubnet(migration: Migration, subnet: Source, around: Around): vo
     'disableGatewayCheck',
   );
   spec.without('Subnetes does not connect clusters.', 'disableInterConnection');
-  spec.explain({ acls }, true);
+  spec.explain({ acls }, 'both');
   spec.explain({
     dhcpV4Options: dhcpOptions,
     dhcpV6Options: dhcpOptions,

@@ -77,7 +77,7 @@ function firewallRule(rule: Field, index: number): readonly ClusterRule[] {
   const hasPeer = domainName !== '' || nodes !== undefined || networks.length > 0;
   const name = `rule-${index + 1}`;
   if (!type || !hasPeer || ports.some(({ protocol }) => protocol === '') || rule.rest.length > 0)
-    leaveRule(rule, type !== 'Allow', 'It needs a type, a destination, and a protocol for each port.');
+    leaveRule(rule, type !== 'Allow' || 'less', 'It needs a type, a destination, and a protocol for each port.');
   else if (domainName === '')
     return [{ name, action: type === 'Deny' ? 'Deny' : 'Pass', peers: [nodes ? { nodes } : { networks }], ports }];
   else if (type === 'Deny')
@@ -85,7 +85,7 @@ function firewallRule(rule: Field, index: number): readonly ClusterRule[] {
       `Names can only be allowed. To deny ${domainName}, allow the names that pods need, and deny the rest.`,
       true,
     );
-  else if (!domainName.includes('.')) rule.leave(`A name needs a dot. Write the whole name of ${domainName}.`);
+  else if (!domainName.includes('.')) rule.leave(`A name needs a dot. Write the whole name of ${domainName}.`, 'less');
   else {
     if (domainName.startsWith('*.'))
       rule.note(`${domainName} now also allows names of more levels: a.b${domainName.slice(1)}.`, true);

@@ -314,6 +314,10 @@ describe('a rule with a condition that has no counterpart', () => {
         to: [{ domainNames: ['api.example.com'] }, { domainNames: ['*.cdn.example.com'] }],
         protocols: [{ tcp: { destinationPort: { number: 443 } } }],
       },
+      {
+        action: 'Accept',
+        to: [{ nodes: { matchExpressions: [{ key: 'node-role.kubernetes.io/control-plane', operator: 'Exists' }] } }],
+      },
     ]);
     assert.deepEqual(opening(outcome), [
       'CiliumNetworkPolicy/shop/web spec.egress[1].toFQDNs[1]',

@@ -1,5 +1,5 @@
 // Random policies of Calico and Cilium, judged as their documentation says, against the converted ones, judged as Kubernetes' says. No connection
-// may open unless the migration says that one can, and none may close unless it lists something. Neither plugin runs here.
+// may open unless the migration says that one can, and none may close unless it says so. Neither plugin runs here.
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import ipaddr from 'ipaddr.js';
@@ -107,7 +107,7 @@ const ofNamespaces = fc.constantFrom<Meaning<string, PolicyPod>>(
 const networks = fc.constantFrom(...cidrs);
 
 const calicoRule = fc.record({
-  action: fc.constantFrom('Allow', 'Allow', 'Deny'),
+  action: fc.constantFrom('Allow', 'Allow', 'Deny', 'Pass'),
   protocol: optional(fc.constantFrom('TCP', 'UDP')),
   port: optional(fc.constantFrom<number | string>(80, '85:95')),
   own: fc.option(expression, { nil: undefined, freq: 2 }),
@@ -116,7 +116,14 @@ const calicoRule = fc.record({
     fc.record({ nets: fc.array(networks, { maxLength: 2 }), notNets: fc.array(networks, { maxLength: 1 }) }),
   ),
 });
+const tiers = [
+  { name: 'security', order: 100, defaultAction: 'Deny' },
+  { name: 'platform', order: 200, defaultAction: 'Pass' },
+  { name: 'default', order: 1_000_000, defaultAction: 'Deny' },
+  { name: 'last', order: 2_000_000, defaultAction: 'Deny' },
+];
 const calicoPolicy = fc.record({
+  tier: fc.constantFrom('default', 'default', ...tiers.map(({ name }) => name)),
   namespace: fc.constantFrom('shop', 'shop', 'lab', undefined),
   order: fc.constantFrom(undefined, 10, 20, 2000),
   selector: expression,
@@ -130,12 +137,13 @@ interface Case {
   readonly passes: (connection: Connection) => boolean;
 }
 
-const calicoCase = fc.array(calicoPolicy, { minLength: 1, maxLength: 3 }).map((policies): Case => {
-  const objects = policies.map(({ namespace, order, selector, namespaceSelector, direction, rules }, index) => ({
+const calicoCase = fc.array(calicoPolicy, { minLength: 1, maxLength: 4 }).map((policies): Case => {
+  const objects = policies.map(({ tier, namespace, order, selector, namespaceSelector, direction, rules }, index) => ({
     apiVersion: 'projectcalico.org/v3',
     kind: namespace ? 'NetworkPolicy' : 'GlobalNetworkPolicy',
     metadata: { name: `p${index}`, ...(namespace ? { namespace } : {}) },
     spec: {
+      tier,
       order,
       selector: selector.value,
       namespaceSelector: namespace ? undefined : namespaceSelector?.value,
@@ -163,24 +171,37 @@ const calicoCase = fc.array(calicoPolicy, { minLength: 1, maxLength: 3 }).map((p
           each.selector.holds(pod) &&
           (each.namespace ? each.namespace === pod.namespace : (each.namespaceSelector?.holds(pod) ?? true)),
       );
-      for (const { namespace, rules } of applying)
-        for (const { action, protocol, port, own, peer } of rules) {
-          const isPort =
-            !protocol || (protocol === connection.protocol && (!port || (port === 80) === (connection.port === 80)));
-          const isPeer =
-            'nets' in peer
-              ? (peer.nets.length === 0 || peer.nets.some((cidr) => isIn(other, cidr))) &&
-                !peer.notNets.some((cidr) => isIn(other, cidr) || other.address.includes(':'))
-              : other.pod !== undefined &&
-                peer.selector.holds(other.pod) &&
-                !peer.notSelector?.holds(other.pod) &&
-                (peer.namespaceSelector?.holds(other.pod) ??
-                  (namespace ?? other.pod.namespace) === other.pod.namespace);
-          if (isPort && isPeer && (own?.holds(pod) ?? true)) return action === 'Allow';
-        }
-      return applying.length === 0;
+      const actionOf = (members: typeof applying): string | undefined => {
+        for (const { namespace, rules } of members)
+          for (const { action, protocol, port, own, peer } of rules) {
+            const isPort =
+              !protocol || (protocol === connection.protocol && (!port || (port === 80) === (connection.port === 80)));
+            const isPeer =
+              'nets' in peer
+                ? (peer.nets.length === 0 || peer.nets.some((cidr) => isIn(other, cidr))) &&
+                  !peer.notNets.some((cidr) => isIn(other, cidr) || other.address.includes(':'))
+                : other.pod !== undefined &&
+                  peer.selector.holds(other.pod) &&
+                  !peer.notSelector?.holds(other.pod) &&
+                  (peer.namespaceSelector?.holds(other.pod) ??
+                    (namespace ?? other.pod.namespace) === other.pod.namespace);
+            if (isPort && isPeer && (own?.holds(pod) ?? true)) return action;
+          }
+        return undefined;
+      };
+      const actions = tiers.map(({ name, defaultAction }) => {
+        const members = applying.filter(({ tier }) => tier === name);
+        return members.length === 0 ? 'Pass' : (actionOf(members) ?? defaultAction);
+      });
+      return actions.find((action) => action !== 'Pass') !== 'Deny';
     });
-  return { objects: defined(objects), passes };
+  const ofTiers = tiers.map(({ name, ...spec }) => ({
+    apiVersion: 'projectcalico.org/v3',
+    kind: 'Tier',
+    metadata: { name },
+    spec,
+  }));
+  return { objects: defined([...objects, ...ofTiers]), passes };
 });
 
 const labelled = fc.constantFrom<Meaning<object, PolicyPod>>(
@@ -299,9 +320,9 @@ function judgeOf({ objects }: Migrated): (connection: Connection) => boolean {
   return (connection) => allows(policies, connection, cluster);
 }
 
-/** Remarks about what this world does not have: nodes, HostEndpoints, NetworkSets and further namespaces. They excuse nothing here. */
+/** Remarks about what this world does not have: nodes, HostEndpoints, NetworkSets, further namespaces, Kubernetes' own policies and older releases. They excuse nothing here. */
 const isAboutOthers =
-  /HostEndpoints|NetworkSets|further namespace|(allows|denies) nodes|InternalIPs|Only the ranges of pods|Subnet default/;
+  /HostEndpoints|NetworkSets|further namespace|(allows|denies) nodes|join network|API servers|same order|NetworkPolicy of Kubernetes allows|Only the ranges of pods|Subnet default/;
 
 for (const [plugin, cases] of [
   ['calico', calicoCase],
@@ -320,12 +341,48 @@ for (const [plugin, cases] of [
           const [opened] = told.some(({ opens }) => opens)
             ? []
             : connections.filter((each) => now(each) && !passes(each));
-          const [closed] = told.length > 0 ? [] : connections.filter((each) => !now(each) && passes(each));
+          const [closed] = told.some(({ closes }) => closes)
+            ? []
+            : connections.filter((each) => !now(each) && passes(each));
           if (opened || closed) assert.fail(JSON.stringify({ opened, closed, objects, migrated: migrated.objects }));
           if (told.length === 0 && !connections.every(passes)) exact++;
         }),
         settings,
       );
       assert.ok(exact > settings.numRuns / 5, `only ${exact} cases deny something and are converted without a remark`);
+    });
+
+    it('are planned: a workload whose connections change is named, and none if the conversion is exact', () => {
+      const pods = ends.flatMap(({ pod }, index) =>
+        pod
+          ? [
+              {
+                apiVersion: 'v1',
+                kind: 'Pod',
+                metadata: { name: `p${index}`, namespace: pod.namespace, labels: pod.labels },
+              },
+            ]
+          : [],
+      );
+      const nameOf = (end: End): string => `${end.pod?.namespace}/p${ends.indexOf(end)}`;
+      const planned = fc.property(cases, ({ objects, passes }) => {
+        const migrated = migrate(plugin, [...namespaces, ...pods, ...objects], { podCidrs: ['10.128.0.0/16'] });
+        const { findings, connections: effect } = migrated.check();
+        assert.ok(effect, JSON.stringify(findings));
+        if (migrated.remainders.every(({ opens, closes }) => !opens && !closes)) assert.deepEqual(effect.changes, []);
+        const now = judgeOf(migrated);
+        for (const each of connections.filter((one) => now(one) !== passes(one))) {
+          const changes = effect.changes.filter((change) => change.effect === (now(each) ? 'gains' : 'loses'));
+          const named = [
+            ...changes.flatMap(({ workloads }) => workloads),
+            ...(now(each) ? effect.mayGain : effect.mayLose),
+          ];
+          assert.ok(
+            named.includes(nameOf(each.from)) || named.includes(nameOf(each.to)),
+            JSON.stringify({ each, objects }),
+          );
+        }
+      });
+      fc.assert(planned, runs(30));
     });
   });

@@ -22,13 +22,13 @@ describe('subnetes migrate', function () {
   });
   after(async () => rm(folder, { recursive: true }));
 
-  it('prints a manifest that lint accepts, and ends with what allows more', async () => {
+  it('prints a manifest that lint accepts, and ends with who loses and gains connections', async () => {
     const { code, stdout, stderr } = await run('migrate', 'calico', clusterFile('calico'));
     assert.equal(code, 0, stderr);
     assert.equal(read(stdout).length, 8);
     assert.match(
       stderr,
-      /✘ GlobalNetworkPolicy\/nodes \(not converted, allows more\): .*\n! 8 objects written; .* 2 may allow more/,
+      /✘ GlobalNetworkPolicy\/nodes \(not converted, allows more\): .*\n! 8 objects written; .* 2 may allow more.*\n! finance\/ledger may lose connections/,
     );
     await writeFile(join(folder, 'new.yaml'), stdout);
     assert.equal((await run('lint', '--strict', join(folder, 'new.yaml'))).code, 0);

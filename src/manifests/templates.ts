@@ -1,0 +1,17 @@
+/** The pod that a workload would start, also if it has none now. */
+import { type PodFacts, podFacts } from '../model/kubernetes/kubernetes.ts';
+import { complete, templateOf } from './complete.ts';
+import type { ManifestObject } from './server/kinds.ts';
+import { isFields } from './server/shape.ts';
+
+/** It has the workload's name. `undefined` for an object without a template. */
+export function templatePod(workload: ManifestObject): PodFacts | undefined {
+  const { kind, metadata, spec } = workload;
+  const job = kind === 'CronJob' && isFields(spec?.jobTemplate) ? spec.jobTemplate.spec : undefined;
+  const template = templateOf(isFields(job) ? { kind: 'Job', metadata, spec: job } : workload);
+  if (!template) return undefined;
+  const { name, namespace = 'default' } = metadata;
+  const labels = template.metadata?.labels ?? {};
+  const pod = complete({ kind: 'Pod', metadata: { name, namespace, labels }, spec: template.spec ?? {} });
+  return { ...podFacts(pod as never), workload: { kind, name } };
+}

@@ -1,0 +1,128 @@
+/** Puts Calico's policies into the order of their tiers, and writes them. */
+import type { ManifestObject } from '../../manifests/documents.ts';
+import { compare } from '../../model/precedence.ts';
+import type { Migration } from '../migration.ts';
+import { writePolicies } from '../policies.ts';
+import { mayMeet } from '../rule-meeting.ts';
+import type { Policy, Rule, Tier } from '../rules.ts';
+import { followed, inOneList, rulesToEnd } from '../tiers.ts';
+
+/** Where Calico puts the NetworkPolicies of Kubernetes among its own. */
+const ORDER_OF_KUBERNETES = 1000;
+
+/** The orders of the tiers that Calico creates itself. All but `default` pass on what they leave undecided. */
+const builtIn: ReadonlyMap<string, number> = new Map([
+  ['adminnetworkpolicy', 1000],
+  ['kube-admin', 1000],
+  ['default', 1_000_000],
+  ['baselineadminnetworkpolicy', 10_000_000],
+  ['kube-baseline', 10_000_000],
+]);
+
+export interface Ordered {
+  readonly policy: Policy;
+  readonly tier: string;
+  readonly order: number;
+  readonly rules: readonly Rule[];
+}
+
+const byOrder = (a: { readonly order: number }, b: { readonly order: number }): number =>
+  a.order === b.order ? 0 : a.order - b.order;
+
+/** What today's Calico compares if the orders are equal. Earlier releases compared only names. */
+const tieBreaker = ({ policy: { from, namespace = '' } }: Ordered): string => `${from.name}/${namespace}/${from.kind}`;
+
+export function writeTiers(migration: Migration, unsorted: readonly Ordered[]): void {
+  const all = unsorted.toSorted((a, b) => byOrder(a, b) || compare(tieBreaker(a), tieBreaker(b)));
+  const membersOf = (name: string): readonly Ordered[] => all.filter(({ tier }) => tier === name);
+  const names = new Set(['default', ...all.map(({ tier }) => tier)]);
+  for (const tier of migration.of('Tier')) if (!names.has(tier.name)) tier.unneeded('No converted policy is in it.');
+  const tiers = [...names]
+    .map((name) => tierOf(migration, name, membersOf(name)))
+    .sort((a, b) => byOrder(a, b) || compare(a.name, b.name));
+  const at = tiers.findIndex(({ name }) => name === 'default');
+  const earlier = tiers.slice(0, at).map(inFront);
+  const later = inOneList(tiers.slice(at + 1).map(rulesToEnd), [], 'Allow');
+  const policies = [...earlier.flatMap((each) => each.policies), ...tiers[at]!.policies];
+  migration.formerTiers = tiers;
+  writePolicies(migration, policies, ofDefaultTier(migration, membersOf('default'), later), {
+    earlier: earlier.map(({ rules }) => rules),
+    later,
+  });
+}
+
+function tierOf(
+  migration: Migration,
+  name: string,
+  members: readonly Ordered[],
+): Tier & { readonly name: string; readonly order: number } {
+  const source = migration.named('Tier', name);
+  const policies = members.map(({ policy }) => policy);
+  source?.at('kind').take();
+  if (!source && !builtIn.has(name))
+    for (const { from } of policies)
+      from.spec.at('tier').note(`These files lack Tier ${name}, so it counts as the first one. Add the Tier.`, 'both');
+  noteTies(members);
+  const order = source?.spec.at('order').number() ?? builtIn.get(name) ?? (source ? Number.POSITIVE_INFINITY : 0);
+  const tier = { name, order, policies, rules: members.flatMap(({ rules }) => rules) };
+  const action = source?.spec.at('defaultAction');
+  if (name !== 'default')
+    return { ...tier, passesRest: action ? action.oneOf('Pass', 'Deny') === 'Pass' : builtIn.has(name) };
+  action?.oneOf('Deny');
+  const first = members.filter((each) => each.order <= ORDER_OF_KUBERNETES);
+  return { ...tier, kubernetesAt: first.flatMap(({ rules }) => rules).length };
+}
+
+function noteTies(members: readonly Ordered[]): void {
+  for (const own of members)
+    for (const rule of own.rules.filter(({ allows }) => !allows)) {
+      const differs = (other: Rule): boolean => (other.allows || other.passes !== rule.passes) && mayMeet(rule, other);
+      const tie = members.find((each) => each !== own && each.order === own.order && each.rules.some(differs));
+      if (tie)
+        rule.field.note(
+          `Policy ${tie.policy.name} has the same order. Their names decide, and releases of Calico sort them differently. Give them different orders.`,
+          'both',
+        );
+    }
+}
+
+/**
+ * A tier before `default` decides in tier Admin. Clients outside need a NetworkPolicy, but that would also drop what the tier passes on.
+ * So a policy only gets one if nothing of its pods is passed on.
+ */
+function inFront(tier: Tier): Pick<Tier, 'policies' | 'rules'> {
+  const rules = rulesToEnd(tier);
+  const passes = rules.filter((rule) => rule.passes);
+  const drops = rules.filter(({ field, policy, direction }) => field === policy.from && direction === 'ingress');
+  const isFinal = (policy: Policy): boolean =>
+    drops.some((drop) => drop.policy === policy && !passes.some((pass) => mayMeet(pass, drop)));
+  const moved = new Map(
+    tier.policies.map((each): [Policy, Policy] => [each, { ...each, isolates: isFinal(each) ? ['ingress'] : [] }]),
+  );
+  return { policies: [...moved.values()], rules: rules.map((rule) => ({ ...rule, policy: moved.get(rule.policy)! })) };
+}
+
+/** After the last tier, the profile of the pod's namespace allows what was passed on. */
+function ofDefaultTier(migration: Migration, members: readonly Ordered[], later: readonly Rule[]): readonly Rule[] {
+  const hasBaseline = migration.current.some(
+    ({ kind, value }) => kind === 'BaselineAdminNetworkPolicy' || (value as ManifestObject).spec?.tier === 'Baseline',
+  );
+  const rules = members.flatMap(({ order, rules: own }) =>
+    own.flatMap((rule) => {
+      if (rule.passes && hasBaseline) rule.field.note("It now also skips Kubernetes' policies of tier Baseline.", true);
+      return (rule.passes ? followed(rule, later, 'Allow') : [rule]).map((each) => ({ order, rule: each }));
+    }),
+  );
+  return rules.flatMap(({ order, rule }, at) => {
+    if (rule.allows || order <= ORDER_OF_KUBERNETES) return [rule];
+    if (!rules.some((each, index) => index > at && each.rule.allows && mayMeet(rule, each.rule))) {
+      rule.field.unneeded('No later rule allows anything, and what no rule allows is dropped.');
+      return [];
+    }
+    rule.field.note(
+      'It now also denies what a NetworkPolicy of Kubernetes allows: those came first in Calico.',
+      'less',
+    );
+    return [rule];
+  });
+}

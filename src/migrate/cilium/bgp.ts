@@ -1,0 +1,115 @@
+/** Each peer of a CiliumBGPClusterConfig, with its CiliumBGPPeerConfig and CiliumBGPAdvertisements, as a BGPPeer. */
+import { selects } from '../../model/kubernetes/selector.ts';
+import { canonicalAddress } from '../../net/loose.ts';
+import { holdAdvice, holdSecondsOf, oneSession, storePassword } from '../bgp.ts';
+import type { Field, Fields, Source } from '../field.ts';
+import type { Migration } from '../migration.ts';
+import { numbered, withoutDots, written } from '../values.ts';
+
+/** Writes the BGPPeers. @returns whether they announce the pools of Services */
+export function migrateBgp(migration: Migration, pools: readonly string[]): boolean {
+  const announced = migration.of('CiliumBGPClusterConfig').flatMap((from) => {
+    const selector = from.spec.at('nodeSelector');
+    if (selector.exists && !selector.peekSelector) return [];
+    const sessions = from.spec
+      .at('bgpInstances')
+      .items()
+      .flatMap((instance) =>
+        instance
+          .at('peers')
+          .items()
+          .map((peer) => ({ instance, peer })),
+      );
+    return sessions.map((session, index) =>
+      migratePeer(migration, from, numbered(withoutDots(from.name), index), session, pools),
+    );
+  });
+  return announced.includes(true);
+}
+
+function migratePeer(
+  migration: Migration,
+  from: Source,
+  name: string,
+  { instance, peer }: Readonly<Record<'instance' | 'peer', Field>>,
+  pools: readonly string[],
+): boolean {
+  if (peer.at('peerAddress').peek === '' || typeof instance.at('localASN').value !== 'number') {
+    peer.leave("It lacks peerAddress or localASN. Write a BGPPeer with the router's address or interface.");
+    return false;
+  }
+  for (const each of [instance, peer]) each.without('It only names the entry.', 'name');
+  const reference = peer.at('peerConfigRef');
+  const config = migration.named('CiliumBGPPeerConfig', reference.at('name').text())?.spec;
+  reference.without('It is the default.', 'group', 'kind');
+  if (!config) reference.leave('These files lack its CiliumBGPPeerConfig, so the BGPPeer announces nothing.');
+  const hops = config?.at('ebgpMultihop').number() ?? 1;
+  const address = canonicalAddress(peer.at('peerAddress').text());
+  const router = { address, asn: peer.at('peerASN').number() || undefined, maxHops: hops > 1 ? hops : undefined };
+  const attributes = config && serviceAttributes(migration, config, pools.length > 0);
+  const spec = {
+    nodeSelector: from.spec.at('nodeSelector').selector(),
+    localASN: instance.at('localASN').number(),
+    routers: [written(router)],
+    ...(config && sessionOf(config, name)),
+    announce: attributes && pools.map((pool) => written({ loadBalancerIPPool: pool, ...attributes })),
+  };
+  migration.add('BGPPeer', name, spec, { from });
+  from.note(oneSession('the CiliumBGPClusterConfig'));
+  return attributes !== undefined;
+}
+
+function sessionOf(config: Field, name: string): Fields {
+  const hold = config.at('timers', 'holdTimeSeconds');
+  const holdSeconds = holdSecondsOf(`${hold.number()}s`);
+  if (hold.exists && holdSeconds === undefined) hold.leave(holdAdvice);
+  config.at('timers').without('Subnetes chooses it.', 'keepAliveTimeSeconds', 'connectRetryTimeSeconds');
+  config.without('Graceful restart is always on.', 'gracefulRestart');
+  config.at('transport', 'peerPort').oneOf(179);
+  config.explain({ authSecretRef: storePassword(name) });
+  return { holdSeconds, passwordKey: config.at('authSecretRef').isSet ? name : undefined };
+}
+
+/** The attributes of the routes to load balancers; `undefined` if the peer gets none. */
+function serviceAttributes(migration: Migration, config: Field, hasPools: boolean): Fields | undefined {
+  const families = config.at('families');
+  if (families.items().length > 1)
+    families.note("A session by address carries its own family. Add the router's other address to spec.routers.");
+  const selectors = families.items().map((family) => {
+    family.without('A session by address carries its own family.', 'afi', 'safi');
+    return family.at('advertisements').selector();
+  });
+  const adverts = migration
+    .of('CiliumBGPAdvertisement')
+    .filter(({ labels }) => selectors.some((each) => selects(each, labels)));
+  for (const advert of adverts) advert.at('metadata', 'labels').unneeded('The BGPPeers now list what it announces.');
+  const attributes = adverts
+    .flatMap(({ spec }) => spec.at('advertisements').items())
+    .filter((entry) => isOfPools(entry, hasPools))
+    .map((entry) => entry.at('attributes'));
+  if (attributes.length === 0) return undefined;
+  const communities = attributes.flatMap((each) =>
+    ['standard', 'large'].flatMap((key) => each.at('communities', key).texts()),
+  );
+  return { communities: [...new Set(communities)], localPreference: attributes[0]!.at('localPreference').number() };
+}
+
+function isOfPools(entry: Field, hasPools: boolean): boolean {
+  const addresses = entry.at('service', 'addresses').items();
+  const selector = entry.at('selector');
+  if (!entry.at('advertisementType').oneOf('Service') || !addresses.some((each) => each.oneOf('LoadBalancerIP')))
+    entry.leave(
+      'Only the addresses of load balancers are converted. For pods, list their Subnet in spec.announce of the BGPPeer.',
+    );
+  else if (!hasPools)
+    entry.leave('These files have no CiliumLoadBalancerIPPool. List the pools in spec.announce of the BGPPeer.');
+  else if (!selector.exists) entry.unneeded('Without a selector, it announces no Service.');
+  else {
+    entry.explain(
+      { selector: 'Nodes announce all Services of the pools. Give those that it left out a pool of their own.' },
+      true,
+    );
+    return true;
+  }
+  return false;
+}

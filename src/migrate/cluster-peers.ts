@@ -1,0 +1,141 @@
+/** Nodes, the API server and Services as peers. Kubernetes' policies name them by addresses or by the labels of their pods. */
+import { specDefaults } from '../api/generated/kinds.ts';
+import { defaultName, type LabelSelector } from '../api/index.ts';
+import { selects } from '../model/kubernetes/selector.ts';
+import { parseCidr } from '../net/cidr.ts';
+import type { Direction, Port } from './cluster-policies.ts';
+import { type Field, labelsIn, type Source } from './field.ts';
+import { coreGroup, type Migration } from './migration.ts';
+import { inNamespace, narrower, type Peer, wider } from './rules.ts';
+import { isAddress, networkOf, requirementsOf } from './values.ts';
+
+/** The rule that names a peer. */
+export interface PeerUse {
+  readonly migration: Migration;
+  readonly direction: Direction;
+  /** `undefined` for a Pass, which may end either way. */
+  readonly allows: boolean | undefined;
+}
+
+const hosts = (addresses: readonly string[]): readonly Peer[] =>
+  [...new Set(addresses)].map((address) => ({
+    type: 'networks',
+    cidr: networkOf(address),
+    except: [],
+    isOutside: true,
+  }));
+
+/** Nodes reach pods from the join network, and a block with a node's InternalIP admits that node. */
+export function nodePeers(use: PeerUse, field: Field, selector: LabelSelector = {}): readonly Peer[] {
+  const { migration, direction, allows } = use;
+  if (direction === 'egress') return [{ type: 'nodes', selector }];
+  if (requirementsOf(selector).length === 0) return joinNetwork(use, field);
+  const addresses = migration
+    .of('Node', coreGroup)
+    .filter(({ labels }) => selects(selector, labels))
+    .flatMap((node) => node.at('status', 'addresses').items())
+    .flatMap((each) => (each.at('type').peek === 'InternalIP' ? each.at('address').peek : []))
+    .filter(isAddress);
+  if (addresses.length === 0)
+    field.leave('These files have no such Node, so it is left out. Add the Nodes.', narrower(allows));
+  else field.note("It names today's nodes by address. Add those that join later.", narrower(allows));
+  return hosts(addresses);
+}
+
+function joinNetwork({ migration, allows }: PeerUse, field: Field): readonly Peer[] {
+  const stored = migration.named('NetworkConfig', defaultName, /^subnetes\.io$/)?.spec.at('joinCidrs').peekAll ?? [];
+  const known = migration.options.joinCidrs ?? stored.filter((cidr) => parseCidr(cidr));
+  const cidrs = known.length > 0 ? known : usualJoinCidrs;
+  const assumed = known.length > 0 ? '' : ' If your installation has another, give --join-cidrs.';
+  field.note(
+    `Nodes become the join network, ${cidrs.join(' and ')}. It also has the clients that nodes forward from node ports.${assumed}`,
+    known.length > 0 ? wider(allows) : 'both',
+  );
+  return hosts(cidrs);
+}
+
+const usualJoinCidrs = specDefaults.NetworkConfig.fields?.joinCidrs?.value as readonly string[];
+
+const controlPlane: LabelSelector = {
+  matchExpressions: [{ key: 'node-role.kubernetes.io/control-plane', operator: 'Exists' }],
+};
+
+/** The API servers, as far as a flag or the files have their addresses. */
+export const knownApiServers = (migration: Migration): readonly Peer[] =>
+  migration.options.apiServers
+    ? hosts(migration.options.apiServers)
+    : endpointsOf(migration, 'default', 'kubernetes').peers;
+
+export function apiServerPeers(use: PeerUse, field: Field): readonly Peer[] {
+  const { migration, direction, allows } = use;
+  const peers = knownApiServers(migration);
+  if (peers.length > 0) {
+    if (!migration.options.apiServers)
+      field.note("It names today's API servers by address. If these change, give their network as --api-servers.");
+    return peers;
+  }
+  const nodes = direction === 'egress' ? 'the nodes of the control plane' : 'all nodes';
+  field.note(
+    `It now means ${nodes}. If the API servers are no nodes, give --api-servers, or add the EndpointSlice default/kubernetes to these files.`,
+    direction === 'egress' ? narrower(allows) : 'both',
+  );
+  return nodePeers(use, field, direction === 'egress' ? controlPlane : {});
+}
+
+/** The endpoints of a Service, and the ports at which they get its connections. */
+export interface Backends {
+  readonly peers: readonly Peer[];
+  readonly ports: readonly Port[];
+}
+
+export const noService = 'These files lack that Service, or its endpoints if it has no selector. Add them.';
+
+/** `undefined` if the files do not tell. */
+export function serviceBackends(use: PeerUse, field: Field, namespace: string, name: string): Backends | undefined {
+  const { migration } = use;
+  const endpoints = endpointsOf(migration, namespace, name);
+  if (`${namespace}/${name}` === 'default/kubernetes') {
+    const usual = [443, 6443].map((port) => ({ protocol: 'TCP', port }));
+    return { peers: apiServerPeers(use, field), ports: endpoints.ports.length > 0 ? endpoints.ports : usual };
+  }
+  const pods = (matchLabels: Readonly<Record<string, string>>): readonly Peer[] => [
+    { type: 'pods', set: { ...inNamespace(namespace), pods: requirementsOf({ matchLabels }) } },
+  ];
+  const spec = migration
+    .of('Service', coreGroup)
+    .find((each) => each.namespace === namespace && each.name === name)?.spec;
+  const labels = spec ? labelsIn(spec.at('selector')) : {};
+  if (spec && Object.keys(labels).length > 0) return { peers: pods(labels), ports: portsIn(spec) };
+  if (!spec && `${namespace}/${name}` === 'kube-system/kube-dns')
+    return {
+      peers: pods({ 'k8s-app': 'kube-dns' }),
+      ports: ['UDP', 'TCP'].map((protocol) => ({ protocol, port: 53 })),
+    };
+  if (endpoints.peers.length === 0) return undefined;
+  field.note("It names today's endpoints of the Service by address. Change the rule when they change.");
+  return endpoints;
+}
+
+const portsIn = (parent: Field): readonly Port[] =>
+  parent
+    .at('ports')
+    .items()
+    .map((each) => ({
+      protocol: each.at('protocol').peek || 'TCP',
+      port: (each.at('targetPort').value || each.at('port').value) as Port['port'],
+    }));
+
+function endpointsOf(migration: Migration, namespace: string, name: string): Backends {
+  const here = (all: readonly Source[]): readonly Source[] => all.filter((each) => each.namespace === namespace);
+  const slices = here(migration.of('EndpointSlice', /^discovery\.k8s\.io$/)).filter(
+    ({ labels }) => labels['kubernetes.io/service-name'] === name,
+  );
+  const subsets = here(migration.of('Endpoints', coreGroup)).flatMap((each) =>
+    each.name === name ? each.at('subsets').items() : [],
+  );
+  const addresses = [
+    ...slices.flatMap((slice) => slice.at('endpoints').items()).flatMap((each) => each.at('addresses').peekAll),
+    ...subsets.flatMap((subset) => subset.at('addresses').items()).map((each) => each.at('ip').peek),
+  ];
+  return { peers: hosts(addresses.filter(isAddress)), ports: (slices.length > 0 ? slices : subsets).flatMap(portsIn) };
+}

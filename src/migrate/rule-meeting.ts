@@ -1,0 +1,81 @@
+/** Which packets two rules have in common. */
+import { isWithin } from '../net/cidr.ts';
+import { equal } from '../store/equal.ts';
+import type { Port } from './cluster-policies.ts';
+import { inBoth, isInside, networkPeers, type Peer, type PodSet, type Rule } from './rules.ts';
+import type { Requirement } from './values.ts';
+
+/** Whether some labels fulfil all conditions. */
+function isPossible(all: readonly Requirement[]): boolean {
+  return all.every(({ key, operator, values = [] }) => {
+    const others = all.filter((each) => each.key === key);
+    if (operator === 'DoesNotExist')
+      return others.every((each) => each.operator !== 'In' && each.operator !== 'Exists');
+    const fits = (value: string): boolean =>
+      others.every((each) => !each.values || each.values.includes(value) === (each.operator === 'In'));
+    return operator !== 'In' || values.some(fits);
+  });
+}
+
+export const commonPods = (left: readonly PodSet[], right: readonly PodSet[]): readonly PodSet[] =>
+  inBoth(left, right).filter(({ namespaces, pods }) => isPossible(namespaces) && isPossible(pods));
+
+/** Whether two rules may be about the same pod. */
+export const mayMeet = (a: Rule, b: Rule): boolean =>
+  a.direction === b.direction &&
+  (a.policy.namespace ?? b.policy.namespace) === (b.policy.namespace ?? a.policy.namespace) &&
+  commonPods(a.subjects, b.subjects).length > 0;
+
+/** Whether a rule surely matches every packet of another. */
+export function covers(wide: Rule, narrow: Rule): boolean {
+  const isAmong = (few: readonly Requirement[], all: readonly Requirement[]): boolean =>
+    few.every((one) => all.some((other) => equal(one, other)));
+  const isCovered = ({ namespaces, pods }: PodSet): boolean =>
+    wide.subjects.some((set) => isAmong(set.namespaces, namespaces) && isAmong(set.pods, pods));
+  const isForAll = wide.ports.length === 0 && wide.peers.some(({ type }) => type === 'anybody');
+  return isForAll && wide.direction === narrow.direction && narrow.subjects.every(isCovered);
+}
+
+/** The part of a later rule that gets the packets of a Pass. The Pass is marked if no rule can say that. */
+export function passedTo(pass: Rule, later: Rule): readonly Rule[] {
+  if (!mayMeet(pass, later)) return [];
+  const isAnyPort = pass.ports.length === 0 || later.ports.length === 0;
+  const ports = isAnyPort
+    ? [...pass.ports, ...later.ports]
+    : pass.ports.flatMap((a) => later.ports.flatMap((b) => commonPorts(a, b)));
+  const peers = pass.peers.flatMap((a) => later.peers.flatMap((b) => commonPeers(a, b)));
+  if (peers.length === 0 || (!isAnyPort && ports.length === 0)) return [];
+  if (peers.includes(undefined) || ports.includes(undefined))
+    pass.field.note(
+      `Policy ${later.policy.name} of a later tier names peers or ports in another way, so what is passed on skips that rule. Name them alike.`,
+      'both',
+    );
+  const known = {
+    peers: peers.filter((each) => each !== undefined),
+    ports: ports.filter((each) => each !== undefined),
+  };
+  if (known.peers.length === 0 || (!isAnyPort && known.ports.length === 0)) return [];
+  return [{ ...later, ...known, policy: pass.policy, subjects: commonPods(pass.subjects, later.subjects) }];
+}
+
+/** `undefined` if that depends on the cluster. */
+function commonPeers(a: Peer, b: Peer): readonly Peer[] | undefined {
+  if (a.type === 'anybody') return [b];
+  if (b.type === 'anybody' || equal(a, b)) return [a];
+  if (a.type === 'pods' && b.type === 'pods') return commonPods([a.set], [b.set]).map((set) => ({ type: 'pods', set }));
+  if (a.type === 'networks' && b.type === 'networks') {
+    const inner = isWithin(a.cidr, b.cidr) ? a : isWithin(b.cidr, a.cidr) ? b : undefined;
+    return inner ? networkPeers(inner.cidr, [...a.except, ...b.except]) : [];
+  }
+  return [a, b].some((each) => each.type === 'networks' && isInside([each.cidr], each.except)) ? undefined : [];
+}
+
+/** `undefined` if that depends on the pod. */
+function commonPorts(a: Port, b: Port): readonly Port[] | undefined {
+  if (a.protocol !== b.protocol) return [];
+  if (a.port === undefined) return [b];
+  if (b.port === undefined) return [a];
+  if (typeof a.port === 'string' || typeof b.port === 'string') return a.port === b.port ? [a] : undefined;
+  const [port, last] = [Math.max(a.port, b.port), Math.min(a.endPort ?? a.port, b.endPort ?? b.port)];
+  return port > last ? [] : [{ protocol: a.protocol, port, endPort: last > port ? last : undefined }];
+}

@@ -1,0 +1,180 @@
+/** Who loses and who gains connections when policies change. Each workload is judged by its own policies, whatever those of the peer say. */
+import { paced, type Tick } from '../../manifests/tick.ts';
+import type { Inputs } from '../../model/facts.ts';
+import type { Direction } from '../../northbound/policy-view.ts';
+import { getOrCreate } from '../../store/get-or-create.ts';
+import type { World } from '../../store/store.ts';
+import { type Attempt, type Party, type PartyPod, policyVerdict } from '../policy-verdict.ts';
+import { some } from '../words.ts';
+import { addressProbes, isInSet, type Member, type Mention, mentionsIn, portProbes, standIns } from './reach-probes.ts';
+
+/** The policies of one pod in one direction. */
+export interface Judgement {
+  readonly mentions: readonly Mention[];
+  allows(attempt: Attempt): boolean;
+}
+
+export type Judge = (pod: PartyPod, direction: Direction) => Judgement;
+
+/** Judges as Subnetes does. */
+export const judgeOf =
+  (world: World<Inputs>): Judge =>
+  (pod, direction) => ({
+    mentions: mentionsIn(world, pod, direction),
+    allows: (attempt) => policyVerdict(world, direction, attempt).isAllowed,
+  });
+
+/** The same change for some workloads. */
+export interface ReachChange {
+  readonly effect: 'loses' | 'gains';
+  readonly workloads: readonly string[];
+  readonly direction: Direction;
+  readonly peers: readonly string[];
+  /** None: every port. */
+  readonly ports: readonly string[];
+}
+
+/** The outcome of {@link reachChanges}. */
+export interface Reach {
+  /** Losses first. */
+  readonly changes: readonly ReachChange[];
+  /** How many workloads were compared, and which were beyond the limit. */
+  readonly compared: number;
+  readonly skipped: readonly string[];
+}
+
+export interface ReachQuestion {
+  readonly before: Judge;
+  /** The world after the change. */
+  readonly world: World<Inputs>;
+  readonly subjects: readonly Member[];
+  /** The workloads that may be at the other end. */
+  readonly peers: readonly Member[];
+  /** An address of the pods' network. */
+  readonly podAddress: string;
+  readonly tick?: Tick | undefined;
+}
+
+/** How often a selector may be tested in all, which keeps the work to some seconds. */
+const MAX_WORK = 8_000_000;
+
+/** Compares the verdicts before and after a change, at examples of all that the rules name. */
+export function reachChanges(question: ReachQuestion): Reach {
+  const { subjects } = question;
+  const comparison = new Comparison(question);
+  const found = new Map<string, ReachChange & { workloads: string[] }>();
+  const skipped: string[] = [];
+  for (const { name, pod } of subjects) {
+    const differences = (['ingress', 'egress'] as const).flatMap((direction) => comparison.of(pod, direction));
+    if (comparison.isSpent) skipped.push(name);
+    else
+      for (const each of differences)
+        getOrCreate(found, JSON.stringify(each), () => ({ ...each, workloads: [] })).workloads.push(name);
+  }
+  const changes = [...found.values()].sort(
+    (a, b) => Number(a.effect === 'gains') - Number(b.effect === 'gains') || b.workloads.length - a.workloads.length,
+  );
+  return { changes, compared: subjects.length - skipped.length, skipped };
+}
+
+type Difference = Omit<ReachChange, 'workloads'>;
+
+/** Peers that the rules treat alike. */
+interface PeerClass {
+  readonly names: string[];
+  readonly party: Party;
+}
+
+/** The verdicts about such peers, by port. */
+interface Row {
+  readonly names: readonly string[];
+  readonly cells: readonly { readonly port: string; readonly was: boolean; readonly is: boolean }[];
+}
+
+const distinct = <T>(all: readonly T[]): readonly T[] => [
+  ...new Map(all.map((each) => [JSON.stringify(each), each])).values(),
+];
+
+class Comparison {
+  readonly #question: ReachQuestion;
+  readonly #step: () => void;
+  #work = 0;
+
+  constructor(question: ReachQuestion) {
+    this.#question = question;
+    this.#step = paced(question.tick);
+  }
+
+  get isSpent(): boolean {
+    return this.#work > MAX_WORK;
+  }
+
+  of(pod: PartyPod, direction: Direction): readonly Difference[] {
+    if (this.isSpent) return [];
+    const { world, podAddress } = this.#question;
+    const [before, after] = [this.#question.before(pod, direction), judgeOf(world)(pod, direction)];
+    const mentions = [...before.mentions, ...after.mentions];
+    const ports = distinct(mentions.flatMap((each) => each.ports));
+    const policies = world.all('NetworkPolicy');
+    const neighbours = policies.filter((key) => key.startsWith(`${pod.namespace}/`));
+    const peers = mentions.reduce((sum, { sets, blocks }) => sum + sets.length + 5 * blocks.length + 1, 0);
+    const cost = peers + neighbours.length + world.all('ClusterNetworkPolicy').length;
+    const classes = this.#classes(mentions);
+    this.#work += policies.length + classes.length * (ports.length + 2) * cost;
+    if (this.isSpent) return [];
+    const own = { address: podAddress, pod };
+    const rows = classes.map(({ names, party }): Row => {
+      const [from, to] = direction === 'egress' ? [own, party] : [party, own];
+      const cells = portProbes(ports, to.pod).map(({ name, protocol, port }) => {
+        this.#step();
+        const attempt = { from, to, protocol, port };
+        return { port: name, was: before.allows(attempt), is: after.allows(attempt) };
+      });
+      return { names, cells };
+    });
+    return differencesOf(rows, direction);
+  }
+
+  #classes(mentions: readonly Mention[]): readonly PeerClass[] {
+    const { world, peers, podAddress: address } = this.#question;
+    const sets = distinct(mentions.flatMap((each) => each.sets));
+    const examples = sets.flatMap((set) => standIns(world, set));
+    this.#work += sets.length * (peers.length + examples.length);
+    if (this.isSpent) return [];
+    const keyOf = (pod: PartyPod): string => sets.map((set) => Number(isInSet(world, set, pod))).join('');
+    const stranger = { namespace: '', labels: {}, ports: [] };
+    const classes = new Map<string, PeerClass>();
+    for (const { name, pod } of peers)
+      getOrCreate(classes, keyOf(pod), () => ({ names: [], party: { address, pod } })).names.push(name);
+    for (const { name, pod } of examples)
+      getOrCreate(classes, keyOf(pod), () => ({ names: [name], party: { address, pod } }));
+    classes.set(keyOf(stranger), { names: ['other pods'], party: { address, pod: stranger } });
+    const hosts = [...addressProbes(mentions.flatMap(({ blocks }) => blocks))].filter(([each]) => each !== address);
+    return [...classes.values(), ...hosts.map(([each, name]) => ({ names: [name], party: { address: each } }))];
+  }
+}
+
+function differencesOf(rows: readonly Row[], direction: Direction): readonly Difference[] {
+  const all = rows.flatMap(({ cells }) => cells);
+  if (all.every(({ was }) => was) && rows.every(({ cells }) => cells.some(({ is }) => !is))) {
+    const peer = all.some(({ is }) => is) ? 'anybody, except as the new rules allow' : 'anybody';
+    return [{ effect: 'loses', direction, peers: [peer], ports: [] }];
+  }
+  const found = new Map<string, Difference>();
+  for (const { names, cells } of rows)
+    for (const effect of ['loses', 'gains'] as const) {
+      const changed = cells.filter(({ was, is }) => was !== is && is === (effect === 'gains')).map(({ port }) => port);
+      if (changed.length === 0) continue;
+      const ports = changed.length === cells.length ? [] : changed;
+      const key = `${effect} ${ports}`;
+      found.set(key, { effect, direction, ports, peers: [...new Set([...(found.get(key)?.peers ?? []), ...names])] });
+    }
+  return [...found.values()];
+}
+
+/** `shop/api, shop/web lose connections to shop/db on TCP 5432`. */
+export function reachText({ effect, workloads, direction, peers, ports }: ReachChange): string {
+  const verb = workloads.length === 1 ? effect : effect.slice(0, -1);
+  const where = ports.length === 0 ? '' : ` on ${some(ports)}`;
+  return `${some(workloads)} ${verb} connections ${direction === 'egress' ? 'to' : 'from'} ${some(peers)}${where}`;
+}

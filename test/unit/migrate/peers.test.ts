@@ -1,0 +1,191 @@
+// What real policies of Calico and Cilium use, and what a migration says about connections.
+import assert from 'node:assert/strict';
+import { type Migrated, migrate } from '../../../src/migrate/index.ts';
+import { reachText } from '../../../src/preview/plan/reach.ts';
+import { dbOnly, deployment, objects, service } from '../../support/flows/samples.ts';
+import { faults, left, spec } from '../../support/migrate/outcome.ts';
+
+const object = (apiVersion: string, kind: string, name: string, fields: string): string =>
+  `{apiVersion: ${apiVersion}, kind: ${kind}, metadata: {name: ${name}}, ${fields}}`;
+const cilium = (rules: string, name = 'web'): string =>
+  object(
+    'cilium.io/v2',
+    'CiliumNetworkPolicy',
+    `${name}, namespace: shop`,
+    `spec: {endpointSelector: {matchLabels: {app: web}}, ${rules}}`,
+  );
+const calico = (fields: string, name = 'web'): string =>
+  object('projectcalico.org/v3', 'NetworkPolicy', `${name}, namespace: shop`, `spec: {${fields}}`);
+const blocks = (...cidrs: readonly string[]): readonly object[] => cidrs.map((cidr) => ({ ipBlock: { cidr } }));
+const said = (outcome: Migrated): readonly string[] => outcome.check().connections!.changes.map(reachText);
+const db = { podSelector: { matchLabels: { app: 'db' } } };
+const apiServers = object(
+  'discovery.k8s.io/v1',
+  'EndpointSlice',
+  'kubernetes, labels: {kubernetes.io/service-name: kubernetes}',
+  'addressType: IPv4, endpoints: [{addresses: [192.0.2.1]}], ports: [{port: 8443}]',
+);
+
+describe('a migration beside objects that stay', () => {
+  it('takes a free name, and the same one again beside its own output', () => {
+    const input = objects(dbOnly, cilium('egress: [{toCIDR: [198.51.100.0/24]}]', 'db-only'));
+    const outcome = migrate('cilium', input);
+    assert.deepEqual(
+      outcome.objects.map(({ metadata }) => metadata.name),
+      ['db-only-2'],
+    );
+    assert.deepEqual(said(outcome), []);
+    assert.deepEqual(migrate('cilium', [...input, ...outcome.objects]).objects, outcome.objects);
+  });
+
+  it('finds a conflict with one of them', () => {
+    const input = objects(
+      object('subnetes.io/v1alpha1', 'LoadBalancerIPPool', 'z', 'spec: {cidrs: [192.0.2.0/28]}'),
+      object('metallb.io/v1beta1', 'IPAddressPool', 'a', 'spec: {addresses: [192.0.2.0/28]}'),
+    );
+    assert.deepEqual(
+      migrate('metallb', input)
+        .check()
+        .findings.map(({ code }) => code),
+      ['Overlap'],
+    );
+  });
+
+  it('names who loses what a NetworkPolicy of Kubernetes allowed', () => {
+    const late = calico(`order: 2000, ingress: [{action: Deny, source: {selector: "app == 'api'"}}, {action: Allow}]`);
+    const outcome = migrate('calico', objects(dbOnly, deployment('db'), deployment('api'), late));
+    assert.deepEqual(said(outcome), ['shop/db loses connections from shop/api on TCP 5432']);
+  });
+});
+
+describe("a migration of Cilium's", () => {
+  it('entity world names who gains the pods, unless their ranges are known', () => {
+    const input = objects(cilium('egress: [{toEntities: [world]}]'));
+    assert.deepEqual(said(migrate('cilium', input)), ['shop/[app=web] gains connections to other pods']);
+    assert.deepEqual(said(migrate('cilium', input, { podCidrs: ['10.42.0.0/16'] })), []);
+  });
+
+  it('cluster label keeps DNS, and says who loses it if the name is not known', () => {
+    const input = (name: string) => {
+      const rules = `endpointSelector: {matchLabels: {io.cilium.k8s.policy.cluster: ${name}}}, egress: [{toEndpoints: [{matchLabels: {k8s-app: kube-dns}}]}]`;
+      return objects(
+        cilium('egress: [{}]'),
+        object('cilium.io/v2', 'CiliumClusterwideNetworkPolicy', 'dns', `spec: {${rules}}`),
+      );
+    };
+    for (const outcome of [
+      migrate('cilium', input('default')),
+      migrate('cilium', input('home'), { clusterName: 'home' }),
+    ]) {
+      assert.deepEqual([...left(outcome), ...said(outcome)], []);
+      assert.deepEqual(spec(outcome, 'ClusterNetworkPolicy', 'dns')?.subject, { namespaces: {} });
+    }
+    const lost = migrate('cilium', input('home'));
+    assert.equal(lost.remainders[0]?.closes, true);
+    assert.deepEqual(lost.check().connections?.withoutDns, ['shop/[app=web]']);
+  });
+
+  it('entity kube-apiserver takes the flag, the endpoints, or the control plane with a mark', () => {
+    const policy = cilium('egress: [{toEntities: [kube-apiserver]}]');
+    const egress = (flag?: readonly string[]): unknown =>
+      spec(migrate('cilium', objects(policy, apiServers), { apiServers: flag }), 'NetworkPolicy', 'web')?.egress;
+    assert.deepEqual(egress(), [{ to: blocks('192.0.2.1/32') }]);
+    assert.deepEqual(egress(['192.0.2.0/28']), [{ to: blocks('192.0.2.0/28') }]);
+    const guessed = migrate('cilium', objects(policy));
+    assert.match(JSON.stringify(spec(guessed, 'ClusterNetworkPolicy', 'shop-web')), /Accept.*nodes.*control-plane/);
+    assert.deepEqual(guessed.check().connections?.mayLose, ['shop/[app=web]']);
+  });
+
+  it('nodes and Services writes their addresses and pods', () => {
+    const rules = `ingress: [{fromEntities: [remote-node]}, {fromNodes: [{matchLabels: {edge: a}}]}],
+      egress: [{toServices: [{k8sService: {serviceName: db, namespace: shop}}, {k8sService: {serviceName: gone, namespace: shop}}]}]`;
+    const node = object(
+      'v1',
+      'Node',
+      'n1, labels: {edge: a}',
+      'status: {addresses: [{type: InternalIP, address: 192.0.2.7}]}',
+    );
+    const outcome = migrate('cilium', objects(cilium(rules), node, service('db', 80)), {
+      joinCidrs: ['100.70.0.0/16'],
+    });
+    const { ingress, egress } = spec(outcome, 'NetworkPolicy', 'web')!;
+    assert.deepEqual(ingress, [{ from: blocks('100.70.0.0/16') }, { from: blocks('192.0.2.7/32') }]);
+    assert.deepEqual(egress, [{ to: [db] }]);
+    assert.deepEqual(
+      outcome.remainders.filter(({ converted }) => !converted).map(({ field, closes }) => [field, closes]),
+      [['spec.egress[0].toServices[1]', true]],
+    );
+  });
+
+  it('BGP objects announces the pools', () => {
+    const own = (kind: string, name: string, fields: string): string =>
+      object('cilium.io/v2', `Cilium${kind}`, name, `spec: {${fields}}`);
+    const peer = '{name: tor, peerASN: 64512, peerAddress: 192.0.2.1, peerConfigRef: {name: tor}}';
+    const services =
+      '{advertisementType: Service, service: {addresses: [LoadBalancerIP]}, selector: {}, attributes: {communities: {standard: ["1:2"]}}}';
+    const outcome = migrate(
+      'cilium',
+      objects(
+        own('LoadBalancerIPPool', 'public', 'blocks: [{cidr: 198.51.100.0/28}]'),
+        own('BGPClusterConfig', 'rack', `bgpInstances: [{name: a, localASN: 64513, peers: [${peer}]}]`),
+        own(
+          'BGPPeerConfig',
+          'tor',
+          'timers: {holdTimeSeconds: 9}, families: [{afi: ipv4, safi: unicast, advertisements: {matchLabels: {a: b}}}]',
+        ),
+        own('BGPAdvertisement', 'all, labels: {a: b}', `advertisements: [${services}, {advertisementType: PodCIDR}]`),
+      ),
+    );
+    assert.deepEqual(spec(outcome, 'BGPPeer', 'rack'), {
+      localASN: 64513,
+      routers: [{ address: '192.0.2.1', asn: 64512 }],
+      holdSeconds: 9,
+      announce: [{ loadBalancerIPPool: 'public', communities: ['1:2'] }],
+    });
+    assert.deepEqual(left(outcome), [
+      'CiliumBGPClusterConfig/rack',
+      'CiliumBGPAdvertisement/all spec.advertisements[1]',
+    ]);
+    assert.deepEqual(faults(outcome), []);
+  });
+});
+
+describe("a migration of Calico's", () => {
+  const deny = '{action: Deny, destination: {nets: [192.0.2.0/24]}}';
+
+  it('Pass allows the rest after the last tier, and leaves it to NetworkPolicies before', () => {
+    const rules = `order: 1, egress: [${deny}, {action: Pass}]`;
+    const last = migrate('calico', objects(calico(rules)));
+    assert.deepEqual(spec(last, 'NetworkPolicy', 'web')?.egress, [{}]);
+    const tier = object('projectcalico.org/v3', 'Tier', 'security', 'spec: {order: 100}');
+    const first = migrate('calico', objects(tier, calico(`tier: security, ${rules}`)));
+    assert.deepEqual(
+      first.objects.map((each) => each.spec?.egress),
+      [[{ action: 'Deny', to: [{ networks: ['192.0.2.0/24'] }] }]],
+    );
+    assert.deepEqual(
+      [first, last].flatMap((each) => [...left(each), ...said(each)]),
+      [],
+    );
+  });
+
+  it('equal orders sorts them as Calico does, and says so', () => {
+    const outcome = migrate(
+      'calico',
+      objects(calico('order: 10, egress: [{action: Allow}]'), calico(`order: 10, egress: [${deny}]`, 'web-block')),
+    );
+    assert.equal(spec(outcome, 'ClusterNetworkPolicy', 'shop-web-block')?.priority, 500);
+    assert.deepEqual(left(outcome), ['NetworkPolicy/shop/web-block spec.egress[0]']);
+  });
+
+  it('Services allows their endpoints at their own ports', () => {
+    const rules = ['db', 'kubernetes, namespace: default'].map(
+      (name) => `{action: Allow, destination: {services: {name: ${name}}}}`,
+    );
+    const outcome = migrate('calico', objects(calico(`egress: [${rules}]`), service('db', 80, 5432), apiServers));
+    assert.deepEqual(spec(outcome, 'NetworkPolicy', 'web')?.egress, [
+      { to: [db], ports: [{ protocol: 'TCP', port: 5432 }] },
+      { to: blocks('192.0.2.1/32'), ports: [{ protocol: 'TCP', port: 8443 }] },
+    ]);
+  });
+});
