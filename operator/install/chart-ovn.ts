@@ -27,7 +27,10 @@ const image = `{{- $ovnImage := .Values.ovn.image | default (printf "subnetes-ov
 {{- end }}
 {{- end }}`;
 
-/** Sets `$ovnTolerations`. Where Helm can ask the cluster, it adds the admin's own taints of the nodes that may hold the databases. */
+/**
+ * Sets `$ovnTolerations`. Where Helm can ask the cluster, it adds the admin's own taints of the nodes that may hold the databases. Where it can't,
+ * values that were written for 0.2.0 go on tolerating every taint: without that, an upgrade by Argo CD could leave both pods Pending.
+ */
 const tolerations = `{{- $ovnTolerations := .Values.ovn.tolerations | default list }}
 {{- range $node := (lookup "v1" "Node" "" "").items }}
 {{- $labels := $node.metadata.labels | default dict }}
@@ -45,6 +48,10 @@ const tolerations = `{{- $ovnTolerations := .Values.ovn.tolerations | default li
 {{- $ovnTolerations = append $ovnTolerations (dict "key" .key "operator" "Exists" "effect" "NoSchedule") | uniq }}
 {{- end }}
 {{- end }}
+{{- end }}
+{{- else }}
+{{- if not (or $ovnTolerations .Values.ovn.version) }}
+{{- $ovnTolerations = list (dict "operator" "Exists" "effect" "NoSchedule") }}
 {{- end }}
 {{- end }}`;
 

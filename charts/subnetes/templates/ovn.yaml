@@ -37,6 +37,10 @@
 {{- end }}
 {{- end }}
 {{- end }}
+{{- else }}
+{{- if not (or $ovnTolerations .Values.ovn.version) }}
+{{- $ovnTolerations = list (dict "operator" "Exists" "effect" "NoSchedule") }}
+{{- end }}
 {{- end }}
 {{- $centralResources := mergeOverwrite (fromJson "{\"northbound\":{\"requests\":{\"cpu\":\"50m\",\"memory\":\"130Mi\"}},\"southbound\":{\"requests\":{\"cpu\":\"50m\",\"memory\":\"130Mi\"}},\"northd\":{\"requests\":{\"cpu\":\"200m\",\"memory\":\"130Mi\"}},\"relay\":{\"requests\":{\"cpu\":\"50m\",\"memory\":\"150Mi\"}}}") (.Values.ovn.resources | default dict) }}
 {{- if eq .Values.ovn.datapath "Userspace" }}

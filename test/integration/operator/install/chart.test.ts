@@ -112,7 +112,11 @@ describe('the Helm chart', function () {
         .map((document) => document.toJSON() as Manifest | null)
         .filter((manifest) => manifest !== null);
       const schemas = await loadKindSchemas(new URL('../../../../crds/schemas/', import.meta.url));
-      const expected = installation(schemas, await settingsOfFile(file));
+      const settings = await settingsOfFile(file);
+      // The command would read the nodes' taints. Without a cluster, the chart lets the values of 0.2.0 tolerate all of them.
+      const ovn = 'ovn' in values && !('version' in values.ovn) && settings.ovn;
+      const tolerations = [{ operator: 'Exists', effect: 'NoSchedule' }];
+      const expected = installation(schemas, ovn ? { ...settings, ovn: { ...ovn, tolerations } } : settings);
       assert.deepEqual(byName(rendered), byName(expected.filter(({ kind }) => kind !== 'Namespace')));
     });
 
