@@ -46,7 +46,7 @@ install -D -m 644 -t "$result/usr/share/openvswitch" vswitchd/vswitch.ovsschema 
 
 cd "$work/ovn"
 result=$results/ovn
-patch --strip=1 --forward --fuzz=0 --input="$(dirname "$0")/openvswitch-4.patch" >&2
+for file in "$(dirname "$0")"/*.patch; do patch --strip=1 --forward --fuzz=0 --input="$file" >&2; done
 configure --with-dbdir=/var/lib/ovn --with-ovs-source="$work/openvswitch"
 programs usr/bin northd/ovn-northd controller/ovn-controller utilities/ovn-appctl utilities/ovn-nbctl utilities/ovn-sbctl utilities/ovn-trace
 install -D -m 644 -t "$result/usr/share/ovn" ovn-nb.ovsschema ovn-sb.ovsschema

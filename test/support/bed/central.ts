@@ -4,12 +4,14 @@ import { existsSync } from 'node:fs';
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { run } from '../../../tools/command.ts';
+import { chosenOvnBuild } from '../../../tools/ovn-packages.ts';
 import type { OvnRoot } from '../../../tools/ovn-root.ts';
 import { patient } from '../../../tools/patience.ts';
+import { tolerate } from '../run/tolerance.ts';
 import type { BedLedger } from './bed-ledger.ts';
 import type { CertificateAuthority, CertificateFiles } from './certificates.ts';
 import { hasRole, roleFlag } from './chassis-role.ts';
-import { Daemon } from './processes.ts';
+import { Daemon, tail } from './processes.ts';
 
 /** Where one of the two databases is served. Endpoints are written as OVSDB clients take them. */
 export interface DatabaseAddress {
@@ -96,7 +98,17 @@ export class Central {
       ready: { kind: 'socket', path: join(directory, socket) },
     });
     this.#daemons.set(name, daemon);
+    if (name === 'ovn-northd' && chosenOvnBuild() === 'packages')
+      this.#restartAfterKnownAbort(daemon).catch((error: unknown) => console.log(String(error)));
     return daemon;
+  }
+
+  /** Debian's package lacks tools/ovn-source/northd-reused-index.patch. After that abort, and no other, the bed does what systemd would. */
+  async #restartAfterKnownAbort(northd: Daemon): Promise<void> {
+    const { signal } = await northd.exited;
+    if (signal !== 'SIGABRT' || !tail(northd.logFile, 25).includes('failed in ods_assign_array_index()')) return;
+    tolerate('known abort of the packaged ovn-northd', 'it was started again');
+    await this.start('ovn-northd');
   }
 
   /** The running (or last) daemon of this name. */

@@ -5,13 +5,14 @@ import { appendFileSync } from 'node:fs';
 export type Tolerance =
   | 'lost packets on a new path'
   | 'lost Lease, caused by the test'
+  | 'known abort of the packaged ovn-northd'
   | 'lost Lease'
   | 'repeated attempt'
   | 'close to its deadline';
 
 /** Whether such an event fails its test unless the whole machine stood still at the time. */
 export const isFault = (kind: Tolerance): boolean =>
-  kind !== 'lost packets on a new path' && kind !== 'lost Lease, caused by the test';
+  kind === 'lost Lease' || kind === 'repeated attempt' || kind === 'close to its deadline';
 
 /** Records one. Without the runner it is printed at once. */
 export function tolerate(kind: Tolerance, detail: string): void {
