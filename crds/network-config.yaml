@@ -549,6 +549,12 @@ spec:
                               - rule: self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0
                                 message: "has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn"
                           x-kubernetes-list-type: atomic
+                    sessionsPerNamespace:
+                      type: integer
+                      description: How many MirrorSessions of one namespace may be in force, and so how many of a node's 32 mirrors it can take; absent means no limit.
+                      format: int32
+                      minimum: 0
+                      maximum: 1000
                 database:
                   type: object
                   description: Where the OVN databases are; absent means the controller's and agents' own settings.

@@ -6258,6 +6258,16 @@ spec:
                           - rule: self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0
                             message: "has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn"
                       x-kubernetes-list-type: atomic
+                limits:
+                  type: object
+                  description: What one namespace may take from cidrs and ranges; absent means no limit.
+                  properties:
+                    addressesPerNamespace:
+                      type: integer
+                      description: How many Services of one namespace may have addresses from this pool; a lower limit takes none away.
+                      format: int32
+                      minimum: 1
+                      maximum: 1000000
               x-kubernetes-validations:
                 - rule: has(self.subnet) || has(self.cidrs) || has(self.ranges)
                   message: "has no addresses: write subnet, cidrs or ranges"
@@ -6267,6 +6277,9 @@ spec:
                 - rule: has(self.subnet) == has(oldSelf.subnet) && (!has(self.subnet) || self.subnet == oldSelf.subnet)
                   fieldPath: .subnet
                   message: "can't be changed, because Services hold addresses of this pool: create another pool"
+                - rule: "!has(self.subnet) || !has(self.limits)"
+                  fieldPath: .limits
+                  message: "can't be used with subnet: write limits.addressesPerNamespace in that Subnet"
             status:
               type: object
               description: The observed state, written by the controller.
@@ -9306,6 +9319,12 @@ spec:
                               - rule: self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0
                                 message: "has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn"
                           x-kubernetes-list-type: atomic
+                    sessionsPerNamespace:
+                      type: integer
+                      description: How many MirrorSessions of one namespace may be in force, and so how many of a node's 32 mirrors it can take; absent means no limit.
+                      format: int32
+                      minimum: 0
+                      maximum: 1000
                 database:
                   type: object
                   description: Where the OVN databases are; absent means the controller's and agents' own settings.

@@ -10,7 +10,7 @@ import { claimedAddresses } from '../model/indexes.ts';
 import { type Address, formatAddress } from '../net/address.ts';
 import type { Store } from '../store/store.ts';
 import { addressesOf } from '../topology/addressing/ip.ts';
-import { subnetRefusal } from '../topology/addressing/ip-findings.ts';
+import { subnetRefusal } from '../topology/addressing/ip-references.ts';
 import { partsFor, partsForIP } from '../topology/addressing/subnet-pools.ts';
 import { unpooled } from '../topology/addressing/subnet-ranges.ts';
 import { candidates } from '../topology/addressing/subnet-selection.ts';
@@ -72,9 +72,9 @@ export class Decisions {
     this.#byNode.remove(key);
   }
 
-  /** Checks again which IPs are permitted to hold addresses. Call it after the store changed, before the next decision. */
-  checkClaims(): void {
-    this.#claims.settle();
+  /** Checks again which IPs are permitted to hold addresses. Call it after the store changed, before the next decision. Returns whether any lost them. */
+  checkClaims(): boolean {
+    return this.#claims.settle();
   }
 
   /** The network of a Subnet. Creates its pool if it is missing, and updates the pool's ranges. */

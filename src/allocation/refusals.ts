@@ -33,7 +33,7 @@ export function portsExhausted({ name, vpc, ports }: SubnetNetwork, namespace: s
     ports === portLimits.VXLAN ? ` because a node uses VXLAN tunnels (with Geneve: ${portLimits.Geneve})` : '';
   return {
     reason: 'SubnetExhausted',
-    message: `Subnet ${name} has ${ports} pods. OVN can't connect more${why}. Add a Subnet in Vpc ${vpc} that serves namespace ${namespace}, or delete pods: kubectl get ips -A --field-selector spec.subnet=${name}`,
+    message: `Subnet ${name} has ${ports} pods. OVN can't connect more${why}. Add a Subnet in Vpc ${vpc} that serves namespace ${namespace}, or delete pods: kubectl -n ${namespace} get ips --field-selector spec.subnet=${name}`,
   };
 }
 
@@ -52,7 +52,7 @@ export function exhausted(
   const { name, vpc } = network;
   const which = familyName(family);
   const full = (part: string): string => `(${useOf(part)?.used ?? 0n} of ${useOf(part)?.total ?? 0n} used)`;
-  const release = `free one: kubectl get ips -A --field-selector spec.subnet=${name}`;
+  const release = `free one: kubectl -n ${namespace} get ips --field-selector spec.subnet=${name}`;
   const pools = network.parts.filter(
     (part) =>
       part.name !== unpooled && parts.includes(part.name) && part.families.some((each) => each.family === family),
@@ -66,14 +66,14 @@ export function exhausted(
   const more =
     vpc === undefined
       ? 'Widen its spec.cidrs, remove addresses from spec.excludes, or'
-      : `Widen its spec.cidrs or add a Subnet in Vpc ${vpc} for namespace ${namespace}, as kubectl describe vsub ${name} says, or`;
+      : `Widen its spec.cidrs or add a Subnet in Vpc ${vpc} for namespace ${namespace}, as its condition tells the network admin, or`;
   const message = `Subnet ${name} has no free ${which} address${outside} ${full(unpooled)}. ${more} ${release}`;
   return { reason: 'SubnetExhausted', message };
 }
 
 /** The Subnet has free addresses, but only in ranges of other nodes of the hybrid overlay. */
-export function roomExhausted({ name }: SubnetNetwork, { node }: AddressRoom): Refusal {
-  const release = `free one: kubectl get ips -A --field-selector spec.subnet=${name}`;
+export function roomExhausted({ name }: SubnetNetwork, namespace: string, { node }: AddressRoom): Refusal {
+  const release = `free one: kubectl -n ${namespace} get ips --field-selector spec.subnet=${name}`;
   const message = node
     ? `Subnet ${name} has no free address in ${node.cidr}, the podCIDR of node ${node.name}, from which the hybrid overlay needs it. Run the pod on another node, or ${release}`
     : `Subnet ${name} has free IPv4 addresses only in ranges of other nodes of the hybrid overlay. Widen its spec.cidrs, or ${release}`;

@@ -64,3 +64,6 @@ export const foreignLabel = `${group}/foreign`;
 
 /** The label by which a kubelet names its operating system. A node on which it is not `linux` is foreign, too. */
 export const osLabel = 'kubernetes.io/os';
+
+/** The label in which Kubernetes repeats the name of each namespace. */
+export const namespaceNameLabel = 'kubernetes.io/metadata.name';

@@ -230,10 +230,11 @@ export const reasonEntries = [
     reason: 'QuotaExceeded',
     type: 'Accepted',
     status: 'False',
-    kinds: ['IP'],
+    kinds: ['IP', 'MirrorSession'],
     endedBy: 'person',
-    meaning: 'The namespace has as many IPs in the Subnet as its limits.addressesPerNamespace allows.',
-    cure: "Delete unused IPs, or ask the network admin to raise the Subnet's limit.",
+    meaning:
+      'The namespace has reached a limit that the network admin set, such as limits.addressesPerNamespace of a Subnet.',
+    cure: 'Delete what the namespace does not use, or ask the network admin to raise the limit.',
   },
   {
     reason: 'NotServed',

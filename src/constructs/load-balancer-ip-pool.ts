@@ -30,6 +30,20 @@ export interface LoadBalancerIPPoolSpecProps {
    * The namespaces whose Services may have an address from here, by their labels; absent means all.
    */
   readonly namespaceSelector?: LabelSelector;
+  /**
+   * What one namespace may take from cidrs and ranges; absent means no limit.
+   */
+  readonly limits?: LoadBalancerIPPoolLimitsProps;
+}
+
+/**
+ * What one namespace may take from cidrs and ranges; absent means no limit.
+ */
+export interface LoadBalancerIPPoolLimitsProps {
+  /**
+   * How many Services of one namespace may have addresses from this pool; a lower limit takes none away.
+   */
+  readonly addressesPerNamespace?: number;
 }
 
 /** What a {@link LoadBalancerIPPool} is made of. */

@@ -183,6 +183,10 @@ export interface NetworkConfigMirroringProps {
    * The namespaces whose sessions may do so; absent means all.
    */
   readonly namespaceSelector?: LabelSelector;
+  /**
+   * How many MirrorSessions of one namespace may be in force, and so how many of a node's 32 mirrors it can take; absent means no limit.
+   */
+  readonly sessionsPerNamespace?: number;
 }
 
 /**

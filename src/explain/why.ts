@@ -9,7 +9,7 @@ import { announcersOf, type PeerEntry } from '../preview/bgp.ts';
 import { disconnection } from '../preview/hybrid.ts';
 import { type PodNetwork, podNetwork } from '../preview/pod-network.ts';
 import type { Simulation } from '../preview/simulation.ts';
-import { candidates, notServed } from '../topology/addressing/subnet-selection.ts';
+import { candidates, whyUnserved } from '../topology/addressing/subnet-selection.ts';
 import { additionalIpsOfPod } from '../topology/attachments/attachments.ts';
 import { remoteEndpoints } from '../topology/services/remote-endpoints.ts';
 import { endpointsOfService, routesTo } from '../topology/services/services.ts';
@@ -196,9 +196,9 @@ function podCause({ world, objects, hidden }: Cluster, id: string): Cause | unde
     };
   // An additional interface has no address yet: its IP says why.
   if (additionalIpsOfPod(world, pod).length > 0) return undefined;
-  if (candidates(world, pod).length === 0)
-    return { object: id, reason: 'NotServed', message: notServed(namespace, name) };
-  const message = 'The controller has not created its IP yet: kubectl -n subnetes-system get pods,leases';
+  if (candidates(world, pod).length === 0) return { object: id, ...whyUnserved(world, pod) };
+  const message =
+    'The controller has not created its IP yet. If the API server refuses it, an event of the pod says why. Otherwise see kubectl -n subnetes-system get pods,leases';
   return { object: id, reason: 'Pending', message };
 }
 

@@ -1,7 +1,8 @@
 /** The indexes of the store: how translations find what concerns them without looking at everything. */
 import { type Index, indexName, indexValue } from '../store/store.ts';
+import { isAllocated } from './addressing/ip-facts.ts';
 import type { Inputs, IPFacts, NodeNetworkFacts } from './facts.ts';
-import { requiredLabel } from './kubernetes/selector.ts';
+import { labelTerms, requiredLabel, selectorTerms } from './kubernetes/selector.ts';
 import { mirrorClaim } from './mirror-sinks.ts';
 import { podSetKey, subjectOf } from './policies/pod-sets.ts';
 
@@ -39,6 +40,8 @@ export const ipsOfSubnet = indexName('IP by Subnet');
 export const ipsOfShare = indexName<[subnet: string, namespace: string]>('IP by Subnet and namespace');
 /** The same for virtual IPs alone. */
 export const virtualIPsOfShare = indexName<[subnet: string, namespace: string]>('virtual IP by Subnet and namespace');
+/** The same without the IPs whose addresses the controller chose. */
+export const requestsOfShare = indexName<[subnet: string, namespace: string]>('requested IP by Subnet and namespace');
 /** IPs of pods by Subnet and by the node that they are bound to. */
 export const ipsOnNode = indexName<[subnet: string, node: string]>('IP by Subnet and node');
 /** IPs by Subnet and address, whether given in the spec or held in the status. */
@@ -62,8 +65,8 @@ export const unproxiedSlices = indexName('EndpointSlice by Service without proxy
 /** EndpointSlices by the ServiceImport for which the controller wrote them. */
 export const slicesOfImport = indexName('EndpointSlice by ServiceImport');
 /**
- * PodSets by a label that all their pods have, see `requiredLabel`; key and value are empty when there is none. The namespace is empty for sets
- * that select namespaces.
+ * PodSets by a label that all their pods have, see `requiredLabel`; key and value are empty when there is none. A set that selects namespaces
+ * has its `selectorTerms` in the place of the namespace.
  */
 export const podSetsByLabel = indexName<[namespace: string, key: string, value: string]>('PodSet by label');
 /** The same by the label's key alone. */
@@ -82,6 +85,16 @@ export const clusterPoliciesOfPriority = indexName<[tier: string, priority: stri
 );
 /** Shares by namespace: the Subnets in which it has IPs. */
 export const sharesOfNamespace = indexName('Share by namespace');
+/** Shares by Subnet: the namespaces that have IPs in it. */
+export const sharesOfSubnet = indexName('Share by Subnet');
+/** The uses of a PodSet that selects namespaces, by its key. */
+export const usesOfSet = indexName('PodSetUse by PodSet');
+/** Namespaces by each of their `labelTerms`. */
+export const namespacesByTerm = indexName('Namespace by label');
+/** Subnets by the `selectorTerms` of their namespaceSelector. */
+export const subnetsByTerm = indexName('Subnet by label of namespaces');
+/** MirrorSessions by namespace. */
+export const sessionsOfNamespace = indexName('MirrorSession by namespace');
 /** Numbers of named ports by namespace, protocol and name. */
 export const namedPortsOfNamespace =
   indexName<[namespace: string, protocol: string, name: string]>('NamedPort by name');
@@ -105,14 +118,15 @@ const isBalanced = ({ type, pooled, ingress }: Inputs['Service']): boolean =>
 /** Services by their `externalIPs`, and by the addresses that a load balancer hands to the nodes. */
 export const servicesByOuterAddress = indexName('Service by outer address');
 
-/** Addresses that an IP claims. */
-export function claimedAddresses(ip: IPFacts): readonly string[] {
-  return [
-    ...new Set([
-      ...(ip.spec.addresses ?? []),
-      ...[ip.held.ipv4, ip.held.ipv6].filter((address) => address !== undefined),
-    ]),
-  ];
+const scopesOf = ({ namespace, namespaceSelector }: Inputs['PodSet']): readonly string[] =>
+  namespace === undefined ? selectorTerms(namespaceSelector) : [namespace];
+
+/** Addresses that an IP claims. If a user names another address than the IP holds, that one is refused and not claimed. */
+export function claimedAddresses({ spec, held, made }: IPFacts): readonly string[] {
+  const named = (spec.addresses ?? []).filter(
+    (text) => made || held[text.includes(':') ? 'ipv6' : 'ipv4'] === undefined,
+  );
+  return [...new Set([...named, ...[held.ipv4, held.ipv6].filter((address) => address !== undefined)])];
 }
 
 /** The MAC that an IP claims. */
@@ -233,19 +247,21 @@ export const indexes: readonly Index<Inputs>[] = [
   {
     name: podSetsByLabel,
     kind: 'PodSet',
-    values: ({ namespace = '', podSelector }: Inputs['PodSet']) => {
+    values: (set: Inputs['PodSet']) => {
+      const { podSelector } = set;
       if (!podSelector) return [];
       const label = requiredLabel(podSelector);
       const all = label ? label.values.map((value) => [label.key, value] as const) : [['', ''] as const];
-      return all.map(([key, value]) => indexValue(podSetsByLabel, namespace, key, value));
+      return scopesOf(set).flatMap((scope) => all.map(([key, value]) => indexValue(podSetsByLabel, scope, key, value)));
     },
   },
   {
     name: podSetsByLabelKey,
     kind: 'PodSet',
-    values: ({ namespace = '', podSelector }: Inputs['PodSet']) => {
+    values: (set: Inputs['PodSet']) => {
+      const { podSelector } = set;
       const label = podSelector && requiredLabel(podSelector);
-      return label ? [indexValue(podSetsByLabelKey, namespace, label.key)] : [];
+      return label ? scopesOf(set).map((scope) => indexValue(podSetsByLabelKey, scope, label.key)) : [];
     },
   },
   {
@@ -279,6 +295,20 @@ export const indexes: readonly Index<Inputs>[] = [
     values: ({ tier, priority }: Inputs['ClusterNetworkPolicy']) => [
       indexValue(clusterPoliciesOfPriority, tier, String(priority)),
     ],
+  },
+  { name: sharesOfSubnet, kind: 'Share', values: ({ subnet }: Inputs['Share']) => [subnet] },
+  { name: usesOfSet, kind: 'PodSetUse', values: ({ set }: Inputs['PodSetUse']) => [set] },
+  { name: namespacesByTerm, kind: 'Namespace', values: ({ labels }: Inputs['Namespace']) => labelTerms(labels) },
+  {
+    name: subnetsByTerm,
+    kind: 'Subnet',
+    values: ({ spec }: Inputs['Subnet']) => selectorTerms(spec.namespaceSelector),
+  },
+  { name: sessionsOfNamespace, kind: 'MirrorSession', values: ({ meta }: Inputs['MirrorSession']) => [meta.namespace] },
+  {
+    name: requestsOfShare,
+    kind: 'IP',
+    values: (ip: IPFacts) => (isAllocated(ip) ? [] : [indexValue(requestsOfShare, ip.spec.subnet, ip.meta.namespace)]),
   },
   { name: sharesOfNamespace, kind: 'Share', values: ({ namespace }: Inputs['Share']) => [namespace] },
   {

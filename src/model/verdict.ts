@@ -1,6 +1,8 @@
 /** Results of the checks that kinds do. A message names the object and the field, the cause, and what to do. */
 import type { Reason, Verdict } from '../api/index.ts';
 import { getOrCreate } from '../store/get-or-create.ts';
+import type { Meta } from './meta.ts';
+import { keyOf } from './meta.ts';
 
 /** What is wrong: reason and message of a condition. */
 export interface Finding {
@@ -26,3 +28,11 @@ export const noNetworkConfig: Finding = {
   message:
     'There is no NetworkConfig "default", which holds the settings of this installation. Create it: kubectl apply -f - <<< \'{"apiVersion":"subnetes.io/v1alpha1","kind":"NetworkConfig","metadata":{"name":"default"}}\'',
 };
+
+/** The first three names of a list, for a message. */
+export const firstNames = (names: readonly string[]): string =>
+  `${names.slice(0, 3).join(', ')}${names.length > 3 ? ', …' : ''}`;
+
+/** How a message for the namespace `reader` calls an object. A tenant learns no names of other namespaces. */
+export const nameFor = (reader: string, kind: string, meta: Meta, name = keyOf(meta)): string =>
+  meta.namespace === reader ? `${kind} ${name}` : `a ${kind} of another namespace`;

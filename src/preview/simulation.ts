@@ -37,9 +37,10 @@ import { Assembly } from '../reconcile/assemble.ts';
 import { nothing, type Output, whole } from '../reconcile/output.ts';
 import { Store, type World } from '../store/store.ts';
 import { addressesOf, portOf } from '../topology/addressing/ip.ts';
+import { isSound } from '../topology/addressing/ip-findings.ts';
 import { needsRouterIp, routerIp } from '../topology/addressing/physical-subnets.ts';
 import { subnetNetwork } from '../topology/addressing/subnets.ts';
-import { hasStanding } from '../topology/addressing/winner.ts';
+import { isEstablished } from '../topology/addressing/winner.ts';
 import { implications } from '../topology/policies/implications.ts';
 
 /** A row as it would stand in the database. */
@@ -110,7 +111,7 @@ class Run implements Simulation {
     for (const object of all) this.#putFacts(object);
     for (const { metadata } of all) if (metadata.namespace !== undefined) this.#need('Namespace', metadata.namespace);
     this.#need('NetworkConfig', 'default');
-    for (const key of this.world.all('IP')) this.#putPort(key);
+    this.#putPorts(this.world.all('IP'));
   }
 
   get world(): World<Inputs> {
@@ -149,13 +150,21 @@ class Run implements Simulation {
   }
 
   #put(object: StoredObject): void {
-    this.#putFacts(object);
-    if (object.kind === 'IP') this.#putPort(keyOf(object.metadata));
+    this.#putAll([object]);
   }
 
-  /** Ports of pods are up at once. An IP that its Subnet does not permit gets none, because a port would give it a claim to its address. */
+  #putAll(objects: readonly StoredObject[]): void {
+    for (const object of objects) this.#putFacts(object);
+    this.#putPorts(objects.filter(({ kind }) => kind === 'IP').map(({ metadata }) => keyOf(metadata)));
+  }
+
+  /** Ports of pods are up at once. An IP that is refused gets none, because a port would give it a claim to its address. */
+  #putPorts(keys: readonly string[]): void {
+    for (const key of keys.filter((each) => isEstablished(this.world, each) || isSound(this.world, each)))
+      this.#putPort(key);
+  }
+
   #putPort(key: string): void {
-    if (!hasStanding(this.world, key)) return;
     const ip = this.world.get('IP', key)!;
     const network = this.world.derive(subnetNetwork, ip.spec.subnet);
     const addresses = network ? addressesOf(ip, network).map(formatAddress) : [];
@@ -356,7 +365,7 @@ class Run implements Simulation {
         if (JSON.stringify(status) === JSON.stringify(object.status)) continue;
         changed.push({ ...object, ...(status === undefined ? {} : { status }) });
       }
-    for (const object of changed) this.#put(object);
+    this.#putAll(changed);
     return changed.length > 0;
   }
 }

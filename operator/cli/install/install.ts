@@ -25,6 +25,7 @@ import { checksumAdvice, datapathFindings } from './datapath.ts';
 import { apiServerOf, defaultRanges, detectedNetwork } from './detected-settings.ts';
 import { distributionOf } from './distributions.ts';
 import { confineFlannel, planBesideFlannel } from './flannel.ts';
+import { heldNamespaceFindings } from './held-namespaces.ts';
 import { helmRelease, lastSettings, settingsInForce, settingsObject } from './installed-settings.ts';
 import {
   chooseOvn,
@@ -99,6 +100,7 @@ export async function install(flags: InstallFlags, signal: AbortSignal): Promise
       ...ovnReleaseFindings(installed, settings, schema),
       ...ovnVersionFindings(installed, settings, schema),
       ...(await helmFindings(api)),
+      ...(await heldNamespaceFindings(api)),
       ...(await pullSecretFindings(api, settings)),
       ...(await databaseFindings(api, facts, settings, flags)),
     ];

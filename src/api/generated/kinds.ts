@@ -339,7 +339,7 @@ export const specFields: { readonly [K in KindName]: string } = {
   MirrorSession:
     'direction erspan expiresAfterSeconds gre index key matchExpressions matchLabels name nodeInterface operator pod podSelector remote sink values',
   LoadBalancerIPPool:
-    'cidrs key matchExpressions matchLabels namespaceSelector operator ranges serviceSelector subnet values',
+    'addressesPerNamespace cidrs key limits matchExpressions matchLabels namespaceSelector operator ranges serviceSelector subnet values',
   ProviderNetwork: 'interface key matchExpressions matchLabels mtu nodeSelector operator routed shared uplinks values',
   BGPPeer:
     'address announce asn bfd cidr communities defaultGateway holdSeconds hostRoutes interface key learn loadBalancerIPPool localASN localPreference matchExpressions matchLabels maxHops nodeSelector operator passwordKey prepend routers subnet values',
@@ -351,7 +351,7 @@ export const specFields: { readonly [K in KindName]: string } = {
   NodeKey: 'address generation keys publicKey',
   NodeFlows: 'intervalMilliseconds',
   NetworkConfig:
-    'address agent bfd cidrs clearTraffic clusterName clusterServices collectors connectionsPerPod database dns encapsulation encryption endpoints flowHistoryMinutes hybridOverlay joinCidrs key mac matchExpressions matchLabels minRxMilliseconds minTxMilliseconds mirroring mtu multiplier name namespace namespaceSelector narrowWatches nodeInterfaces nodeLocalCidrs northbound operator podCidrs port quarantineSeconds retentionSeconds service serviceCidrs southbound subnet tlsSecret values vni',
+    'address agent bfd cidrs clearTraffic clusterName clusterServices collectors connectionsPerPod database dns encapsulation encryption endpoints flowHistoryMinutes hybridOverlay joinCidrs key mac matchExpressions matchLabels minRxMilliseconds minTxMilliseconds mirroring mtu multiplier name namespace namespaceSelector narrowWatches nodeInterfaces nodeLocalCidrs northbound operator podCidrs port quarantineSeconds retentionSeconds service serviceCidrs sessionsPerNamespace southbound subnet tlsSecret values vni',
   Inspection:
     'flows follow from kind name namespace object packet pod port protocol selector sinceSeconds to verdict vpc',
 };

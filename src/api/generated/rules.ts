@@ -1039,6 +1039,11 @@ const tree102: RuleTree = {
       fieldPath: '.subnet',
       message: "can't be used with cidrs or ranges: remove them, or create another pool for them",
     },
+    {
+      rule: '!has(self.subnet) || !has(self.limits)',
+      fieldPath: '.limits',
+      message: "can't be used with subnet: write limits.addressesPerNamespace in that Subnet",
+    },
   ],
   changes: [
     {
@@ -1047,7 +1052,14 @@ const tree102: RuleTree = {
       message: "can't be changed, because Services hold addresses of this pool: create another pool",
     },
   ],
-  fields: { subnet: tree17, cidrs: tree12, ranges: tree42, serviceSelector: tree31, namespaceSelector: tree31 },
+  fields: {
+    subnet: tree17,
+    cidrs: tree12,
+    ranges: tree42,
+    serviceSelector: tree31,
+    namespaceSelector: tree31,
+    limits: tree48,
+  },
 };
 const tree103: RuleTree = {
   rules: [

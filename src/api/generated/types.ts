@@ -1989,6 +1989,20 @@ export interface LoadBalancerIPPoolSpec {
    * The namespaces whose Services may have an address from here, by their labels; absent means all.
    */
   readonly namespaceSelector?: LabelSelector;
+  /**
+   * What one namespace may take from cidrs and ranges; absent means no limit.
+   */
+  readonly limits?: LoadBalancerIPPoolLimits;
+}
+
+/**
+ * What one namespace may take from cidrs and ranges; absent means no limit.
+ */
+export interface LoadBalancerIPPoolLimits {
+  /**
+   * How many Services of one namespace may have addresses from this pool; a lower limit takes none away.
+   */
+  readonly addressesPerNamespace?: number;
 }
 
 /**
@@ -3252,6 +3266,10 @@ export interface NetworkConfigMirroring {
    * The namespaces whose sessions may do so; absent means all.
    */
   readonly namespaceSelector?: LabelSelector;
+  /**
+   * How many MirrorSessions of one namespace may be in force, and so how many of a node's 32 mirrors it can take; absent means no limit.
+   */
+  readonly sessionsPerNamespace?: number;
 }
 
 /**

@@ -20349,6 +20349,12 @@ const schema22 = {
           required: [],
           additionalProperties: false,
         },
+        limits: {
+          type: 'object',
+          properties: { addressesPerNamespace: { type: 'integer', minimum: 1, maximum: 1000000 } },
+          required: [],
+          additionalProperties: false,
+        },
       },
       required: [],
       additionalProperties: false,
@@ -20457,7 +20463,8 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
               key1 === 'cidrs' ||
               key1 === 'ranges' ||
               key1 === 'serviceSelector' ||
-              key1 === 'namespaceSelector'
+              key1 === 'namespaceSelector' ||
+              key1 === 'limits'
             )
           ) {
             const err5 = {
@@ -21414,8 +21421,94 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
+        if (data3.limits !== undefined) {
+          const data27 = data3.limits;
+          if (data27 && typeof data27 == 'object' && !Array.isArray(data27)) {
+            for (const key8 in data27) {
+              if (!(key8 === 'addressesPerNamespace')) {
+                const err58 = {
+                  instancePath: instancePath + '/spec/limits',
+                  schemaPath: '#/properties/spec/properties/limits/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key8 },
+                  message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err58];
+                } else {
+                  vErrors.push(err58);
+                }
+                errors++;
+              }
+            }
+            if (data27.addressesPerNamespace !== undefined) {
+              const data28 = data27.addressesPerNamespace;
+              if (!(typeof data28 == 'number' && !(data28 % 1) && !isNaN(data28) && isFinite(data28))) {
+                const err59 = {
+                  instancePath: instancePath + '/spec/limits/addressesPerNamespace',
+                  schemaPath: '#/properties/spec/properties/limits/properties/addressesPerNamespace/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err59];
+                } else {
+                  vErrors.push(err59);
+                }
+                errors++;
+              }
+              if (typeof data28 == 'number' && isFinite(data28)) {
+                if (data28 > 1000000 || isNaN(data28)) {
+                  const err60 = {
+                    instancePath: instancePath + '/spec/limits/addressesPerNamespace',
+                    schemaPath: '#/properties/spec/properties/limits/properties/addressesPerNamespace/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 1000000 },
+                    message: 'must be <= 1000000',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err60];
+                  } else {
+                    vErrors.push(err60);
+                  }
+                  errors++;
+                }
+                if (data28 < 1 || isNaN(data28)) {
+                  const err61 = {
+                    instancePath: instancePath + '/spec/limits/addressesPerNamespace',
+                    schemaPath: '#/properties/spec/properties/limits/properties/addressesPerNamespace/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 1 },
+                    message: 'must be >= 1',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err61];
+                  } else {
+                    vErrors.push(err61);
+                  }
+                  errors++;
+                }
+              }
+            }
+          } else {
+            const err62 = {
+              instancePath: instancePath + '/spec/limits',
+              schemaPath: '#/properties/spec/properties/limits/type',
+              keyword: 'type',
+              params: { type: 'object' },
+              message: 'must be object',
+            };
+            if (vErrors === null) {
+              vErrors = [err62];
+            } else {
+              vErrors.push(err62);
+            }
+            errors++;
+          }
+        }
       } else {
-        const err58 = {
+        const err63 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -21423,17 +21516,17 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err58];
+          vErrors = [err63];
         } else {
-          vErrors.push(err58);
+          vErrors.push(err63);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data27 = data.status;
-      if (!(data27 && typeof data27 == 'object' && !Array.isArray(data27))) {
-        const err59 = {
+      const data29 = data.status;
+      if (!(data29 && typeof data29 == 'object' && !Array.isArray(data29))) {
+        const err64 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -21441,15 +21534,15 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err59];
+          vErrors = [err64];
         } else {
-          vErrors.push(err59);
+          vErrors.push(err64);
         }
         errors++;
       }
     }
   } else {
-    const err60 = {
+    const err65 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -21457,9 +21550,9 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err60];
+      vErrors = [err65];
     } else {
-      vErrors.push(err60);
+      vErrors.push(err65);
     }
     errors++;
   }
@@ -27623,6 +27716,7 @@ const schema30 = {
               required: [],
               additionalProperties: false,
             },
+            sessionsPerNamespace: { type: 'integer', minimum: 0, maximum: 1000 },
           },
           required: ['nodeInterfaces'],
           additionalProperties: false,
@@ -29805,7 +29899,14 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
               errors++;
             }
             for (const key8 in data46) {
-              if (!(key8 === 'nodeInterfaces' || key8 === 'collectors' || key8 === 'namespaceSelector')) {
+              if (
+                !(
+                  key8 === 'nodeInterfaces' ||
+                  key8 === 'collectors' ||
+                  key8 === 'namespaceSelector' ||
+                  key8 === 'sessionsPerNamespace'
+                )
+              ) {
                 const err128 = {
                   instancePath: instancePath + '/spec/mirroring',
                   schemaPath: '#/properties/spec/properties/mirroring/additionalProperties',
@@ -30342,52 +30443,46 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-          } else {
-            const err156 = {
-              instancePath: instancePath + '/spec/mirroring',
-              schemaPath: '#/properties/spec/properties/mirroring/type',
-              keyword: 'type',
-              params: { type: 'object' },
-              message: 'must be object',
-            };
-            if (vErrors === null) {
-              vErrors = [err156];
-            } else {
-              vErrors.push(err156);
-            }
-            errors++;
-          }
-        }
-        if (data3.database !== undefined) {
-          const data59 = data3.database;
-          if (data59 && typeof data59 == 'object' && !Array.isArray(data59)) {
-            for (const key12 in data59) {
-              if (!(key12 === 'northbound' || key12 === 'southbound' || key12 === 'tlsSecret')) {
-                const err157 = {
-                  instancePath: instancePath + '/spec/database',
-                  schemaPath: '#/properties/spec/properties/database/additionalProperties',
-                  keyword: 'additionalProperties',
-                  params: { additionalProperty: key12 },
-                  message: 'must NOT have additional properties',
+            if (data46.sessionsPerNamespace !== undefined) {
+              const data59 = data46.sessionsPerNamespace;
+              if (!(typeof data59 == 'number' && !(data59 % 1) && !isNaN(data59) && isFinite(data59))) {
+                const err156 = {
+                  instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
+                  schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err157];
+                  vErrors = [err156];
                 } else {
-                  vErrors.push(err157);
+                  vErrors.push(err156);
                 }
                 errors++;
               }
-            }
-            if (data59.northbound !== undefined) {
-              const data60 = data59.northbound;
-              if (Array.isArray(data60)) {
-                if (data60.length > 5) {
+              if (typeof data59 == 'number' && isFinite(data59)) {
+                if (data59 > 1000 || isNaN(data59)) {
+                  const err157 = {
+                    instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
+                    schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 1000 },
+                    message: 'must be <= 1000',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err157];
+                  } else {
+                    vErrors.push(err157);
+                  }
+                  errors++;
+                }
+                if (data59 < 0 || isNaN(data59)) {
                   const err158 = {
-                    instancePath: instancePath + '/spec/database/northbound',
-                    schemaPath: '#/properties/spec/properties/database/properties/northbound/maxItems',
-                    keyword: 'maxItems',
-                    params: { limit: 5 },
-                    message: 'must NOT have more than 5 items',
+                    instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
+                    schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 0 },
+                    message: 'must be >= 0',
                   };
                   if (vErrors === null) {
                     vErrors = [err158];
@@ -30396,8 +30491,64 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data60.length < 1) {
-                  const err159 = {
+              }
+            }
+          } else {
+            const err159 = {
+              instancePath: instancePath + '/spec/mirroring',
+              schemaPath: '#/properties/spec/properties/mirroring/type',
+              keyword: 'type',
+              params: { type: 'object' },
+              message: 'must be object',
+            };
+            if (vErrors === null) {
+              vErrors = [err159];
+            } else {
+              vErrors.push(err159);
+            }
+            errors++;
+          }
+        }
+        if (data3.database !== undefined) {
+          const data60 = data3.database;
+          if (data60 && typeof data60 == 'object' && !Array.isArray(data60)) {
+            for (const key12 in data60) {
+              if (!(key12 === 'northbound' || key12 === 'southbound' || key12 === 'tlsSecret')) {
+                const err160 = {
+                  instancePath: instancePath + '/spec/database',
+                  schemaPath: '#/properties/spec/properties/database/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key12 },
+                  message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err160];
+                } else {
+                  vErrors.push(err160);
+                }
+                errors++;
+              }
+            }
+            if (data60.northbound !== undefined) {
+              const data61 = data60.northbound;
+              if (Array.isArray(data61)) {
+                if (data61.length > 5) {
+                  const err161 = {
+                    instancePath: instancePath + '/spec/database/northbound',
+                    schemaPath: '#/properties/spec/properties/database/properties/northbound/maxItems',
+                    keyword: 'maxItems',
+                    params: { limit: 5 },
+                    message: 'must NOT have more than 5 items',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err161];
+                  } else {
+                    vErrors.push(err161);
+                  }
+                  errors++;
+                }
+                if (data61.length < 1) {
+                  const err162 = {
                     instancePath: instancePath + '/spec/database/northbound',
                     schemaPath: '#/properties/spec/properties/database/properties/northbound/minItems',
                     keyword: 'minItems',
@@ -30405,18 +30556,18 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err159];
+                    vErrors = [err162];
                   } else {
-                    vErrors.push(err159);
+                    vErrors.push(err162);
                   }
                   errors++;
                 }
-                const len10 = data60.length;
+                const len10 = data61.length;
                 for (let i11 = 0; i11 < len10; i11++) {
-                  const data61 = data60[i11];
-                  if (typeof data61 === 'string') {
-                    if (data61.length > 253) {
-                      const err160 = {
+                  const data62 = data61[i11];
+                  if (typeof data62 === 'string') {
+                    if (data62.length > 253) {
+                      const err163 = {
                         instancePath: instancePath + '/spec/database/northbound/' + i11,
                         schemaPath: '#/properties/spec/properties/database/properties/northbound/items/maxLength',
                         keyword: 'maxLength',
@@ -30424,14 +30575,14 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 253 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err160];
+                        vErrors = [err163];
                       } else {
-                        vErrors.push(err160);
+                        vErrors.push(err163);
                       }
                       errors++;
                     }
                   } else {
-                    const err161 = {
+                    const err164 = {
                       instancePath: instancePath + '/spec/database/northbound/' + i11,
                       schemaPath: '#/properties/spec/properties/database/properties/northbound/items/type',
                       keyword: 'type',
@@ -30439,15 +30590,15 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err161];
+                      vErrors = [err164];
                     } else {
-                      vErrors.push(err161);
+                      vErrors.push(err164);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err162 = {
+                const err165 = {
                   instancePath: instancePath + '/spec/database/northbound',
                   schemaPath: '#/properties/spec/properties/database/properties/northbound/type',
                   keyword: 'type',
@@ -30455,18 +30606,18 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err162];
+                  vErrors = [err165];
                 } else {
-                  vErrors.push(err162);
+                  vErrors.push(err165);
                 }
                 errors++;
               }
             }
-            if (data59.southbound !== undefined) {
-              const data62 = data59.southbound;
-              if (Array.isArray(data62)) {
-                if (data62.length > 5) {
-                  const err163 = {
+            if (data60.southbound !== undefined) {
+              const data63 = data60.southbound;
+              if (Array.isArray(data63)) {
+                if (data63.length > 5) {
+                  const err166 = {
                     instancePath: instancePath + '/spec/database/southbound',
                     schemaPath: '#/properties/spec/properties/database/properties/southbound/maxItems',
                     keyword: 'maxItems',
@@ -30474,14 +30625,14 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 5 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err163];
+                    vErrors = [err166];
                   } else {
-                    vErrors.push(err163);
+                    vErrors.push(err166);
                   }
                   errors++;
                 }
-                if (data62.length < 1) {
-                  const err164 = {
+                if (data63.length < 1) {
+                  const err167 = {
                     instancePath: instancePath + '/spec/database/southbound',
                     schemaPath: '#/properties/spec/properties/database/properties/southbound/minItems',
                     keyword: 'minItems',
@@ -30489,18 +30640,18 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err164];
+                    vErrors = [err167];
                   } else {
-                    vErrors.push(err164);
+                    vErrors.push(err167);
                   }
                   errors++;
                 }
-                const len11 = data62.length;
+                const len11 = data63.length;
                 for (let i12 = 0; i12 < len11; i12++) {
-                  const data63 = data62[i12];
-                  if (typeof data63 === 'string') {
-                    if (data63.length > 253) {
-                      const err165 = {
+                  const data64 = data63[i12];
+                  if (typeof data64 === 'string') {
+                    if (data64.length > 253) {
+                      const err168 = {
                         instancePath: instancePath + '/spec/database/southbound/' + i12,
                         schemaPath: '#/properties/spec/properties/database/properties/southbound/items/maxLength',
                         keyword: 'maxLength',
@@ -30508,14 +30659,14 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 253 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err165];
+                        vErrors = [err168];
                       } else {
-                        vErrors.push(err165);
+                        vErrors.push(err168);
                       }
                       errors++;
                     }
                   } else {
-                    const err166 = {
+                    const err169 = {
                       instancePath: instancePath + '/spec/database/southbound/' + i12,
                       schemaPath: '#/properties/spec/properties/database/properties/southbound/items/type',
                       keyword: 'type',
@@ -30523,15 +30674,15 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err166];
+                      vErrors = [err169];
                     } else {
-                      vErrors.push(err166);
+                      vErrors.push(err169);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err167 = {
+                const err170 = {
                   instancePath: instancePath + '/spec/database/southbound',
                   schemaPath: '#/properties/spec/properties/database/properties/southbound/type',
                   keyword: 'type',
@@ -30539,18 +30690,18 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err167];
+                  vErrors = [err170];
                 } else {
-                  vErrors.push(err167);
+                  vErrors.push(err170);
                 }
                 errors++;
               }
             }
-            if (data59.tlsSecret !== undefined) {
-              const data64 = data59.tlsSecret;
-              if (typeof data64 === 'string') {
-                if (data64.length > 253) {
-                  const err168 = {
+            if (data60.tlsSecret !== undefined) {
+              const data65 = data60.tlsSecret;
+              if (typeof data65 === 'string') {
+                if (data65.length > 253) {
+                  const err171 = {
                     instancePath: instancePath + '/spec/database/tlsSecret',
                     schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/maxLength',
                     keyword: 'maxLength',
@@ -30558,14 +30709,14 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 253 characters',
                   };
                   if (vErrors === null) {
-                    vErrors = [err168];
+                    vErrors = [err171];
                   } else {
-                    vErrors.push(err168);
+                    vErrors.push(err171);
                   }
                   errors++;
                 }
               } else {
-                const err169 = {
+                const err172 = {
                   instancePath: instancePath + '/spec/database/tlsSecret',
                   schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/type',
                   keyword: 'type',
@@ -30573,15 +30724,15 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err169];
+                  vErrors = [err172];
                 } else {
-                  vErrors.push(err169);
+                  vErrors.push(err172);
                 }
                 errors++;
               }
             }
           } else {
-            const err170 = {
+            const err173 = {
               instancePath: instancePath + '/spec/database',
               schemaPath: '#/properties/spec/properties/database/type',
               keyword: 'type',
@@ -30589,15 +30740,15 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err170];
+              vErrors = [err173];
             } else {
-              vErrors.push(err170);
+              vErrors.push(err173);
             }
             errors++;
           }
         }
       } else {
-        const err171 = {
+        const err174 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -30605,17 +30756,17 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err171];
+          vErrors = [err174];
         } else {
-          vErrors.push(err171);
+          vErrors.push(err174);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data65 = data.status;
-      if (!(data65 && typeof data65 == 'object' && !Array.isArray(data65))) {
-        const err172 = {
+      const data66 = data.status;
+      if (!(data66 && typeof data66 == 'object' && !Array.isArray(data66))) {
+        const err175 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -30623,15 +30774,15 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err172];
+          vErrors = [err175];
         } else {
-          vErrors.push(err172);
+          vErrors.push(err175);
         }
         errors++;
       }
     }
   } else {
-    const err173 = {
+    const err176 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -30639,9 +30790,9 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err173];
+      vErrors = [err176];
     } else {
-      vErrors.push(err173);
+      vErrors.push(err176);
     }
     errors++;
   }

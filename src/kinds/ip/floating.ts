@@ -25,7 +25,8 @@ import {
 import { nothing, type Translation } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
 import { addressesOf, portOf } from '../../topology/addressing/ip.ts';
-import { ipFinding, ipReferences, isComplete, isSound } from '../../topology/addressing/ip-findings.ts';
+import { ipFinding, isComplete, isSound } from '../../topology/addressing/ip-findings.ts';
+import { ipReferences } from '../../topology/addressing/ip-references.ts';
 import { sharedAddressFinding } from '../../topology/addressing/shared-addresses.ts';
 import { subnetNetwork } from '../../topology/addressing/subnets.ts';
 import { floatingWay, type Translated } from '../../topology/egress/floating-addresses.ts';
@@ -108,7 +109,7 @@ export function floatingReport(world: World<Inputs>, key: string, ip: IPFacts): 
   const sound = !refused && !finding;
   const references = refused ?? (sound && 'finding' in way ? way.finding : undefined);
   const network = world.derive(subnetNetwork, ip.spec.subnet);
-  const own = finding || !network ? undefined : addressesOf(ip, network);
+  const own = finding || !network || (refused && !ip.programmed) ? undefined : addressesOf(ip, network);
   const address = (family: 'ipv4' | 'ipv6') =>
     own ? own.filter((each) => each.family === family).map(formatAddress)[0] : ip.held[family];
   return {
@@ -154,7 +155,7 @@ function ready(world: World<Inputs>, key: string, ip: IPFacts): Verdict {
     return {
       status: 'False',
       reason: 'GatewayNotReady',
-      message: `No node carries Gateway ${name}, which translates this address. See kubectl describe vgw ${name}`,
+      message: `No node carries Gateway ${name}, which translates this address. Ask the network admin to check it.`,
     };
   const node = translatingNode(world, way);
   const place = node === undefined ? `Through Gateway ${name}.` : `Through Gateway ${name}, on the pod's node ${node}.`;

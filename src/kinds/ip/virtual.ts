@@ -20,7 +20,7 @@ import type { World } from '../../store/store.ts';
 import { addressesOf, macOfIp, portOf } from '../../topology/addressing/ip.ts';
 import { type SubnetNetwork, subnetNetwork } from '../../topology/addressing/subnets.ts';
 import { candidatesOf, holdersOf, virtualPorts } from '../../topology/addressing/virtual-ips.ts';
-import { setsOfIP } from '../../topology/policies/pod-set-members.ts';
+import { groupsOfIP } from '../../topology/policies/pod-set-members.ts';
 import { egressGroups, egressNatRows } from './egress.ts';
 
 /** The rows of one virtual IP. */
@@ -68,7 +68,7 @@ function peerGroups(
   ips: readonly IPFacts[],
 ): readonly Contribution[] {
   const groups = ips
-    .flatMap((ip) => setsOfIP(world, ip))
+    .flatMap((ip) => groupsOfIP(world, ip, vpc))
     .map(({ set, number }) => podSetGroupOf(context, set, vpc, number));
   const element = uuidOf(context, 'Logical_Switch_Port', `IP/${key}`);
   return [...new Set(groups)].map((group) => ({ table: 'Port_Group', row: group, column: 'ports', element }));

@@ -15,7 +15,9 @@ export interface IPFacts extends ResourceFacts<IPSpec> {
   readonly bound: { readonly uid: string; readonly node: string } | undefined;
   /** How the pod that it is bound to gets the interface. */
   readonly attachment?: IPAttachment;
-  /** Whether its port was up once, by its Ready condition. */
+  /** Its status says that a reference does not hold. */
+readonly unresolved?: true;
+/** Whether its port was up once, by its Ready condition. */
   readonly wasUp: boolean;
   /** For whom the controller retains it when the pod is deleted. */
   readonly keptFor?: Keeper;
@@ -65,6 +67,7 @@ export function ipFacts(ip: IP): IPFacts {
     // Only of an IP that was edited since, which few are.
     ...(acceptedGeneration === undefined || acceptedGeneration === meta.generation ? {} : { acceptedGeneration }),
     ...(attachment ? { attachment } : {}),
+...(findCondition(status?.conditions, 'ResolvedRefs')?.status === 'False' ? { unresolved: true as const } : {}),
     ...(keptFor ? { keptFor } : {}),
     ...(ownerless ? { ownerless } : {}),
     ...(status?.pod === undefined ? {} : { pod: status.pod }),
@@ -94,3 +97,7 @@ const isRetained = ({ reclaimPolicy, target }: IPSpec): boolean =>
 /** Whether an object has labels that the controller did not write. */
 const hasOwnLabels = (all: Readonly<Record<string, string>> = {}): boolean =>
   Object.keys(all).some((key) => key !== labels.managedBy);
+
+/** Whether the controller chose the addresses of an IP. It also creates the IP for an address that a Service asks for, which is a user's choice. */
+export const isAllocated = ({ made, spec }: IPFacts): boolean =>
+  made && !(spec.target?.kind === 'Service' && spec.addresses !== undefined);

@@ -9,6 +9,7 @@ import { canonicalAddress, canonicalCidr, parseLooseAddress } from '../../net/lo
 import { importLabel, importsManager } from '../clusters/service-exports.ts';
 import { type Annotations, hybridAnnotationsOf } from '../hybrid/hybrid-annotations.ts';
 import { type Meta, metaOf } from '../meta.ts';
+import { MAX_POLICY_ENTRIES, policyEntries } from '../policies/policy-size.ts';
 import {
   type Container,
   type CoreObject,
@@ -208,6 +209,8 @@ export interface NetworkPolicyFacts {
   readonly podSelector: LabelSelector;
   readonly ingress?: readonly PolicyRule[];
   readonly egress?: readonly PolicyRule[];
+  /** The number of its entries, if that is over the limit. It then has no rules here, so it only isolates. */
+  readonly oversize?: number;
 }
 
 /** Whether an init container is a sidecar, which runs as long as the pod. Other restart policies are about its end. */
@@ -467,7 +470,7 @@ export function networkPolicyFacts({ metadata, spec = {} }: NetworkPolicyObject)
       ...(port === undefined ? {} : { port }),
       ...(endPort === undefined ? {} : { endPort }),
     }));
-  return {
+  const policy = {
     meta: metaOf(metadata),
     podSelector: spec.podSelector ?? {},
     ...(types.includes('Ingress')
@@ -477,4 +480,7 @@ export function networkPolicyFacts({ metadata, spec = {} }: NetworkPolicyObject)
       ? { egress: (spec.egress ?? []).map((rule) => ({ peers: rule.to ?? [], ports: ports(rule.ports) })) }
       : {}),
   };
+  const entries = policyEntries([...(policy.ingress ?? []), ...(policy.egress ?? [])]);
+  if (entries <= MAX_POLICY_ENTRIES) return policy;
+  return { ...policy, ...(policy.ingress && { ingress: [] }), ...(policy.egress && { egress: [] }), oversize: entries };
 }

@@ -46,3 +46,20 @@ export function selects(selector: LabelSelector | undefined, labels: Readonly<Re
     })
   );
 }
+
+/** The index values of an object with these labels. Every selector that matches it has exactly one of them among its {@link selectorTerms}. */
+export const labelTerms = (labels: Readonly<Record<string, string>>): readonly string[] => [
+  '',
+  ...Object.entries(labels).map(([key, value]) => `${key}=${value}`),
+];
+
+/** The index values of a selector: the forms of its required label, or the empty text if it requires none. */
+export function selectorTerms(selector: LabelSelector | undefined): readonly string[] {
+  if (!selector) return [];
+  const label = requiredLabel(selector);
+  return label ? [...new Set(label.values)].map((value) => `${label.key}=${value}`) : [''];
+}
+
+/** Whether a selector has a requirement. An absent or empty one has none. */
+export const hasRequirements = ({ matchLabels = {}, matchExpressions = [] }: LabelSelector = {}): boolean =>
+  Object.keys(matchLabels).length + matchExpressions.length > 0;

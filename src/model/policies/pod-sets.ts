@@ -31,6 +31,13 @@ export interface PodSetFacts {
   readonly ipSelector?: LabelSelector;
 }
 
+/** Records that policies name a set which selects namespaces. */
+export interface PodSetUseFacts {
+  readonly set: string;
+  /** The namespace of the policies; empty for ClusterNetworkPolicies. */
+  readonly namespace: string;
+}
+
 /** That a namespace has IPs in a Subnet. */
 export interface ShareFacts {
   readonly namespace: string;

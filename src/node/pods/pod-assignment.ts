@@ -156,7 +156,7 @@ export function assignmentOf(pod: PodRef, ifname: string, node: string, view: Cl
       .find(({ state }) => state === 'refused') ?? {
       state: 'waiting',
       found: false,
-      text: `no IP object for ${ifname === 'eth0' ? '' : `interface ${ifname} of `}pod ${pod.namespace}/${pod.name} yet: does the Subnetes controller run?`,
+      text: `no IP object for ${ifname === 'eth0' ? '' : `interface ${ifname} of `}pod ${pod.namespace}/${pod.name} yet: does the Subnetes controller run? If the API server refuses the IP, the pod has an event IPRefused`,
     }
   );
 }

@@ -11,11 +11,13 @@ import { compare } from '../../model/precedence.ts';
 import { parseAddress } from '../../net/address.ts';
 import { contains, formatCidr, isInRanges, outermost, parseCidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
+import { hasNodePorts } from '../../topology/addressing/join-network.ts';
 import { routedClaims } from '../../topology/claims/held.ts';
 import { isLabelled } from '../../topology/services/balanced-by-ovn.ts';
 import { dnsService } from '../../topology/services/dns-service.ts';
 import { isOffered } from '../../topology/services/offers-in-status.ts';
-import { outerAddressesAt } from '../../topology/services/outer-ports.ts';
+import { isClearedForNodes, outerAddressesAt } from '../../topology/services/outer-ports.ts';
+import { servingVpcs } from '../../topology/services/service-vpcs.ts';
 import {
   attachedVpcOf,
   type Backend,
@@ -94,7 +96,11 @@ function forwardsOf(
   const [clusterIP] = canonical(service.clusterIPs, family);
   if (clusterIP === undefined) return [];
   const common = { family, protocol };
-  const external = canonical(outerAddressesAt(world, service, route), family);
+  const external = canonical(outerAddressesAt(world, service, route), family).filter(
+    (address) =>
+      service.ingressIPs.includes(address) ||
+      (concernsNodes(world, service, cluster) && isClearedForNodes(world, service, address, route)),
+  );
   const doors: readonly Door[] = [
     ...external.map((address) => ({ ...common, address, port })),
     ...(nodePort === undefined ? [] : [{ ...common, port: nodePort }]),
@@ -140,6 +146,12 @@ function isLeftToOvn(world: World<AgentInputs>, node: string, service: ServiceFa
   if (!world.get('HiddenSlices', thisNode)) return false;
   const lacksSlices = service.hasSelector && world.count(slicesOfService, keyOf(service.meta)) === 0;
   return (isLabelled(service) || lacksSlices) && isChosenByOvn(world, node, clusterIP, []);
+}
+
+/** Whether nodes act on the `externalIPs` of a Service. Those of a private Vpc mean something only inside it. */
+function concernsNodes(world: World<Inputs>, service: ServiceFacts, backends: readonly Backend[]): boolean {
+  if (backends.length > 0) return backends.some((backend) => isInReach(world, service, backend));
+  return world.derive(servingVpcs, service.meta.namespace).some((vpc) => world.derive(hasNodePorts, vpc));
 }
 
 type Door = Omit<Forward, 'inside' | 'pods' | 'outside'>;

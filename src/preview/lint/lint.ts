@@ -1,10 +1,14 @@
 /** Finds mistakes in manifests before anything is applied: in single objects, and between the objects of all files. */
 import { type Condition, type ReasonEntry, reasonEntries } from '../../api/index.ts';
 import { mostWrong, nearest } from '../../api/nearest.ts';
-import { groupOf, nameOf, ownKind, sourceKind } from '../../manifests/complete.ts';
+import { groupOf, nameOf, ownKind, placed, sourceKind } from '../../manifests/complete.ts';
 import type { ManifestDocument, ManifestFile, ManifestObject } from '../../manifests/documents.ts';
 import { paced, type Tick } from '../../manifests/tick.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { keyOf } from '../../model/meta.ts';
+import { tooLargeMessage } from '../../model/policies/policy-size.ts';
 import { equal } from '../../store/equal.ts';
+import type { World } from '../../store/store.ts';
 import { simulate } from '../simulation.ts';
 import { isAboutAny, missesSurroundings, surroundings } from '../surroundings.ts';
 import { policyFindings } from './cluster-policy-findings.ts';
@@ -114,6 +118,7 @@ function conflicts(
       ...servingFindings(simulation, object),
       ...serviceRangeFindings(simulation.world, object),
       ...policySlips(simulation.world, object),
+      ...sizeFindings(simulation.world, object),
     ].map(({ field, ...finding }) => ({
       severity: 'warning' as const,
       object: nameOf(object),
@@ -149,6 +154,14 @@ function conflicts(
     ),
     ...misses,
   ];
+}
+
+function sizeFindings(world: World<Inputs>, object: ManifestObject) {
+  const policy =
+    sourceKind(object) === 'NetworkPolicy' ? world.get('NetworkPolicy', keyOf(placed(object).metadata)) : undefined;
+  return policy?.oversize
+    ? [{ severity: 'error' as const, code: 'TooLarge', field: 'spec', message: tooLargeMessage(policy.oversize) }]
+    : [];
 }
 
 const isClusterPolicy = (object: ManifestObject): boolean => sourceKind(object) === 'ClusterNetworkPolicy';

@@ -1,7 +1,7 @@
 /** Which additional interfaces pods will have, or no longer have, after their next start: a running pod keeps those that it has. */
 import type { Inputs } from '../../model/facts.ts';
 import type { World } from '../../store/store.ts';
-import { subnetRefusal } from '../../topology/addressing/ip-findings.ts';
+import { subnetRefusal } from '../../topology/addressing/ip-references.ts';
 import { attachmentsFor, isOnRequest, mainAttachmentFor } from '../../topology/attachments/attachments.ts';
 
 /** What changes for a pod, as in {@link PodChange}. */

@@ -8,7 +8,7 @@ import { isForeign } from '../../model/hybrid/own-nodes.ts';
 import { isWithin } from '../../net/cidr.ts';
 import type { Uuid } from '../../ovsdb/index.ts';
 import { equal } from '../../store/equal.ts';
-import { candidates } from '../../topology/addressing/subnet-selection.ts';
+import { awaitedNetwork, candidates } from '../../topology/addressing/subnet-selection.ts';
 import { hybridPeers } from '../../topology/hybrid/peers.ts';
 import { type PrefixChange, prefixChanges } from '../bgp.ts';
 import { type ClusterPolicy, type PodNetwork, podNetwork } from '../pod-network.ts';
@@ -203,7 +203,8 @@ function withoutAddress({ world, refusals }: Simulation, key: string): readonly 
   if (refusal) return [lose(`get no address: ${refusal.message}`)];
   if (pod.hostNetwork || pod.terminal || world.derive(isForeign, pod.node) || candidates(world, pod).length > 0)
     return [];
-  return [lose(`get no address: no Subnet serves namespace ${pod.meta.namespace}`)];
+  const cause = awaitedNetwork(world, pod)?.message ?? `no Subnet serves namespace ${pod.meta.namespace}`;
+  return [lose(`get no address: ${cause}`)];
 }
 
 /** What changes for one pod. */

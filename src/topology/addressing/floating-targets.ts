@@ -7,6 +7,7 @@ import { floatingByTarget } from '../../model/indexes.ts';
 import { precedes } from '../../model/precedence.ts';
 import type { Family } from '../../net/address.ts';
 import type { Derivation } from '../../store/store.ts';
+import { isEligible } from './ip-faults.ts';
 import { permission } from './subnet-selection.ts';
 import { subnetNetwork } from './subnets.ts';
 
@@ -20,7 +21,7 @@ export const refusedFloating: Derivation<Inputs, ReadonlyMap<string, string>, [t
       const ip = world.get('IP', key)!;
       const subnet = world.get('Subnet', ip.spec.subnet);
       const network = world.derive(subnetNetwork, ip.spec.subnet);
-      if (!subnet || !network || permission(world, subnet, ip.meta.namespace)) return [];
+      if (!subnet || !network || permission(world, subnet, ip.meta.namespace) || !isEligible(world, key)) return [];
       return [{ key, ip, families: network.families.map(({ family }) => family) }];
     });
     for (const { key, families } of permitted.sort((a, b) => precedes(a.ip, b.ip))) {

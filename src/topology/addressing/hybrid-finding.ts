@@ -1,10 +1,11 @@
 /** Whether an IP asks for an address that the hybrid overlay needs. */
+
+import { isAllocated } from '../../model/addressing/ip-facts.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { describePeer, hybridSubnet, peerAt } from '../../model/hybrid/hybrid-overlay.ts';
 import { ownNodes } from '../../model/hybrid/own-nodes.ts';
 import type { Finding } from '../../model/verdict.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { isAllocated } from './ip.ts';
 
 /** Our nodes by the address of their VXLAN device, which is the first of their range. */
 const nodesByDeviceAddress: Derivation<Inputs, ReadonlyMap<string, string>> = {

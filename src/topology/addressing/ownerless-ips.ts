@@ -3,13 +3,12 @@
  * because uids change, and `kubectl delete --cascade=orphan` removes them. Without one the IP would never be released.
  */
 import type { Inputs, IPFacts } from '../../model/facts.ts';
-import { ipsByAddress } from '../../model/indexes.ts';
 import type { Keeper } from '../../model/kubernetes/stateful-sets.ts';
 import { keyOf } from '../../model/meta.ts';
 import { parseAddress } from '../../net/address.ts';
 import type { World } from '../../store/store.ts';
 import { familyFor, subnetNetwork } from './subnets.ts';
-import { winnerOf } from './winner.ts';
+import { establishedHolder, rivalOf } from './winner.ts';
 
 /** How long such an IP waits for its owner: a restore may create the IPs hours before the rest. */
 export const ownerlessSeconds = 24 * 60 * 60;
@@ -40,8 +39,7 @@ export function hasLostAddress(
   return (spec.addresses ?? []).some((text) => {
     const address = parseAddress(text);
     if (network && address && !familyFor(network, address)) return true;
-    const winner = winnerOf(world, world.list(ipsByAddress, spec.subnet, text), text);
-    return winner !== undefined && winner !== keyOf(meta);
+    return rivalOf(world, keyOf(meta), establishedHolder, 'address', spec.subnet, text) !== undefined;
   });
 }
 

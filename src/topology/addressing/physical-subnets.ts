@@ -6,15 +6,15 @@
 import { systemNamespace } from '../../api/index.ts';
 import { isPhysical } from '../../model/addressing/physical.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { claimedAddresses, ipsByAddress, ipsByTarget, targetKey } from '../../model/indexes.ts';
+import { claimedAddresses, ipsByTarget, targetKey } from '../../model/indexes.ts';
 import { nameHash } from '../../model/name-hash.ts';
 import { type Address, familyOf, parseAddress } from '../../net/address.ts';
 import { macOf } from '../../net/mac.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { addressesOf, macOfIp } from './ip.ts';
-import { addressFinding, describe } from './ip-findings.ts';
+import { addressFinding, describe } from './ip-faults.ts';
+import { holderOfAddress } from './ip-findings.ts';
 import { subnetNetwork } from './subnets.ts';
-import { hasStanding, winnerOf } from './winner.ts';
 
 /** The port of a Vpc's router on a physical network. */
 export interface PhysicalRouterPort {
@@ -102,8 +102,7 @@ export function routerChoice(world: World<Inputs>, name: string): RouterChoice {
   if (!network) return { chosen: [], note: '' };
   const own = routerIps(world, name);
   const obstacleOf = (address: string): string | undefined => {
-    const claims = world.list(ipsByAddress, name, address).filter((key) => hasStanding(world, key));
-    const holder = winnerOf(world, claims, address);
+    const holder = holderOfAddress(world, name, address);
     if (holder === undefined) return addressFinding(address, network)?.message;
     return own.includes(holder)
       ? undefined

@@ -50,10 +50,15 @@ const externalSubnets: Derivation<Inputs, readonly { readonly name: string; read
 
 /** The IP of an External Subnet that has an address. No pool of the nodes gives that address. */
 export const externalHolderOf = (world: World<Inputs>, address: string): Inputs['IP'] | undefined =>
+  externalSubnetsWith(world, address)
+    .map((name) => holderIn(world, name, address))
+    .find(Boolean);
+
+/** The External Subnets in whose ranges an address lies. */
+export const externalSubnetsWith = (world: World<Inputs>, address: string): readonly string[] =>
   world
     .derive(externalSubnets, '')
     .filter(({ cidrs }) => isInRanges(rangesIn(cidrs), address))
-    .map(({ name }) => holderIn(world, name, address))
-    .find(Boolean);
+    .map(({ name }) => name);
 
 const rangesIn = (cidrs: readonly string[]): readonly Range[] => cidrs.flatMap((text) => parseRange(text) ?? []);

@@ -3,7 +3,7 @@ import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { claimedAddresses, ipsByAddress } from '../../model/indexes.ts';
 import type { Finding } from '../../model/verdict.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { describe } from './ip-findings.ts';
+import { describe } from './ip-faults.ts';
 
 /** An address that a node and an IP both have. */
 interface SharedAddress {

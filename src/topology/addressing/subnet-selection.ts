@@ -4,28 +4,39 @@
  * gets no network.
  */
 
+import type { LabelSelector } from '../../api/generated/types.ts';
+import { namespaceNameLabel, systemNamespace } from '../../api/group.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { selects } from '../../model/kubernetes/selector.ts';
+import { namespacesByTerm, subnetsByTerm } from '../../model/indexes.ts';
+import { hasRequirements, labelTerms, selectorTerms, selects } from '../../model/kubernetes/selector.ts';
 import { byAge } from '../../model/precedence.ts';
 import type { Finding } from '../../model/verdict.ts';
+import { equal } from '../../store/equal.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { partsFor } from './subnet-pools.ts';
 import { unpooled } from './subnet-ranges.ts';
-import { defaultSubnets, subnetNetwork } from './subnets.ts';
+import { defaultSubnets, subnetFinding, subnetNetwork } from './subnets.ts';
 
-/**
- * The accepted Subnets whose namespaceSelector matches a namespace, ordered by: has a podSelector, priority, age, name.
- */
-export const servingNamespace: Derivation<Inputs, readonly string[]> = {
-  name: 'servingNamespace',
+type Subnet = Inputs['Subnet'];
+
+/** The namespaces that a selector matches, sorted. */
+export const selectedNamespaces = (world: World<Inputs>, selector: LabelSelector | undefined): readonly string[] =>
+  selectorTerms(selector)
+    .flatMap((term) => world.list(namespacesByTerm, term))
+    .filter((name) => selects(selector, world.get('Namespace', name)!.labels))
+    .sort();
+
+/** The Subnets that are meant for a namespace, also refused ones, ordered by: has a podSelector, priority, age, name. */
+const meantForNamespace: Derivation<Inputs, readonly string[]> = {
+  name: 'meantForNamespace',
   compute(world, namespace) {
     const labels = world.get('Namespace', namespace)?.labels;
     if (!labels) return [];
-    return world
-      .all('Subnet')
-      .filter((name) => selects(world.get('Subnet', name)?.spec.namespaceSelector, labels))
-      .filter((name) => world.derive(subnetNetwork, name) !== undefined)
+    return labelTerms(labels)
+      .flatMap((term) => world.list(subnetsByTerm, term))
       .map((name) => world.get('Subnet', name)!)
+      .filter((subnet) => selects(subnet.spec.namespaceSelector, labels))
+      .filter((subnet) => world.derive(subnetNetwork, subnet.meta.name) !== undefined || mayHoldBack(subnet, namespace))
       .sort(
         (a, b) =>
           Number(b.spec.podSelector !== undefined) - Number(a.spec.podSelector !== undefined) ||
@@ -36,26 +47,73 @@ export const servingNamespace: Derivation<Inputs, readonly string[]> = {
   },
 };
 
+/** Whether pods of a namespace wait for a refused Subnet that selects it. A typo in a new Subnet must not stop the cluster. */
+function mayHoldBack({ spec: { namespaceSelector = {} }, programmed, mtuInForce }: Subnet, namespace: string): boolean {
+  const wasInForce = programmed || mtuInForce !== undefined;
+  if (wasInForce) return true;
+  if (namespace !== 'kube-system' && namespace !== systemNamespace) return hasRequirements(namespaceSelector);
+  const { matchLabels = {}, matchExpressions = [] } = namespaceSelector;
+  return (
+    namespaceNameLabel in matchLabels ||
+    matchExpressions.some(({ key, operator }) => key === namespaceNameLabel && operator === 'In')
+  );
+}
+
+/** The accepted Subnets whose namespaceSelector matches a namespace, in order of preference. */
+export const servingNamespace: Derivation<Inputs, readonly string[]> = {
+  name: 'servingNamespace',
+  compute: (world, namespace) =>
+    world.derive(meantForNamespace, namespace).filter((name) => world.derive(subnetNetwork, name) !== undefined),
+};
+
+const meantForPod = (world: World<Inputs>, { meta, labels }: Inputs['Pod']): readonly Subnet[] =>
+  world
+    .derive(meantForNamespace, meta.namespace)
+    .map((name) => world.get('Subnet', name)!)
+    .filter(({ spec }) => selects(spec.podSelector ?? {}, labels));
+
+const takesPods = (world: World<Inputs>, { meta }: Subnet): boolean =>
+  !meta.deleting && world.derive(subnetNetwork, meta.name) !== undefined;
+
+/** 2 for a Subnet of chosen pods, 1 for one of chosen namespaces, 0 for one that takes everybody. */
+const specificity = ({ spec }: Subnet): number =>
+  hasRequirements(spec.podSelector) ? 2 : Number(hasRequirements(spec.namespaceSelector));
+
+/** Whether a Subnet may take the pods of one that is refused or ending. */
+const standsIn = (other: Subnet, own: Subnet): boolean =>
+  specificity(other) >= specificity(own) || (specificity(other) > 0 && other.spec.vpc === own.spec.vpc);
+
+/** Of the Subnets that are meant for a pod, those that may serve it. The first one is its own. */
+function usable(world: World<Inputs>, meant: readonly Subnet[]): readonly Subnet[] {
+  const [own] = meant;
+  const working = meant.filter((subnet) => takesPods(world, subnet));
+  return !own || working[0] === own ? working : working.filter((other) => standsIn(other, own));
+}
+
+/** The namespaces in which new pods wait for a Subnet, because it is refused or ending. */
+export function heldBackBy(world: World<Inputs>, name: string): readonly string[] {
+  const own = world.get('Subnet', name);
+  if (!own || takesPods(world, own)) return [];
+  return selectedNamespaces(world, own.spec.namespaceSelector).filter((namespace) => {
+    const meant = world
+      .derive(meantForNamespace, namespace)
+      .map((each) => world.get('Subnet', each)!)
+      .filter(({ spec }) => !hasRequirements(spec.podSelector) || equal(spec.podSelector, own.spec.podSelector));
+    return meant[0] === own && usable(world, meant).length === 0;
+  });
+}
+
 /**
  * The Subnets that can give a pod its address, in order of preference. All are in one Vpc. Empty if none serves the
  * pod.
  */
 export function candidates(world: World<Inputs>, pod: Inputs['Pod']): readonly string[] {
   const { namespace } = pod.meta;
-  const serving = world.derive(servingNamespace, namespace).filter((name) => {
-    const subnet = world.get('Subnet', name);
-    return (
-      subnet &&
-      !subnet.meta.deleting &&
-      (subnet.spec.podSelector === undefined || selects(subnet.spec.podSelector, pod.labels))
-    );
-  });
+  const meant = meantForPod(world, pod);
   const names =
-    serving.length > 0
-      ? serving
-      : world
-          .derive(defaultSubnets, '')
-          .filter((name) => world.derive(subnetNetwork, name) && !world.get('Subnet', name)?.meta.deleting);
+    meant.length > 0
+      ? usable(world, meant).map(({ meta }) => meta.name)
+      : world.derive(defaultSubnets, '').filter((name) => takesPods(world, world.get('Subnet', name)!));
   const vpc = names[0] && world.get('Subnet', names[0])?.spec.vpc;
   const ofVpc = names.filter((name) => world.get('Subnet', name)?.spec.vpc === vpc);
   if (ofVpc.length < 2) return ofVpc;
@@ -63,6 +121,22 @@ export function candidates(world: World<Inputs>, pod: Inputs['Pod']): readonly s
   const pooled = ofVpc.filter((name) => !partsFor(world, name, namespace, pod.labels).includes(unpooled));
   return pooled.length > 0 ? pooled : ofVpc;
 }
+
+/** What a pod without {@link candidates} waits for; `undefined` if no Subnet is meant for it. */
+export function awaitedNetwork(world: World<Inputs>, pod: Inputs['Pod']): Finding | undefined {
+  const [own] = meantForPod(world, pod);
+  if (!own) return undefined;
+  const { name, deleting } = own.meta;
+  const cause = world.derive(subnetFinding, name)?.reason ?? `Vpc ${own.spec.vpc} is missing or not accepted`;
+  const state = deleting
+    ? 'is being deleted. Ask the network admin for another Subnet'
+    : `is not in force (${cause}). Ask the network admin to correct or delete it`;
+  return { reason: 'NotServed', message: `Pod ${pod.meta.name} waits, because its Subnet ${name} ${state}.` };
+}
+
+/** Why a pod has no {@link candidates}. */
+export const whyUnserved = (world: World<Inputs>, pod: Inputs['Pod']): Finding =>
+  awaitedNetwork(world, pod) ?? { reason: 'NotServed', message: notServed(pod.meta.namespace, pod.meta.name) };
 
 /** The message for a pod that no Subnet serves. */
 export function notServed(namespace: string, pod: string): string {
@@ -81,7 +155,7 @@ export function permission(world: World<Inputs>, subnet: Inputs['Subnet'], names
   if (permitted) return undefined;
   return {
     reason: 'RefNotPermitted',
-    message: `Subnet ${name} does not permit namespace ${namespace} (spec.allowedNamespaces.from: ${from}). Use another Subnet, or ask the network admin to permit the namespace: kubectl get vsub ${name} -o jsonpath='{.spec.allowedNamespaces}'`,
+    message: `Subnet ${name} does not permit namespace ${namespace} (spec.allowedNamespaces.from: ${from}). Use another Subnet, or ask the network admin to permit the namespace.`,
   };
 }
 
@@ -89,8 +163,19 @@ export function permission(world: World<Inputs>, subnet: Inputs['Subnet'], names
 function serves(world: World<Inputs>, subnet: Inputs['Subnet'], namespace: string): boolean {
   if (!subnet.spec.default)
     return selects(subnet.spec.namespaceSelector, world.get('Namespace', namespace)?.labels ?? {});
-  return world.derive(servingNamespace, namespace).length === 0;
+  return world.derive(usesDefault, namespace);
 }
+
+/** Whether a namespace belongs to the default Subnets: no other Subnet serves it, and none holds back all its pods. */
+const usesDefault: Derivation<Inputs, boolean> = {
+  name: 'usesDefault',
+  compute: (world, namespace) =>
+    world
+      .derive(meantForNamespace, namespace)
+      .every(
+        (name) => !world.derive(subnetNetwork, name) && hasRequirements(world.get('Subnet', name)?.spec.podSelector),
+      ),
+};
 
 /** For status: how many namespaces a Subnet serves, and those where a Subnet of another Vpc goes first. */
 export const servedNamespaces: Derivation<
@@ -102,11 +187,11 @@ export const servedNamespaces: Derivation<
     const subnet = world.get('Subnet', name);
     let serving = 0;
     const shadowed: { namespace: string; by: string }[] = [];
-    for (const namespace of subnet ? world.all('Namespace') : []) {
+    for (const namespace of selectedNamespaces(world, subnet?.spec.default ? {} : subnet?.spec.namespaceSelector)) {
       const order = world.derive(servingNamespace, namespace);
       if (
         subnet?.spec.default
-          ? order.length > 0 || !world.derive(defaultSubnets, '').includes(name)
+          ? !world.derive(usesDefault, namespace) || !world.derive(defaultSubnets, '').includes(name)
           : !order.includes(name)
       )
         continue;

@@ -1,27 +1,24 @@
 /** Which of several IPs has what they all want: an address, a MAC or a target. */
+
+import { isAllocated } from '../../model/addressing/ip-facts.ts';
 import type { Inputs } from '../../model/facts.ts';
+import { ipsByAddress, ipsByMac } from '../../model/indexes.ts';
 import { byAge, incumbency } from '../../model/precedence.ts';
-import type { World } from '../../store/store.ts';
+import type { Derivation, World } from '../../store/store.ts';
 import { portOf } from './ip.ts';
 import { permission } from './subnet-selection.ts';
 
 /**
  * Of several IPs that want the same, the winner is the one whose port has the address in the database, then the one
- * with the address in its status or accepted as it is, then one that was accepted before an edit, then the older, then the smaller uid.
+ * with the address in its status, then one that is accepted as it is, then one that was accepted before an edit, then the older, then the smaller uid.
  */
-export function winnerOf(
-  world: World<Inputs>,
-  all: readonly string[],
-  address: string | undefined,
-): string | undefined {
-  if (all.length < 2) return all[0];
-  const standing = all.filter((key) => hasStanding(world, key));
-  const claims = standing.length > 0 ? standing : all;
+export function firstOf(world: World<Inputs>, claims: readonly string[], address?: string): string | undefined {
+  if (claims.length < 2) return claims[0];
   const rank = (key: string) => {
     const ip = world.get('IP', key)!;
     if (address !== undefined && world.get('Port', portOf(ip))?.addresses.includes(address)) return 0;
     if (address !== undefined && (ip.held.ipv4 === address || ip.held.ipv6 === address)) return 1;
-    return 1 + incumbency(ip);
+    return 2 + incumbency(ip);
   };
   const order = (a: string, b: string) => {
     const [left, right] = [world.get('IP', a)!, world.get('IP', b)!];
@@ -30,11 +27,11 @@ export function winnerOf(
       (left.meta.created === right.meta.created ? (left.meta.uid < right.meta.uid ? -1 : 1) : byAge(left, right))
     );
   };
-  return [...claims].sort(order)[0];
+  return claims.reduce((first, each) => (order(each, first) < 0 ? each : first));
 }
 
-/** Whether a claim counts: a namespace that the Subnet does not permit can't take addresses away from others by naming them. */
-export function hasStanding(world: World<Inputs>, key: string): boolean {
+/** Whether an IP may ask for anything: a namespace that the Subnet does not permit can't take addresses away from others by naming them. */
+export function mayClaim(world: World<Inputs>, key: string): boolean {
   const ip = world.get('IP', key);
   const subnet = ip && world.get('Subnet', ip.spec.subnet);
   return (
@@ -44,4 +41,50 @@ export function hasStanding(world: World<Inputs>, key: string): boolean {
       world.get('Port', portOf(ip)) !== undefined ||
       (subnet !== undefined && permission(world, subnet, ip.meta.namespace) === undefined))
   );
+}
+
+/** Whether an IP was granted its addresses. It keeps them, whatever is wrong with it later. */
+export function isEstablished(world: World<Inputs>, key: string): boolean {
+  const ip = world.get('IP', key);
+  if (!ip) return false;
+  if (isAllocated(ip) || ip.programmed || world.get('Port', portOf(ip)) !== undefined) return true;
+  return (ip.held.ipv4 ?? ip.held.ipv6) !== undefined && mayClaim(world, key);
+}
+
+/** An address or a MAC in a Subnet. */
+export type Contested = [what: 'address' | 'mac', subnet: string, value: string];
+
+/** The IPs that name an address or a MAC. */
+export const claimantsOf = (world: World<Inputs>, ...[what, subnet, value]: Contested): readonly string[] =>
+  world.list(what === 'mac' ? ipsByMac : ipsByAddress, subnet, value);
+
+/** Decides once for all rivals which of the IPs that pass a test has an address or a MAC. */
+export const contestAmong = (
+  name: string,
+  counts: (world: World<Inputs>, key: string) => boolean,
+): Derivation<Inputs, string | undefined, Contested> => ({
+  name,
+  compute: (world, what, subnet, value) =>
+    firstOf(
+      world,
+      claimantsOf(world, what, subnet, value).filter((key) => counts(world, key)),
+      what === 'address' ? value : undefined,
+    ),
+});
+
+/** The established IP that has an address or a MAC. */
+export const establishedHolder = contestAmong('establishedHolder', isEstablished);
+
+/** The winner of a contest, if it goes before this IP. */
+export function rivalOf(
+  world: World<Inputs>,
+  key: string,
+  contest: typeof establishedHolder,
+  ...contested: Contested
+): string | undefined {
+  if (claimantsOf(world, ...contested).every((each) => each === key)) return undefined;
+  const [what, , value] = contested;
+  const winner = world.derive(contest, ...contested);
+  if (winner === undefined || winner === key) return undefined;
+  return firstOf(world, [winner, key], what === 'address' ? value : undefined) === key ? undefined : winner;
 }

@@ -16,7 +16,8 @@ import { selects } from '../../model/kubernetes/selector.ts';
 import { precedes } from '../../model/precedence.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { podKeyOf, portOf } from '../addressing/ip.ts';
-import { ipFinding, ipReferences } from '../addressing/ip-findings.ts';
+import { ipFinding } from '../addressing/ip-findings.ts';
+import { ipReferences } from '../addressing/ip-references.ts';
 
 /** The most additional interfaces of one pod. */
 const MOST_INTERFACES = 8;

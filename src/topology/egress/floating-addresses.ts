@@ -9,7 +9,8 @@ import type { Finding } from '../../model/verdict.ts';
 import { type Family, formatAddress } from '../../net/address.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { addressesOf, ipPhase } from '../addressing/ip.ts';
-import { ipReferences, isSound } from '../addressing/ip-findings.ts';
+import { isSound } from '../addressing/ip-findings.ts';
+import { ipReferences } from '../addressing/ip-references.ts';
 import { subnetNetwork } from '../addressing/subnets.ts';
 import { type GatewayWay, gatewayWay } from './gateways.ts';
 
@@ -147,6 +148,6 @@ function egressNone({ spec }: IPFacts, subnet: string): Finding {
 function noGateway({ spec }: IPFacts, vpc: string): Finding {
   return {
     reason: 'NoGateway',
-    message: `${spec.target?.kind} ${spec.target?.name} is in Vpc ${vpc}, which has no accepted Gateway on Subnet ${spec.subnet}. Ask the network admin to create one: kubectl get vgw`,
+    message: `${spec.target?.kind} ${spec.target?.name} is in Vpc ${vpc}, which has no accepted Gateway on Subnet ${spec.subnet}. Ask the network admin to create one.`,
   };
 }

@@ -25,7 +25,7 @@ export const uplinkFinding: Derivation<
       : `has no uplink of ProviderNetwork ${network}`;
     return {
       reason: 'NodeNotConnected',
-      message: `Node ${node} ${why}. Subnet ${name} needs one there. Run the pod on another node, or see kubectl describe vprov ${network}`,
+      message: `Node ${node} ${why}. Subnet ${name} needs one there. Run the pod on another node, or ask the network admin to check ProviderNetwork ${network}.`,
     };
   },
 };

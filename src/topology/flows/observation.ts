@@ -3,8 +3,8 @@ import { type InspectionFlows, type NodeFlowsSpec, systemNamespace } from '../..
 import type { Inputs } from '../../model/facts.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { configOf } from '../addressing/join-network.ts';
+import { vpcsOfNamespace } from '../addressing/shares.ts';
 import { peersOf } from '../peerings/peerings.ts';
-import { vpcsOfNamespace } from '../policies/pod-set-members.ts';
 
 /** Minutes for which the controller keeps flows; 0 without a history. */
 export const historyMinutes = (world: World<Inputs>): number => configOf(world)?.spec.flowHistoryMinutes ?? 0;

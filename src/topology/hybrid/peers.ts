@@ -1,5 +1,6 @@
 /** Which foreign nodes and endpoints are connected. A peer that is connected keeps its place, and so do our nodes and IPs. */
 import type { HybridOverlayOmission, HybridOverlayPeer } from '../../api/index.ts';
+import { isAllocated } from '../../model/addressing/ip-facts.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { describePeer, endpointName, hybridState } from '../../model/hybrid/hybrid-overlay.ts';
 import { isForeign, ownNodes } from '../../model/hybrid/own-nodes.ts';
@@ -10,7 +11,6 @@ import { type Cidr, formatCidr, isInRanges, outermost, parseCidr } from '../../n
 import { DisjointRanges } from '../../net/disjoint-ranges.ts';
 import { equal } from '../../store/equal.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { isAllocated } from '../addressing/ip.ts';
 import { protocols } from './agents.ts';
 import { hybridSpec, insideShared, rangeOfNode, sharedRange } from './ranges.ts';
 import { hybridSettings } from './settings.ts';

@@ -1,14 +1,22 @@
 /**
  * `Service.spec.externalIPs` act on every node, and whoever may edit a Service can set them. So addresses that the cluster itself needs are
- * ignored: a Service on one of them could cut all nodes off from the API server.
+ * ignored: a Service on one of them could cut all nodes off from the API server. So are the addresses of other tenants.
  */
 import type { Inputs } from '../../model/facts.ts';
+import { subnetsOfVpc } from '../../model/indexes.ts';
 import type { ServiceFacts } from '../../model/kubernetes/kubernetes.ts';
 import { formatAddress, parseAddress } from '../../net/address.ts';
-import { contains } from '../../net/cidr.ts';
+import { isInRanges, parseCidr } from '../../net/cidr.ts';
+import { internalRanges } from '../../net/internal-ranges.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { serverAddresses } from '../addressing/host-networks.ts';
-import { heldOnNodes } from '../claims/held.ts';
+import { describe } from '../addressing/ip-faults.ts';
+import { holderOfAddress } from '../addressing/ip-findings.ts';
+import { externalSubnetsWith } from '../addressing/pool-overlap.ts';
+import { vpcsOfNamespace } from '../addressing/shares.ts';
+import { servingNamespace } from '../addressing/subnet-selection.ts';
+import { heldInRouter, heldOnNodes } from '../claims/held.ts';
+import type { HeldClaim, Use } from '../claims/uses.ts';
 
 /** The addresses of nodes and servers in canonical text, each with its holder as messages name it. */
 const clusterAddresses: Derivation<Inputs, ReadonlyMap<string, string>> = {
@@ -28,24 +36,52 @@ const clusterAddresses: Derivation<Inputs, ReadonlyMap<string, string>> = {
 const holderOf: Derivation<Inputs, string | undefined, [address: string]> = {
   name: 'holderOfExternalIP',
   compute(world, text) {
-    const address = parseAddress(text);
-    const isClusterIP =
-      address !== undefined && world.derive(heldOnNodes, 'Services').some(({ range }) => contains(range, address));
-    return isClusterIP ? 'the range of ClusterIPs' : world.derive(clusterAddresses, '').get(text);
+    const isHeldFor = (use: Use): boolean => isClaimed(world.derive(heldOnNodes, use), text);
+    if (isHeldFor('Services')) return 'the range of ClusterIPs';
+    if (isHeldFor('overlay')) return 'a Subnet that the nodes route to';
+    if (isHeldFor('join') || isInRanges(links, text)) return 'a network between routers and nodes';
+    return world.derive(clusterAddresses, '').get(text);
+  },
+};
+
+const links = Object.values(internalRanges).flatMap(({ ipv4, ipv6 }) => [parseCidr(ipv4)!, parseCidr(ipv6)!]);
+
+const isClaimed = (claims: readonly HeldClaim[], text: string): boolean =>
+  isInRanges(
+    claims.map(({ range }) => range),
+    text,
+  );
+
+/** The same for the Services of one namespace, which also can't have what others use on a physical network, in their Vpc or in its peers. */
+const holderFor: Derivation<Inputs, string | undefined, [namespace: string, address: string]> = {
+  name: 'holderOfExternalIPFor',
+  compute(world, namespace, text) {
+    const holder = world.derive(holderOf, text);
+    if (holder !== undefined) return holder;
+    const serving = world
+      .derive(servingNamespace, namespace)
+      .flatMap((name) => world.get('Subnet', name)?.spec.vpc ?? []);
+    const vpcs = [...new Set([...serving, ...world.derive(vpcsOfNamespace, namespace)])];
+    if (vpcs.some((vpc) => isClaimed(world.derive(heldInRouter, vpc, 'peer'), text))) return 'a peered Vpc';
+    const subnets = [...externalSubnetsWith(world, text), ...vpcs.flatMap((vpc) => world.list(subnetsOfVpc, vpc))];
+    const other = subnets
+      .flatMap((subnet) => holderOfAddress(world, subnet, text) ?? [])
+      .find((key) => world.get('IP', key)?.meta.namespace !== namespace);
+    return other && describe(world, other, namespace);
   },
 };
 
 /** The `externalIPs` of a Service that are served. */
-export const servedExternalIPs = (world: World<Inputs>, { externalIPs }: ServiceFacts): readonly string[] =>
-  externalIPs.filter((address) => world.derive(holderOf, address) === undefined);
+export const servedExternalIPs = (world: World<Inputs>, { externalIPs, meta }: ServiceFacts): readonly string[] =>
+  externalIPs.filter((address) => world.derive(holderFor, meta.namespace, address) === undefined);
 
 /** The event about the first one that is ignored. */
 export function refusedExternalIP(
   world: World<Inputs>,
-  { externalIPs }: ServiceFacts,
+  { externalIPs, meta }: ServiceFacts,
 ): { readonly reason: string; readonly message: string } | undefined {
   for (const address of externalIPs) {
-    const holder = world.derive(holderOf, address);
+    const holder = world.derive(holderFor, meta.namespace, address);
     if (holder === undefined) continue;
     return {
       reason: 'ExternalIPIgnored',

@@ -3,19 +3,23 @@
  * address is that of an IP object for this Service, of one that the namespace has reserved, or of the Gateway itself.
  * The last two can serve several Services, each with ports of its own.
  */
+
+import { isAllocated } from '../../model/addressing/ip-facts.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
-import { balancedServices, ipsByAddress, ipsByTarget, targetKey } from '../../model/indexes.ts';
+import { balancedServices, ipsByTarget, targetKey } from '../../model/indexes.ts';
 import type { ServiceFacts } from '../../model/kubernetes/kubernetes.ts';
+import { keyOf } from '../../model/meta.ts';
 import { byAge } from '../../model/precedence.ts';
+import { nameFor } from '../../model/verdict.ts';
 import { type Family, familyOf, formatAddress, parseAddress } from '../../net/address.ts';
 import { contains } from '../../net/cidr.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { addressesOf, isAllocated, isOfGateway } from '../addressing/ip.ts';
-import { describe, ipFinding, isSound, requestFinding } from '../addressing/ip-findings.ts';
+import { addressesOf, isOfGateway } from '../addressing/ip.ts';
+import { describe } from '../addressing/ip-faults.ts';
+import { holderOfAddress, ipFinding, isSound, requestFinding } from '../addressing/ip-findings.ts';
 import { externalHolderOf } from '../addressing/pool-overlap.ts';
 import { subnetNetwork } from '../addressing/subnets.ts';
-import { hasStanding, winnerOf } from '../addressing/winner.ts';
 import { answeringGateway } from '../egress/floating-addresses.ts';
 import { type GatewayWay, gatewayWay } from '../egress/gateways.ts';
 import { familiesOf, holds, isOurs, permits } from './pool-selection.ts';
@@ -122,8 +126,7 @@ function named(
   address: string,
   vpcs: readonly string[],
 ): GatewayServing {
-  const claims = world.list(ipsByAddress, subnet, address).filter((each) => hasStanding(world, each));
-  const holder = winnerOf(world, claims, address);
+  const holder = holderOfAddress(world, subnet, address);
   if (holder === undefined) {
     const finding = requestFinding(world, world.derive(subnetNetwork, subnet)!, service.meta, address);
     if (finding) return { state: 'refused', finding };
@@ -143,9 +146,9 @@ function named(
   if (!isReserved && !(gateway && vpcs.includes(gateway.vpc)))
     return refused(
       'AddressTaken',
-      `spec.loadBalancerIP ${address} is held by ${describe(world, holder)}. Choose another address. Services of one namespace can share an address that an IP without target reserves there.`,
+      `spec.loadBalancerIP ${address} is held by ${describe(world, holder, service.meta.namespace)}. Choose another address. Services of one namespace can share an address that an IP without target reserves there.`,
     );
-  const other = portTaken(world, key, service, address);
+  const other = world.derive(portRefusals, subnet, address, ip.meta.namespace, gateway?.vpc ?? '').get(key);
   if (other) return other;
   if (isReserved) return byIP(world, key, service, holder, vpcs);
   return (
@@ -206,33 +209,52 @@ function byIP(
   };
 }
 
-/** The refusal if another Service on the same address has one of the ports: one that is served there already, or an older one. */
-function portTaken(
-  world: World<Inputs>,
-  key: string,
-  service: ServiceFacts,
-  address: string,
-): GatewayServing | undefined {
-  const naming = world
-    .derive(servicesNaming, address)
-    .map((each) => ({ key: each, facts: world.get('Service', each)! }));
-  for (const { port, protocol } of service.ports) {
-    const isIn = (ports: NonNullable<ServiceFacts['heldPorts']>): boolean =>
-      ports.some((each) => each.port === port && each.protocol === protocol);
-    const wanting = naming.filter(({ facts }) => isIn(facts.ports));
-    // A status of an earlier release lists no ports.
-    const holder =
-      wanting.find(
-        ({ facts }) => facts.pooled && facts.ingress.includes(address) && isIn(facts.heldPorts ?? facts.ports),
-      ) ?? wanting[0];
-    if (holder && holder.key !== key)
-      return refused(
-        'PortTaken',
-        `Port ${port}/${protocol} of ${address} belongs to Service ${holder.key}. Use another port or another address.`,
+/**
+ * The Services on a shared address that lose a port to another one: to one that is served there already, or to an older one. Only Services that may
+ * use the address compete: those in the Vpc of its Gateway, or else in the namespace of its IP.
+ */
+const portRefusals: Derivation<
+  Inputs,
+  ReadonlyMap<string, GatewayServing>,
+  [subnet: string, address: string, namespace: string, vpc: string]
+> = {
+  name: 'portRefusals',
+  compute(world, subnet, address, namespace, vpc) {
+    const pools = world
+      .derive(subnetPools, '')
+      .map((name) => world.get('LoadBalancerIPPool', name)!)
+      .filter(({ spec }) => spec.subnet === subnet);
+    const rivals = world
+      .derive(servicesNaming, address)
+      .map((key) => world.get('Service', key)!)
+      .filter(({ meta }) =>
+        vpc === '' ? meta.namespace === namespace : world.derive(vpcsOfService, keyOf(meta)).includes(vpc),
+      )
+      .filter((service) => pools.some((pool) => permits(world, pool, service)));
+    const texts = (ports: NonNullable<ServiceFacts['heldPorts']>) =>
+      ports.map(({ port, protocol }) => `${port}/${protocol}`);
+    const holders = new Map<string, ServiceFacts>();
+    for (const service of rivals.filter(({ pooled, ingress }) => pooled && ingress.includes(address))) {
+      // A status of an earlier release lists no ports.
+      const held = new Set(texts(service.heldPorts ?? service.ports));
+      for (const port of texts(service.ports)) if (held.has(port) && !holders.has(port)) holders.set(port, service);
+    }
+    const refusals = new Map<string, GatewayServing>();
+    for (const service of rivals) {
+      const lost = texts(service.ports).find((port) => (holders.get(port) ?? service) !== service);
+      if (lost === undefined) {
+        for (const port of texts(service.ports)) holders.set(port, service);
+        continue;
+      }
+      const holder = nameFor(service.meta.namespace, 'Service', holders.get(lost)!.meta);
+      refusals.set(
+        keyOf(service.meta),
+        refused('PortTaken', `Port ${lost} of ${address} belongs to ${holder}. Use another port or another address.`),
       );
-  }
-  return undefined;
-}
+    }
+    return refusals;
+  },
+};
 
 /** The ports for the status of a Service that may share its address. They tell who had a port first when another Service is edited to use it. */
 export function portsToRecord(world: World<Inputs>, key: string): ServiceFacts['heldPorts'] {
@@ -261,7 +283,7 @@ const refused = (reason: string, message: string): GatewayServing => ({
 function noGateway(key: string, subnets: readonly string[], vpcs: readonly string[]): GatewayServing {
   return refused(
     'NoGateway',
-    `Service ${key} is in Vpc ${vpcs.join(', ') || '(none)'}, which has no Gateway on Subnet ${subnets.join(' or ')}. Create one there: kubectl get vgw`,
+    `Service ${key} is in Vpc ${vpcs.join(', ') || '(none)'}, which has no Gateway on Subnet ${subnets.join(' or ')}. Ask the network admin to create one there.`,
   );
 }
 

@@ -7,9 +7,11 @@ import { servicesByOuterAddress } from '../../model/indexes.ts';
 import type { ExternalPorts, ServiceFacts, ServicePort } from '../../model/kubernetes/kubernetes.ts';
 import { keyOf } from '../../model/meta.ts';
 import { byAge } from '../../model/precedence.ts';
+import { nameFor } from '../../model/verdict.ts';
 import { familyOf } from '../../net/address.ts';
 import { hostPort } from '../../net/text.ts';
 import type { World } from '../../store/store.ts';
+import { externalSubnetsWith } from '../addressing/pool-overlap.ts';
 import { refusedExternalIP, servedExternalIPs } from './external-ips.ts';
 import { serviceInVpcs } from './service-vpcs.ts';
 import { addressesOfService, isForwarded } from './services.ts';
@@ -65,6 +67,11 @@ export const outerAddressesAt = (
 ): readonly string[] =>
   addressesOfService(world, service).externalIPs.filter((address) => !winnerOver(world, service, address, port, vpc));
 
+/** Whether a node may serve one of `externalIPs`. Agents do not see who has an address of an External Subnet, so they wait for the condition. */
+export const isClearedForNodes = (world: World<Inputs>, service: ServiceFacts, address: string, port: Port): boolean =>
+  externalSubnetsWith(world, address).length === 0 ||
+  service.externalPorts?.served.includes(socketOf(address, port)) === true;
+
 /** What the condition of a Service says about its `externalIPs`; `undefined` if it has none. Only the controller knows that. */
 export function externalPortsOf(world: World<Inputs>, service: ServiceFacts): ExternalPorts | undefined {
   if (service.externalIPs.length === 0 || !isForwarded(service)) return undefined;
@@ -84,11 +91,7 @@ export function externalPortsOf(world: World<Inputs>, service: ServiceFacts): Ex
     refusedExternalIP(world, service) ??
     (lost?.winner && {
       reason: 'PortTaken',
-      message: `spec.externalIPs: ${lost.socket} is in use by ${nameFor(service, lost.winner)}. Choose another address or port.`,
+      message: `spec.externalIPs: ${lost.socket} is in use by ${nameFor(service.meta.namespace, 'Service', lost.winner.meta, lost.winner.meta.name)}. Choose another address or port.`,
     });
   return { served, ...(refusal && { refusal }) };
 }
-
-/** A tenant learns no names of other namespaces. */
-const nameFor = (reader: ServiceFacts, { meta }: ServiceFacts): string =>
-  meta.namespace === reader.meta.namespace ? `Service ${meta.name}` : 'a Service of another namespace';

@@ -133,7 +133,7 @@ export const addresses: Partial<Record<Reason, Entry>> = {
       object: 'Pod/t/a',
       cures: [
         [/Run the pod on another node/, '-Pod/t/a', pod('a')],
-        [/describe vprov physnet/, agent('n2')],
+        [/check ProviderNetwork physnet/, agent('n2')],
       ],
     },
   ],
@@ -238,7 +238,7 @@ export const addresses: Partial<Record<Reason, Entry>> = {
     {
       world: [red, gateway('edge'), pod('a'), floating('a'), agent('n1', 'LinkDown')],
       object: 'IP/t/way',
-      cures: [[/describe vgw edge/, agent('n1')]],
+      cures: [[/network admin to check it/, agent('n1')]],
     },
   ],
   NotServed: [
@@ -294,7 +294,7 @@ export const addresses: Partial<Record<Reason, Entry>> = {
       object: 'Pod/t/b',
       cures: [
         [
-          /add a Subnet in Vpc default .*describe vsub default/,
+          /add a Subnet in Vpc default .*its condition/,
           'Subnet more {vpc: default, cidrs: [10.2.0.0/24], default: true, priority: 501}',
         ],
       ],

@@ -14,7 +14,7 @@ import { complete, idOf, ownKind } from '../../../src/manifests/complete.ts';
 import { ipOfPod } from '../../../src/model/addressing/pod-ip.ts';
 import type { Inputs } from '../../../src/model/facts.ts';
 import type { World } from '../../../src/store/store.ts';
-import { notServed } from '../../../src/topology/addressing/subnet-selection.ts';
+import { whyUnserved } from '../../../src/topology/addressing/subnet-selection.ts';
 import { subnetNetwork } from '../../../src/topology/addressing/subnets.ts';
 import { campus, History, sketch } from '../../support/topology/history.ts';
 import type { Step, Trouble } from './case.ts';
@@ -57,7 +57,7 @@ function saidBy(history: History, id: string): readonly Said[] {
     const { meta } = world.get('Pod', key)!;
     const ip = ipOfPod(world, meta);
     if (ip !== undefined) return saidBy(history, `IP/${ip}`);
-    const unserved = { reason: 'NotServed', message: notServed(meta.namespace, meta.name) };
+    const unserved = whyUnserved(world, world.get('Pod', key)!);
     const finding = podNeed(world, key).kind === 'nothing' ? unserved : refused.get(key)!;
     return [{ type: 'Ready', status: 'False', ...finding }];
   }

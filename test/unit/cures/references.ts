@@ -53,8 +53,8 @@ export const references: Partial<Record<Reason, Entry>> = {
       world: ['Vpc red {}', 'IP t/a {subnet: web}'],
       object: 'IP/t/a',
       cures: [
-        [/Create it/, web()],
-        [/reference another one.*recreate this IP/, '-IP/t/a', 'IP t/a {subnet: default}'],
+        [/create it/, web()],
+        [/Reference another one.*recreate this IP/, '-IP/t/a', 'IP t/a {subnet: default}'],
       ],
     },
     {

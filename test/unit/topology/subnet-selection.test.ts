@@ -39,9 +39,9 @@ describe('the Subnets that serve a pod', () => {
     const own = subnet('own', 'a', ['10.0.1.0/24'], team);
     assert.deepEqual(of([fallback, own]), ['own']);
     assert.deepEqual(of([fallback, own], 'u'), ['rest']);
-    assert.deepEqual(of([fallback, subnet('own', 'nowhere', ['10.0.1.0/24'], team)]), ['rest']);
+    assert.deepEqual(of([fallback, subnet('own', 'nowhere', ['10.0.1.0/24'], team)]), []);
     const going = { ...own, metadata: { ...own.metadata, deletionTimestamp: '2026-01-09T00:00:00Z' } };
-    assert.deepEqual(of([fallback, going]), ['rest'], 'a Subnet that is being deleted gives nothing');
+    assert.deepEqual(of([fallback, going]), [], 'a Subnet that is being deleted gives nothing');
     const rest = { ...fallback, metadata: { ...fallback.metadata, deletionTimestamp: '2026-01-09T00:00:00Z' } };
     assert.deepEqual(of([rest], 'u'), []);
   });

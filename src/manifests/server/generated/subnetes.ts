@@ -707,6 +707,7 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
           },
         },
       },
+      limits: { type: 'object', properties: { addressesPerNamespace: { type: 'integer' } } },
     },
   },
   ProviderNetwork: {
@@ -969,6 +970,7 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
               },
             },
           },
+          sessionsPerNamespace: { type: 'integer' },
         },
       },
       database: {

@@ -1,0 +1,157 @@
+/** What is wrong with the addresses and the MAC that an IP names. */
+
+import type { IPFacts } from '../../model/addressing/ip-facts.ts';
+import { isAllocated } from '../../model/addressing/ip-facts.ts';
+import { isRouterIP } from '../../model/addressing/physical.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { claimedAddresses, claimedMac } from '../../model/indexes.ts';
+import type { Finding } from '../../model/verdict.ts';
+import { formatAddress, parseAddress } from '../../net/address.ts';
+import { contains } from '../../net/cidr.ts';
+import type { World } from '../../store/store.ts';
+import { foreignFinding } from './foreign-finding.ts';
+import { hybridFinding } from './hybrid-finding.ts';
+import { isOfGateway } from './ip.ts';
+import { byRecreation, ipReferences } from './ip-references.ts';
+import { poolFinding } from './subnet-pools.ts';
+import type { SubnetNetwork } from './subnets.ts';
+import { familyFor, subnetNetwork } from './subnets.ts';
+import { establishedHolder, isEstablished, mayClaim, rivalOf } from './winner.ts';
+
+/** The fault of an IP that no other new IP has a part in. */
+export function ownFault(world: World<Inputs>, key: string): Finding | undefined {
+  const ip = world.get('IP', key);
+  const network = ip && world.derive(subnetNetwork, ip.spec.subnet);
+  if (!ip || !network) return undefined;
+  const recreated = (finding: Finding | undefined) => byRecreation(ip, finding, 'addresses');
+  return (
+    recreated(foreignFinding(world, ip)) ??
+    recreated((ip.spec.addresses ?? []).map((text) => addressFinding(text, network, ip)).find(Boolean)) ??
+    recreated(twoOfOneFamily(ip)) ??
+    recreated(hybridFinding(world, ip)) ??
+    pinned(ip) ??
+    (isAllocated(ip) || ip.accepted ? undefined : recreated(poolFinding(world, ip, network))) ??
+    conflict(world, key, establishedHolder)
+  );
+}
+
+/** Whether an IP may compete with others: it is established, or has no fault of its own. */
+export const isEligible = (world: World<Inputs>, key: string): boolean =>
+  isEstablished(world, key) || (!world.derive(ipReferences, key) && !ownFault(world, key));
+
+/** The finding if an IP loses an address or its MAC in a contest. A namespace without permission does not learn what is in use. */
+export function conflict(world: World<Inputs>, key: string, contest: typeof establishedHolder): Finding | undefined {
+  const ip = world.get('IP', key);
+  if (!ip || !mayClaim(world, key)) return undefined;
+  const { subnet } = ip.spec;
+  const { namespace } = ip.meta;
+  for (const text of claimedAddresses(ip)) {
+    const winner = rivalOf(world, key, contest, 'address', subnet, text);
+    if (winner === undefined) continue;
+    const release =
+      routerMove(world, winner) ??
+      (world.get('IP', winner)?.meta.namespace === namespace ? 'delete that IP' : undefined);
+    const message = `Address ${text} is held by ${describe(world, winner, namespace)}. Choose another address${release ? `, or ${release}` : ''}.`;
+    return byRecreation(ip, { reason: 'AddressTaken', message }, 'addresses');
+  }
+  const mac = claimedMac(ip);
+  if (mac === undefined) return undefined;
+  const taken = (whose: string) =>
+    byRecreation(
+      ip,
+      { reason: 'MACTaken', message: `MAC ${mac} ${whose}. Choose another one, or remove spec.mac.` },
+      'mac',
+    );
+  if (mac === world.derive(subnetNetwork, subnet)?.routerMac) return taken(`belongs to the router of Subnet ${subnet}`);
+  const winner = rivalOf(world, key, contest, 'mac', subnet, mac);
+  return winner === undefined ? undefined : taken(`is held by ${describe(world, winner, namespace)}`);
+}
+
+/**
+ * What is wrong with an address in a spec.
+ * @param holder the IP that has the address already, if any: excludes apply to addresses that are not in use
+ */
+export function addressFinding(text: string, network: SubnetNetwork, holder?: IPFacts): Finding | undefined {
+  const address = parseAddress(text);
+  if (!address) return { reason: 'Invalid', message: `spec.addresses: ${text} is not an IP address.` };
+  // Text is what conflicts are found by: one address must have one spelling.
+  if (formatAddress(address) !== text)
+    return {
+      reason: 'Invalid',
+      message: `spec.addresses: ${text} is not in canonical form. Write ${formatAddress(address)}.`,
+    };
+  const family = familyFor(network, address);
+  const ranges = network.families.map((each) => each.text).join(' or ');
+  if (!family)
+    return {
+      reason: 'AddressOutOfRange',
+      message: `Address ${text} is not in ${ranges} of Subnet ${network.name}. Choose an address in this range, or another Subnet.`,
+    };
+  if (family.gateway.value === address.value)
+    return {
+      reason: 'AddressReserved',
+      message: `Address ${text} is the router's of Subnet ${network.name}. Choose another one.`,
+    };
+  if (family.reserved.some((range) => contains(range, address)))
+    return {
+      reason: 'AddressReserved',
+      message: `Address ${text} is reserved in ${family.text} (network, broadcast or anycast address). Choose another one.`,
+    };
+  if ((holder && holds(holder, text)) || !family.excluded.some((range) => contains(range, address))) return undefined;
+  const why = family.foreign.some((range) => contains(range, address))
+    ? 'belongs to a node, a Service of the nodes or another host on the network'
+    : 'is in spec.excludes';
+  return {
+    reason: 'AddressExcluded',
+    message: `Address ${text} ${why} of Subnet ${network.name}. Choose another one.`,
+  };
+}
+
+/** Whether an IP has an address already: the controller allocated it, or it was accepted before. */
+function holds(ip: IPFacts, text: string): boolean {
+  return isAllocated(ip) || ip.accepted || ip.held.ipv4 === text || ip.held.ipv6 === text;
+}
+
+function twoOfOneFamily({ spec }: IPFacts): Finding | undefined {
+  const families = (spec.addresses ?? []).map((text) => parseAddress(text)?.family);
+  return new Set(families).size === families.length
+    ? undefined
+    : { reason: 'Invalid', message: 'spec.addresses: use at most one address of each family.' };
+}
+
+/** An address that was added to the spec of an IP that holds another one: what runs keeps what it has. */
+function pinned(ip: IPFacts): Finding | undefined {
+  if (ip.made) return undefined;
+  for (const text of ip.spec.addresses ?? []) {
+    const address = parseAddress(text);
+    const held = address && ip.held[address.family];
+    if (held !== undefined && held !== formatAddress(address!)) {
+      return {
+        reason: 'AddressPinned',
+        message: `This IP has address ${held}, which can't be changed. Recreate this IP with spec.addresses ${held} to keep it, or with ${text}.`,
+      };
+    }
+  }
+  return undefined;
+}
+
+/**
+ * How messages call an IP, with what it is for.
+ * @param reader the namespace that gets the message, which learns no names of others; absent for the network admin
+ */
+export function describe(world: World<Inputs>, key: string | undefined, reader?: string): string {
+  const ip = key === undefined ? undefined : world.get('IP', key);
+  if (ip && reader !== undefined && ip.meta.namespace !== reader && !isRouterIP(ip))
+    return isOfGateway(ip) ? 'a Gateway' : 'an IP of another namespace';
+  const target = ip?.spec.target;
+  const words: Readonly<Record<string, string>> = { Pod: 'pod', VirtualMachine: 'virtual machine', Gateway: 'gateway' };
+  return `ips.subnetes.io ${key}${target === undefined ? '' : ` (${words[target.kind] ?? target.kind} ${target.name})`}`;
+}
+
+/** How to free the address of an IP that is a Vpc's router; `undefined` for other IPs. Such an IP returns when it is deleted. */
+export function routerMove(world: World<Inputs>, key: string | undefined): string | undefined {
+  const ip = key === undefined ? undefined : world.get('IP', key);
+  return ip && isRouterIP(ip)
+    ? `move the Vpc's router with physical.routerAddresses of Subnet ${ip.spec.subnet}`
+    : undefined;
+}

@@ -1,0 +1,144 @@
+/** What the references of an IP lack: its Subnet, the permission to name it, and the device of its pod. */
+
+import type { IPFacts } from '../../model/addressing/ip-facts.ts';
+import { isPhysical } from '../../model/addressing/physical.ts';
+import { mainInterface } from '../../model/addressing/pod-ip.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { selects } from '../../model/kubernetes/selector.ts';
+import type { Finding } from '../../model/verdict.ts';
+import { noNetworkConfig } from '../../model/verdict.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { configOf } from './join-network.ts';
+import { permission } from './subnet-selection.ts';
+import { subnetFinding, subnetNetwork } from './subnets.ts';
+
+/** What a Subnet is to the IPs that name it. */
+interface NamedSubnet {
+  /** What they all lack, if it is not in force. */
+  readonly finding?: Finding;
+  readonly deleting: boolean;
+  readonly external: boolean;
+  /** Whether it connects pods. */
+  readonly connects: boolean;
+}
+
+const namedSubnet: Derivation<Inputs, NamedSubnet> = {
+  name: 'namedSubnet',
+  compute(world, name) {
+    const subnet = world.get('Subnet', name);
+    const finding = lackOf(world, name, subnet);
+    const external = subnet?.spec.type === 'External';
+    const rest = { deleting: subnet?.meta.deleting ?? false, external, connects: !external || isPhysical(subnet) };
+    return finding ? { finding, ...rest } : rest;
+  },
+};
+
+/** Why a Subnet can't give addresses to any IP. */
+function lackOf(world: World<Inputs>, name: string, subnet: Inputs['Subnet'] | undefined): Finding | undefined {
+  if (!configOf(world)) return noNetworkConfig;
+  if (!subnet)
+    return {
+      reason: 'RefNotFound',
+      message: `There is no Subnet ${name}. Reference another one, or ask the network admin to create it.`,
+    };
+  const finding = world.derive(subnetFinding, name);
+  if (finding && !subnet.programmed)
+    return {
+      reason: 'RefNotAccepted',
+      message: `Subnet ${name} is not accepted (${finding.reason}). Ask the network admin to correct it.`,
+    };
+  if (!world.derive(subnetNetwork, name))
+    return {
+      reason: 'RefNotAccepted',
+      message: `Subnet ${name} is not in force. Ask the network admin to check its conditions.`,
+    };
+  return undefined;
+}
+
+/** What an IP's references lack. */
+export const ipReferences: Derivation<Inputs, Finding | undefined> = {
+  name: 'ipReferences',
+  isPlain: true,
+  compute(world, key) {
+    const ip = world.get('IP', key);
+    if (!ip) return undefined;
+    const name = ip.spec.subnet;
+    const { finding, deleting, external, connects } = world.derive(namedSubnet, name);
+    if (finding) return finding.reason === 'RefNotFound' ? byRecreation(ip, finding, 'subnet') : finding;
+    if (deleting && !ip.programmed) return byRecreation(ip, beingDeleted(name), 'subnet');
+    const device = ip.programmed ? undefined : missingDevice(world, ip);
+    if (device) return device;
+    // The Subnet of an additional interface is a user's choice, in a NetworkAttachment. A running pod keeps the interface.
+    if (ip.made && ip.spec.interface !== mainInterface)
+      return ip.programmed ? undefined : subnetRefusal(world, name, ip.meta.namespace);
+    if (!connects && ip.spec.target && !ip.spec.floating && !ip.made)
+      return {
+        reason: 'RefNotPermitted',
+        message: `Subnet ${name} has type External and no vpc, so it can't connect pods or virtual machines. Recreate this IP with spec.floating: true to make it a floating address, or in another Subnet.`,
+      };
+    if (!external && ip.spec.floating)
+      return {
+        reason: 'NotExternal',
+        message: `Subnet ${name} is not of type External, so it has no floating addresses. Recreate this IP in an External Subnet, or without spec.floating.`,
+      };
+    if (ip.spec.virtual) return connects ? virtualRefusal(world, name, ip.meta.namespace) : noPods(name);
+    // The controller chose the Subnet by its selectors. Only users who reference a Subnet need permission.
+    if (ip.made) return undefined;
+    const subnet = world.get('Subnet', name);
+    return byRecreation(ip, subnet && permission(world, subnet, ip.meta.namespace), 'subnet');
+  },
+};
+
+/** Adds to a cure that the API server refuses it as an edit. */
+export function byRecreation(
+  ip: IPFacts,
+  finding: Finding | undefined,
+  field: 'subnet' | 'addresses' | 'mac',
+): Finding | undefined {
+  if (!finding || ip.made) return finding;
+  return { ...finding, message: `${finding.message} To change spec.${field}, recreate this IP.` };
+}
+
+/** Why no additional interface of a namespace's pods can be in a Subnet. */
+export function subnetRefusal(world: World<Inputs>, name: string, namespace: string): Finding | undefined {
+  const { finding, deleting, connects } = world.derive(namedSubnet, name);
+  if (finding) return finding;
+  if (deleting) return beingDeleted(name);
+  if (!connects) return noPods(name);
+  const subnet = world.get('Subnet', name);
+  return subnet && permission(world, subnet, namespace);
+}
+
+/** Why a namespace may not have virtual IPs in a Subnet. */
+function virtualRefusal(world: World<Inputs>, name: string, namespace: string): Finding | undefined {
+  const subnet = world.get('Subnet', name)!;
+  if (selects(subnet.spec.virtualIPs?.namespaceSelector, world.get('Namespace', namespace)?.labels ?? {}))
+    return permission(world, subnet, namespace);
+  return {
+    reason: 'RefNotPermitted',
+    message: `Subnet ${name} does not permit virtual IPs in namespace ${namespace}. Ask the network admin to select the namespace in spec.virtualIPs.namespaceSelector of the Subnet.`,
+  };
+}
+
+/** Why an interface can't be the device that it is to be: its pod has none. */
+function missingDevice(world: World<Inputs>, { attachment, meta, pod, spec }: IPFacts): Finding | undefined {
+  const resource = attachment?.device?.resource;
+  if (resource === undefined) return undefined;
+  const name = pod ?? spec.target?.name;
+  const facts = world.get('Pod', `${meta.namespace}/${name}`);
+  if (!facts || facts.devices?.includes(resource)) return undefined;
+  return {
+    reason: 'DeviceNotRequested',
+    message: `Interface ${spec.interface} of pod ${name} is to be a device of ${resource}, and no container of the pod requests one. Add ${resource} to resources.limits of a container, and recreate the pod.`,
+  };
+}
+
+const beingDeleted = (name: string): Finding => ({
+  reason: 'RefNotAccepted',
+  message: `Subnet ${name} is being deleted. Reference another one.`,
+});
+
+const noPods = (name: string): Finding => ({
+  reason: 'RefNotPermitted',
+  message: `Subnet ${name} has type External and no vpc, so it can't connect pods. Use another Subnet, or ask the network admin to add spec.vpc.`,
+});

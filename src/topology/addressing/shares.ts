@@ -1,0 +1,51 @@
+/** Which namespaces are in which Vpcs, by their IPs. An IP that was refused for lack of permission puts its namespace nowhere. */
+
+import { mainInterface } from '../../model/addressing/pod-ip.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { ipsOfShare, requestsOfShare, sharesOfNamespace, sharesOfSubnet, subnetsOfVpc } from '../../model/indexes.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { holdsPod, podKeyOf } from './ip.ts';
+import { mayClaim } from './winner.ts';
+
+const isPermittedShare: Derivation<Inputs, boolean, [subnet: string, namespace: string]> = {
+  name: 'isPermittedShare',
+  compute: (world, ...share) =>
+    world.count(ipsOfShare, ...share) > world.count(requestsOfShare, ...share) ||
+    world.list(requestsOfShare, ...share).some((key) => !world.get('IP', key)?.unresolved || mayClaim(world, key)),
+};
+
+const permitted = (world: World<Inputs>, keys: readonly string[]): readonly Inputs['Share'][] =>
+  keys
+    .flatMap((key) => world.get('Share', key) ?? [])
+    .filter(({ subnet, namespace }) => world.derive(isPermittedShare, subnet, namespace));
+
+/** The Vpcs in which a namespace has IPs, whatever the state of their Subnets: what runs must keep its groups. */
+export const vpcsOfNamespace: Derivation<Inputs, readonly string[]> = {
+  name: 'vpcsOfNamespace',
+  compute(world, namespace) {
+    const shares = permitted(world, world.list(sharesOfNamespace, namespace));
+    return [...new Set(shares.flatMap(({ subnet }) => world.get('Subnet', subnet)?.spec.vpc ?? []))].sort();
+  },
+};
+
+/** The namespaces that have IPs in a Vpc. */
+export const namespacesOfVpc: Derivation<Inputs, readonly string[]> = {
+  name: 'namespacesOfVpc',
+  compute(world, vpc) {
+    const keys = world.list(subnetsOfVpc, vpc).flatMap((subnet) => world.list(sharesOfSubnet, subnet));
+    return [...new Set(permitted(world, keys).map(({ namespace }) => namespace))].sort();
+  },
+};
+
+/** The running pods of a namespace whose eth0 is in a Subnet that passes a test. */
+export const podsInSubnets = (
+  world: World<Inputs>,
+  namespace: string,
+  test: (subnet: string) => boolean,
+): readonly Inputs['Pod'][] =>
+  permitted(world, world.list(sharesOfNamespace, namespace))
+    .filter(({ subnet }) => test(subnet))
+    .flatMap(({ subnet }) => world.list(ipsOfShare, subnet, namespace))
+    .map((key) => world.get('IP', key)!)
+    .filter((ip) => ip.spec.interface === mainInterface && holdsPod(world, ip))
+    .map((ip) => world.get('Pod', podKeyOf(ip))!);
