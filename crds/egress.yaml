@@ -317,9 +317,9 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of.
+                  description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
-                  minimum: 0
+                  minimum: -1
                 vpc:
                   type: string
                   description: The Vpc whose pods leave through the Gateways; absent until a Gateway has carried the traffic for the first time.
@@ -374,5 +374,6 @@ spec:
                     reason: Pending
                     message: Waiting for the Subnetes controller.
                     lastTransitionTime: "1970-01-01T00:00:00Z"
+                observedGeneration: -1
           required:
             - spec

@@ -439,9 +439,9 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of.
+                  description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
-                  minimum: 0
+                  minimum: -1
                 ipv4:
                   type: string
                   description: The IPv4 address.
@@ -630,5 +630,6 @@ spec:
                     reason: Pending
                     message: Waiting for the Subnetes controller.
                     lastTransitionTime: "1970-01-01T00:00:00Z"
+                observedGeneration: -1
           required:
             - spec

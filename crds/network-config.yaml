@@ -670,9 +670,9 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of.
+                  description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
-                  minimum: 0
+                  minimum: -1
                 databaseSchema:
                   type: string
                   description: The schema version of OVN_Northbound.
@@ -880,6 +880,7 @@ spec:
                     reason: Pending
                     message: Waiting for the Subnetes controller.
                     lastTransitionTime: "1970-01-01T00:00:00Z"
+                observedGeneration: -1
           x-kubernetes-validations:
             - rule: self.metadata.name == 'default'
               message: "the name of the only NetworkConfig is default: write metadata.name: default"

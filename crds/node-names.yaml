@@ -126,9 +126,9 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of.
+                  description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
-                  minimum: 0
+                  minimum: -1
                 revision:
                   type: integer
                   description: The revision of the northbound database (NB_Global.nb_cfg) that holds these addresses, which the node needs before the agent lets answers go.

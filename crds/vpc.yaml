@@ -451,9 +451,9 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of.
+                  description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
-                  minimum: 0
+                  minimum: -1
                 router:
                   type: string
                   description: The name of the OVN logical router.
@@ -526,6 +526,7 @@ spec:
                     reason: Pending
                     message: Waiting for the Subnetes controller.
                     lastTransitionTime: "1970-01-01T00:00:00Z"
+                observedGeneration: -1
           x-kubernetes-validations:
             - rule: self.metadata.name.size() <= 63 && !self.metadata.name.contains('.')
               message: "the name has more than 63 characters or a dot, so no Subnet could name this Vpc: choose a short name of letters, digits and dashes, for example team-a"

@@ -18,6 +18,7 @@ import { type SubnetNetwork, subnetNetwork } from '../topology/addressing/subnet
 import { addressesInPod, interfaceWithAddress } from '../topology/attachments/attachments.ts';
 import { uplinkFinding } from '../topology/egress/physical-uplinks.ts';
 import { addressRoom } from '../topology/hybrid/ranges.ts';
+import { awaitedAddresses, formerAddressesOfIP } from './backup-notes.ts';
 import { Claims } from './claims.ts';
 import type { GatewayAddressNeed } from './need.ts';
 import type { Place } from './new-ip.ts';
@@ -121,14 +122,11 @@ export class Decisions {
       (ip.bound && this.#uplinkRefusal(network.name, ip.bound.node)) ??
       (pod
         ? this.#reserveForPod(key, pod, network, subnet, ip.spec.interface)
-        : this.pools.reserve(
-            key,
-            ip.meta.namespace,
-            network,
-            subnet,
-            addressesOf(ip, network),
-            this.#wishes(network.name, partsForIP(world, ip), ip.bound?.node),
-          ));
+        : this.pools.reserve(key, ip.meta.namespace, network, subnet, addressesOf(ip, network), {
+            ...this.#wishes(network.name, partsForIP(world, ip), ip.bound?.node),
+            former: formerAddressesOfIP(world, ip),
+            avoids: this.#isAwaited(network),
+          }));
     return 'reason' in result ? { network, addresses: [], refusal: result } : { network, addresses: result };
   }
 
@@ -156,7 +154,8 @@ export class Decisions {
 
   /** For one address of a Gateway. `undefined`: another IP holds the address that it names, which the store soon shows. */
   forGateway(key: string, need: GatewayAddressNeed, network: SubnetNetwork): Address | Refusal | undefined {
-    if (!need.address) return this.pools.reserveOne(key, systemNamespace, network, need.family, need.before);
+    if (!need.address)
+      return this.pools.reserveOne(key, systemNamespace, network, need.family, need.before, this.#isAwaited(network));
     return this.pools.reserveGiven(key, systemNamespace, network.name, need.address) ? need.address : undefined;
   }
 
@@ -165,6 +164,11 @@ export class Decisions {
     return made && target?.kind === 'Pod'
       ? this.#store.world.get('Pod', `${meta.namespace}/${target.name}`)
       : undefined;
+  }
+
+  #isAwaited({ name }: SubnetNetwork): (address: Address) => boolean {
+    const awaited = this.#store.world.derive(awaitedAddresses, name);
+    return (address) => awaited.size > 0 && awaited.has(formatAddress(address));
   }
 
   /** Where in a Subnet an address may be. */
@@ -189,10 +193,11 @@ export class Decisions {
     const { meta, node, probePorts } = pod;
     const isProbed = networkInterface === mainInterface && probePorts !== undefined;
     const own = addressesInPod(world, pod);
+    const isAwaited = this.#isAwaited(network);
     const result = this.pools.reserve(key, meta.namespace, network, subnet, [], {
       ...this.#wishes(network.name, partsFor(world, network.name, meta.namespace, pod.labels), node),
       avoids: (address: Address) =>
-        own.has(formatAddress(address)) || (isProbed && this.#byNode.has(world, node, address)),
+        own.has(formatAddress(address)) || isAwaited(address) || (isProbed && this.#byNode.has(world, node, address)),
     });
     if ('reason' in result) return result;
     const conflict = this.#placeOnNode(key, pod, networkInterface, result);

@@ -67,3 +67,6 @@ export const osLabel = 'kubernetes.io/os';
 
 /** The label in which Kubernetes repeats the name of each namespace. */
 export const namespaceNameLabel = 'kubernetes.io/metadata.name';
+
+/** The annotation in which the controller repeats what a restore needs of a status. Backup tools keep annotations and drop the status. */
+export const backupAnnotation = `${group}/backup`;

@@ -237,6 +237,15 @@ export const reasonEntries = [
     cure: 'Delete what the namespace does not use, or ask the network admin to raise the limit.',
   },
   {
+    reason: 'RefusedInBackup',
+    type: 'Accepted',
+    status: 'False',
+    kinds: ['Subnet'],
+    endedBy: 'person',
+    meaning: 'It was restored from a backup in which another object had its ranges.',
+    cure: 'Restore that object too, or remove the annotation subnetes.io/backup.',
+  },
+  {
     reason: 'NotServed',
     type: 'Accepted',
     status: 'False',
@@ -1030,9 +1039,8 @@ export const reasonEntries = [
   {
     reason: 'Expired',
     type: 'Ready',
-    status: 'False',
+    status: 'True',
     kinds: ['MirrorSession'],
-    endedBy: 'person',
     meaning: 'The session has expired, and nothing is copied.',
     cure: 'Raise expiresAfterSeconds to go on, or delete it.',
   },

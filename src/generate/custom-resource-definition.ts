@@ -60,6 +60,8 @@ function rootSchema(kind: KindSchema, schema: JsonSchema): Json {
     message: 'Waiting for the Subnetes controller.',
     lastTransitionTime: '1970-01-01T00:00:00Z',
   }));
+  // Flux and other users of kstatus wait while this differs from the generation. Commands take any value in an Inspection for its answer.
+  const unseen = conditions.length > 0 && kind.kind !== 'Inspection' ? { observedGeneration: -1 } : {};
   return {
     ...root,
     properties: {
@@ -68,7 +70,10 @@ function rootSchema(kind: KindSchema, schema: JsonSchema): Json {
       metadata: { type: 'object' },
       spec: root.properties.spec,
       // A cluster whose controller is down says so instead of printing blanks.
-      status: { ...(structural(kind.status, `${kind.kind}.status`) as Record<string, Json>), default: { conditions } },
+      status: {
+        ...(structural(kind.status, `${kind.kind}.status`) as Record<string, Json>),
+        default: { conditions, ...unseen },
+      },
     },
   };
 }

@@ -93,6 +93,8 @@ export const usesOfSet = indexName('PodSetUse by PodSet');
 export const namespacesByTerm = indexName('Namespace by label');
 /** Subnets by the `selectorTerms` of their namespaceSelector. */
 export const subnetsByTerm = indexName('Subnet by label of namespaces');
+/** Restored IPs that have not got their addresses back yet, by Subnet. */
+export const restoredIPs = indexName('restored IP by Subnet');
 /** MirrorSessions by namespace. */
 export const sessionsOfNamespace = indexName('MirrorSession by namespace');
 /** Numbers of named ports by namespace, protocol and name. */
@@ -183,6 +185,11 @@ export const indexes: readonly Index<Inputs>[] = [
     kind: 'Pod',
     values: ({ meta, virtualMachine }: Inputs['Pod']) =>
       virtualMachine ? [`${meta.namespace}/${virtualMachine.name}`] : [],
+  },
+  {
+    name: restoredIPs,
+    kind: 'IP',
+    values: ({ backup, held, spec }: IPFacts) => (backup && !held.ipv4 && !held.ipv6 ? [spec.subnet] : []),
   },
   { name: ipsOfSubnet, kind: 'IP', values: (ip: IPFacts) => [ip.spec.subnet] },
   {

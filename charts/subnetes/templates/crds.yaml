@@ -456,9 +456,9 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of.
+                  description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
-                  minimum: 0
+                  minimum: -1
                 router:
                   type: string
                   description: The name of the OVN logical router.
@@ -531,6 +531,7 @@ spec:
                     reason: Pending
                     message: Waiting for the Subnetes controller.
                     lastTransitionTime: "1970-01-01T00:00:00Z"
+                observedGeneration: -1
           x-kubernetes-validations:
             - rule: self.metadata.name.size() <= 63 && !self.metadata.name.contains('.')
               message: "the name has more than 63 characters or a dot, so no Subnet could name this Vpc: choose a short name of letters, digits and dashes, for example team-a"
@@ -747,9 +748,9 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of.
+                  description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
-                  minimum: 0
+                  minimum: -1
                 link:
                   type: integer
                   description: The permanent number of the link between the two routers, from which the addresses of that link follow.
@@ -861,6 +862,7 @@ spec:
                     reason: Pending
                     message: Waiting for the Subnetes controller.
                     lastTransitionTime: "1970-01-01T00:00:00Z"
+                observedGeneration: -1
           required:
             - spec
           x-kubernetes-validations:
@@ -1105,9 +1107,9 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of.
+                  description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
-                  minimum: 0
+                  minimum: -1
                 nodes:
                   type: array
                   description: The border nodes of this cluster.
@@ -1613,6 +1615,7 @@ spec:
                     reason: Pending
                     message: Waiting for the Subnetes controller.
                     lastTransitionTime: "1970-01-01T00:00:00Z"
+                observedGeneration: -1
           required:
             - spec
           x-kubernetes-validations:
@@ -2707,9 +2710,9 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of.
+                  description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
-                  minimum: 0
+                  minimum: -1
                 vni:
                   type: integer
                   description: The VNI of spec.evpn, while it is in effect.
@@ -2952,6 +2955,7 @@ spec:
                     reason: Pending
                     message: Waiting for the Subnetes controller.
                     lastTransitionTime: "1970-01-01T00:00:00Z"
+                observedGeneration: -1
           required:
             - spec
           x-kubernetes-validations:
@@ -3414,9 +3418,9 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of.
+                  description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
-                  minimum: 0
+                  minimum: -1
                 ipv4:
                   type: string
                   description: The IPv4 address.
@@ -3605,6 +3609,7 @@ spec:
                     reason: Pending
                     message: Waiting for the Subnetes controller.
                     lastTransitionTime: "1970-01-01T00:00:00Z"
+                observedGeneration: -1
           required:
             - spec
 ---
@@ -3920,9 +3925,9 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of.
+                  description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
-                  minimum: 0
+                  minimum: -1
                 addresses:
                   type: array
                   description: Its addresses, the router's first.
@@ -4000,6 +4005,7 @@ spec:
                     reason: Pending
                     message: Waiting for the Subnetes controller.
                     lastTransitionTime: "1970-01-01T00:00:00Z"
+                observedGeneration: -1
           required:
             - spec
           x-kubernetes-validations:
@@ -4328,9 +4334,9 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of.
+                  description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
-                  minimum: 0
+                  minimum: -1
                 vpc:
                   type: string
                   description: The Vpc whose pods leave through the Gateways; absent until a Gateway has carried the traffic for the first time.
@@ -4385,6 +4391,7 @@ spec:
                     reason: Pending
                     message: Waiting for the Subnetes controller.
                     lastTransitionTime: "1970-01-01T00:00:00Z"
+                observedGeneration: -1
           required:
             - spec
 ---
@@ -4711,9 +4718,9 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of.
+                  description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
-                  minimum: 0
+                  minimum: -1
                 pods:
                   type: object
                   description: How many pods podSelector selects.
@@ -4752,6 +4759,7 @@ spec:
                     reason: Pending
                     message: Waiting for the Subnetes controller.
                     lastTransitionTime: "1970-01-01T00:00:00Z"
+                observedGeneration: -1
           required:
             - spec
 ---
@@ -5128,9 +5136,9 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of.
+                  description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
-                  minimum: 0
+                  minimum: -1
                 pods:
                   type: object
                   description: The pods that it selects.
@@ -5165,6 +5173,7 @@ spec:
                     reason: Pending
                     message: Waiting for the Subnetes controller.
                     lastTransitionTime: "1970-01-01T00:00:00Z"
+                observedGeneration: -1
           required:
             - spec
 ---
@@ -5636,9 +5645,9 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of.
+                  description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
-                  minimum: 0
+                  minimum: -1
                 members:
                   type: integer
                   description: The number of interfaces in the group.
@@ -5665,6 +5674,7 @@ spec:
                     reason: Pending
                     message: Waiting for the Subnetes controller.
                     lastTransitionTime: "1970-01-01T00:00:00Z"
+                observedGeneration: -1
           required:
             - spec
           x-kubernetes-validations:
@@ -5959,9 +5969,9 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of.
+                  description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
-                  minimum: 0
+                  minimum: -1
                 startedAt:
                   type: string
                   description: When it began.
@@ -6038,6 +6048,7 @@ spec:
                     reason: Pending
                     message: Waiting for the Subnetes controller.
                     lastTransitionTime: "1970-01-01T00:00:00Z"
+                observedGeneration: -1
           required:
             - spec
 ---
@@ -6352,9 +6363,9 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of.
+                  description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
-                  minimum: 0
+                  minimum: -1
                 ipv4:
                   type: object
                   description: How many addresses of one family there are, as decimal text.
@@ -6432,6 +6443,7 @@ spec:
                     reason: Pending
                     message: Waiting for the Subnetes controller.
                     lastTransitionTime: "1970-01-01T00:00:00Z"
+                observedGeneration: -1
           required:
             - spec
 ---
@@ -6661,9 +6673,9 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of.
+                  description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
-                  minimum: 0
+                  minimum: -1
                 nodes:
                   type: object
                   description: How many nodes are connected.
@@ -6717,6 +6729,7 @@ spec:
                     reason: Pending
                     message: Waiting for the Subnetes controller.
                     lastTransitionTime: "1970-01-01T00:00:00Z"
+                observedGeneration: -1
           required:
             - spec
           x-kubernetes-validations:
@@ -7103,9 +7116,9 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of.
+                  description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
-                  minimum: 0
+                  minimum: -1
                 nodes:
                   type: integer
                   description: How many nodes are selected.
@@ -7235,6 +7248,7 @@ spec:
                     reason: Pending
                     message: Waiting for the Subnetes controller.
                     lastTransitionTime: "1970-01-01T00:00:00Z"
+                observedGeneration: -1
           required:
             - spec
 ---
@@ -7498,9 +7512,9 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of.
+                  description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
-                  minimum: 0
+                  minimum: -1
                 nodes:
                   type: integer
                   description: How many nodes export.
@@ -7527,6 +7541,7 @@ spec:
                     reason: Pending
                     message: Waiting for the Subnetes controller.
                     lastTransitionTime: "1970-01-01T00:00:00Z"
+                observedGeneration: -1
           required:
             - spec
 ---
@@ -7837,9 +7852,9 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of.
+                  description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
-                  minimum: 0
+                  minimum: -1
                 chassis:
                   type: string
                   description: The name of the node's OVN chassis (system-id in Open vSwitch).
@@ -8374,6 +8389,7 @@ spec:
                     reason: Pending
                     message: Waiting for the Subnetes controller.
                     lastTransitionTime: "1970-01-01T00:00:00Z"
+                observedGeneration: -1
 ---
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
@@ -8506,9 +8522,9 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of.
+                  description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
-                  minimum: 0
+                  minimum: -1
                 revision:
                   type: integer
                   description: The revision of the northbound database (NB_Global.nb_cfg) that holds these addresses, which the node needs before the agent lets answers go.
@@ -8651,9 +8667,9 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of.
+                  description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
-                  minimum: 0
+                  minimum: -1
               default:
                 conditions: []
           required:
@@ -8774,9 +8790,9 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of.
+                  description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
-                  minimum: 0
+                  minimum: -1
                 listening:
                   type: boolean
                   description: Whether the agent receives packets from Open vSwitch.
@@ -9473,9 +9489,9 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of.
+                  description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
-                  minimum: 0
+                  minimum: -1
                 databaseSchema:
                   type: string
                   description: The schema version of OVN_Northbound.
@@ -9683,6 +9699,7 @@ spec:
                     reason: Pending
                     message: Waiting for the Subnetes controller.
                     lastTransitionTime: "1970-01-01T00:00:00Z"
+                observedGeneration: -1
           x-kubernetes-validations:
             - rule: self.metadata.name == 'default'
               message: "the name of the only NetworkConfig is default: write metadata.name: default"
@@ -9960,9 +9977,9 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of.
+                  description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
-                  minimum: 0
+                  minimum: -1
                 answer:
                   type: string
                   description: The answer in one sentence.

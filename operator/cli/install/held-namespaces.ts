@@ -13,23 +13,25 @@ export function heldNamespaces(objects: readonly ManifestObject[]): readonly Fin
   return world.all('Subnet').flatMap((name): readonly Finding[] => {
     const namespaces = heldBackBy(world, name);
     const message = `Subnet ${name} is refused or being deleted, so its new pods wait in these namespaces: ${namespaces.join(', ')}. See kubectl describe vsub ${name}`;
-    return namespaces.length === 0 ? [] : [{ check: 'subnets', level: 'warning', message }];
+    return namespaces.length === 0 ? [] : [{ check: 'ranges', level: 'warning', message }];
   });
 }
 
 /** The same for a cluster. It reads the kinds that decide whether a Subnet is accepted. */
 export const heldNamespaceFindings = async (api: Api): Promise<readonly Finding[]> =>
-(await clusterObjects(api, ['Subnet'])).length === 0 ? [] : heldNamespaces(
-    await clusterObjects(api, [
-      'NetworkConfig',
-      'Namespace',
-      'Node',
-      'NodeNetwork',
-      'Vpc',
-      'VpcPeering',
-      'Subnet',
-      'Gateway',
-      'ProviderNetwork',
-      'LoadBalancerIPPool',
-    ]),
-  );
+  (await clusterObjects(api, ['Subnet'])).length === 0
+    ? []
+    : heldNamespaces(
+        await clusterObjects(api, [
+          'NetworkConfig',
+          'Namespace',
+          'Node',
+          'NodeNetwork',
+          'Vpc',
+          'VpcPeering',
+          'Subnet',
+          'Gateway',
+          'ProviderNetwork',
+          'LoadBalancerIPPool',
+        ]),
+      );

@@ -146,7 +146,7 @@ export interface VpcStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of.
+   * The metadata.generation that the status speaks of; -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -252,7 +252,7 @@ export interface VpcPeeringStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of.
+   * The metadata.generation that the status speaks of; -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -422,7 +422,7 @@ export interface RemoteClusterStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of.
+   * The metadata.generation that the status speaks of; -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -922,7 +922,7 @@ export interface SubnetStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of.
+   * The metadata.generation that the status speaks of; -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -1208,7 +1208,7 @@ export interface IPStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of.
+   * The metadata.generation that the status speaks of; -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -1384,7 +1384,7 @@ export interface GatewayStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of.
+   * The metadata.generation that the status speaks of; -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -1474,7 +1474,7 @@ export interface EgressStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of.
+   * The metadata.generation that the status speaks of; -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -1556,7 +1556,7 @@ export interface NetworkAttachmentStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of.
+   * The metadata.generation that the status speaks of; -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -1688,7 +1688,7 @@ export interface QoSPolicyStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of.
+   * The metadata.generation that the status speaks of; -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -1800,7 +1800,7 @@ export interface SecurityGroupStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of.
+   * The metadata.generation that the status speaks of; -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -1910,7 +1910,7 @@ export interface MirrorSessionStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of.
+   * The metadata.generation that the status speaks of; -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -2014,7 +2014,7 @@ export interface LoadBalancerIPPoolStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of.
+   * The metadata.generation that the status speaks of; -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -2076,7 +2076,7 @@ export interface ProviderNetworkStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of.
+   * The metadata.generation that the status speaks of; -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -2224,7 +2224,7 @@ export interface BGPPeerStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of.
+   * The metadata.generation that the status speaks of; -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -2366,7 +2366,7 @@ export interface FlowExportStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of.
+   * The metadata.generation that the status speaks of; -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -2508,7 +2508,7 @@ export interface NodeNetworkStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of.
+   * The metadata.generation that the status speaks of; -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -2997,7 +2997,7 @@ export interface NodeNamesStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of.
+   * The metadata.generation that the status speaks of; -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -3043,7 +3043,7 @@ export interface NodeKeyStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of.
+   * The metadata.generation that the status speaks of; -1 before the first report.
    */
   readonly observedGeneration?: number;
 }
@@ -3067,7 +3067,7 @@ export interface NodeFlowsStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of.
+   * The metadata.generation that the status speaks of; -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -3299,7 +3299,7 @@ export interface NetworkConfigStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of.
+   * The metadata.generation that the status speaks of; -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -3563,7 +3563,7 @@ export interface InspectionStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of.
+   * The metadata.generation that the status speaks of; -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**

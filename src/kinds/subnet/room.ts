@@ -17,7 +17,7 @@ export function rangesOf(
 ): { readonly status: Readonly<Record<string, unknown>>; readonly refusal?: Finding } {
   const { spec, growth, earlierCidrs = [] } = subnet;
   if (!world.derive(subnetNetwork, subnet.meta.name)) return { status: { refusedCidrs: undefined } };
-  const present = { cidrs: spec.cidrs, refusedCidrs: undefined };
+  const present = { cidrs: spec.cidrs, refusedCidrs: undefined, ...(earlierCidrs.length > 0 && { earlierCidrs }) };
   if (!growth) return { status: present };
   const refusal = growthFinding(world, subnet, growth.cidrs);
   if (refusal) return { status: { ...present, refusedCidrs: growth.cidrs }, refusal };

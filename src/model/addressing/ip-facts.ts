@@ -1,10 +1,12 @@
 // What translations may read of an IP. A controller keeps one of these for each pod, so their shape decides its memory.
 import { findCondition, type IP, type IPAttachment, type IPSpec, labels } from '../../api/index.ts';
+import type { BackupFacts } from '../backup-note.ts';
+import { backupFacts } from '../backup-note.ts';
 import { type Keeper, keeperOf } from '../kubernetes/stateful-sets.ts';
 import { type ResourceFacts, resourceFacts } from '../resource-facts.ts';
 
 /** An IP, with what the controller decided about it. */
-export interface IPFacts extends ResourceFacts<IPSpec> {
+export interface IPFacts extends ResourceFacts<IPSpec>, BackupFacts {
   /** Whether the controller created it for one pod or Gateway. */
   readonly made: boolean;
   /** Addresses that the status holds, by family. */
@@ -16,8 +18,8 @@ export interface IPFacts extends ResourceFacts<IPSpec> {
   /** How the pod that it is bound to gets the interface. */
   readonly attachment?: IPAttachment;
   /** Its status says that a reference does not hold. */
-readonly unresolved?: true;
-/** Whether its port was up once, by its Ready condition. */
+  readonly unresolved?: true;
+  /** Whether its port was up once, by its Ready condition. */
   readonly wasUp: boolean;
   /** For whom the controller retains it when the pod is deleted. */
   readonly keptFor?: Keeper;
@@ -67,8 +69,9 @@ export function ipFacts(ip: IP): IPFacts {
     // Only of an IP that was edited since, which few are.
     ...(acceptedGeneration === undefined || acceptedGeneration === meta.generation ? {} : { acceptedGeneration }),
     ...(attachment ? { attachment } : {}),
-...(findCondition(status?.conditions, 'ResolvedRefs')?.status === 'False' ? { unresolved: true as const } : {}),
+    ...(findCondition(status?.conditions, 'ResolvedRefs')?.status === 'False' ? { unresolved: true as const } : {}),
     ...(keptFor ? { keptFor } : {}),
+    ...backupFacts(metadata),
     ...(ownerless ? { ownerless } : {}),
     ...(status?.pod === undefined ? {} : { pod: status.pod }),
     ...(status?.migration === undefined ? {} : { movingTo: status.migration.pod }),

@@ -6,6 +6,8 @@
 import { balancedLabel } from '../../api/group.ts';
 import type { LabelSelector } from '../../api/index.ts';
 import { canonicalAddress, canonicalCidr, parseLooseAddress } from '../../net/loose.ts';
+import type { BackupFacts } from '../backup-note.ts';
+import { backupFacts } from '../backup-note.ts';
 import { importLabel, importsManager } from '../clusters/service-exports.ts';
 import { type Annotations, hybridAnnotationsOf } from '../hybrid/hybrid-annotations.ts';
 import { type Meta, metaOf } from '../meta.ts';
@@ -113,7 +115,7 @@ export interface ServicePort {
 }
 
 /** A Service: with addresses, or headless (`clusterIPs` is empty). */
-export interface ServiceFacts {
+export interface ServiceFacts extends BackupFacts {
   readonly meta: Meta;
   readonly type: ServiceType;
   /** Canonical addresses, one per family at most; empty for a headless Service. */
@@ -361,6 +363,7 @@ export function serviceFacts({ metadata, spec = {}, status }: ServiceObject): Se
   const clusterIPs = spec.clusterIPs ?? (spec.clusterIP ? [spec.clusterIP] : []);
   return {
     meta: metaOf(metadata),
+    ...backupFacts(metadata),
     type: spec.type ?? 'ClusterIP',
     clusterIPs: clusterIPs.filter((address) => address !== '' && address !== 'None').map(canonicalAddress),
     externalIPs: (spec.externalIPs ?? []).map(canonicalAddress),

@@ -354,7 +354,12 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
       clusterServices: [{ namespace: 'kube-system', name: 'kube-dns' }],
       dns: { service: { namespace: 'kube-system', name: 'kube-dns' }, retentionSeconds: 3600 },
       bfd: { minRxMilliseconds: 300, minTxMilliseconds: 300, multiplier: 3 },
-      mirroring: { sessionsPerNamespace: 4, nodeInterfaces: 'Denied', collectors: ['192.0.2.0/24'], namespaceSelector: selector },
+      mirroring: {
+        sessionsPerNamespace: 4,
+        nodeInterfaces: 'Denied',
+        collectors: ['192.0.2.0/24'],
+        namespaceSelector: selector,
+      },
       database: { northbound: ['ssl:10.0.0.1:6641'], southbound: ['ssl:10.0.0.1:6642'], tlsSecret: 'ovn' },
     },
   ],

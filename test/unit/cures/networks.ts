@@ -149,6 +149,16 @@ export const networks: Partial<Record<Reason, Entry>> = {
       cures: [[/for example (\w+)\. Also.*for example (\S+)\./, attached('interface: $1, cidrs: [$2]')]],
     },
   ],
+  RefusedInBackup: [
+    {
+      world: [
+        'Vpc red {}',
+        `${web()} with {annotations: {subnetes.io/backup: '{"refused":["red","10.1.0.0/24"],"uid":"old"}'}}`,
+      ],
+      object: 'Subnet/web',
+      cures: [[/remove the annotation/, `${web()} with {annotations: {}}`]],
+    },
+  ],
   DefaultExists: [
     {
       world: [other('10.2.0.0/24', 'default: true', 'default')],

@@ -2,10 +2,10 @@ rows: {}
 reports:
   IP/stranger/mine:
     Accepted: True Accepted
-    ResolvedRefs: "False RefNotPermitted: Subnet web does not permit namespace stranger (spec.allowedNamespaces.from: Served). Use another Subnet, or ask the network admin to permit the namespace. To change spec.subnet, recreate this IP. See kubectl get vsub web -o jsonpath='{.spec.allowedNamespaces}'"
+    ResolvedRefs: "False RefNotPermitted: Subnet web does not permit namespace stranger (spec.allowedNamespaces.from: Served). Use another Subnet, or ask the network admin to permit the namespace. To change spec.subnet, recreate this IP."
     Programmed: "False Withheld: Not written to the northbound database."
-    Ready: "False RefNotPermitted: Subnet web does not permit namespace stranger (spec.allowedNamespaces.from: Served). Use another Subnet, or ask the network admin to permit the namespace. To change spec.subnet, recreate this IP. See kubectl get vsub web -o jsonpath='{.spec.allowedNamespaces}'"
-    Stalled: "True RefNotPermitted: Subnet web does not permit namespace stranger (spec.allowedNamespaces.from: Served). Use another Subnet, or ask the network admin to permit the namespace. To change spec.subnet, recreate this IP. See kubectl get vsub web -o jsonpath='{.spec.allowedNamespaces}'"
+    Ready: "False RefNotPermitted: Subnet web does not permit namespace stranger (spec.allowedNamespaces.from: Served). Use another Subnet, or ask the network admin to permit the namespace. To change spec.subnet, recreate this IP."
+    Stalled: "True RefNotPermitted: Subnet web does not permit namespace stranger (spec.allowedNamespaces.from: Served). Use another Subnet, or ask the network admin to permit the namespace. To change spec.subnet, recreate this IP."
     status:
       port: stranger.mine
   IP/t/rightful:

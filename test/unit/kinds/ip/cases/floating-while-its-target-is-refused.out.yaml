@@ -2,10 +2,10 @@ rows: {}
 reports:
   IP/t/db-x:
     Accepted: True Accepted
-    ResolvedRefs: "False RefNotAccepted: Subnet red is not accepted: spec.excludes: 10.1.0.300 is not an address or range. Use a form such as 10.0.0.5 or 10.0.0.5-10.0.0.9."
+    ResolvedRefs: "False RefNotAccepted: Subnet red is not accepted (Invalid). Ask the network admin to correct it."
     Programmed: "False Withheld: Not written to the northbound database."
-    Ready: "False RefNotAccepted: Subnet red is not accepted: spec.excludes: 10.1.0.300 is not an address or range. Use a form such as 10.0.0.5 or 10.0.0.5-10.0.0.9."
-    Stalled: "True RefNotAccepted: Subnet red is not accepted: spec.excludes: 10.1.0.300 is not an address or range. Use a form such as 10.0.0.5 or 10.0.0.5-10.0.0.9."
+    Ready: "False RefNotAccepted: Subnet red is not accepted (Invalid). Ask the network admin to correct it."
+    Stalled: "True RefNotAccepted: Subnet red is not accepted (Invalid). Ask the network admin to correct it."
     status:
       node: n1
       uid: uid-of-t-db

@@ -123,8 +123,8 @@ reports:
     Accepted: True Accepted
     ResolvedRefs: True ResolvedRefs
     Programmed: True Programmed
-    Ready: "False GatewayNotReady: No node carries Gateway edge, which translates this address. See kubectl describe vgw edge"
-    Reconciling: "True GatewayNotReady: No node carries Gateway edge, which translates this address. See kubectl describe vgw edge"
+    Ready: "False GatewayNotReady: No node carries Gateway edge, which translates this address. Ask the network admin to check it."
+    Reconciling: "True GatewayNotReady: No node carries Gateway edge, which translates this address. Ask the network admin to check it."
     status:
       ipv4: 192.0.2.150
       ipv6: fd02::150
@@ -193,10 +193,10 @@ reports:
       port: t.blue-x
   IP/t/without-a-gateway:
     Accepted: True Accepted
-    ResolvedRefs: "False NoGateway: Pod blue is in Vpc blue, which has no accepted Gateway on Subnet campus. Ask the network admin to create one: kubectl get vgw"
+    ResolvedRefs: "False NoGateway: Pod blue is in Vpc blue, which has no accepted Gateway on Subnet campus. Ask the network admin to create one."
     Programmed: "False Withheld: Not written to the northbound database."
-    Ready: "False NoGateway: Pod blue is in Vpc blue, which has no accepted Gateway on Subnet campus. Ask the network admin to create one: kubectl get vgw"
-    Stalled: "True NoGateway: Pod blue is in Vpc blue, which has no accepted Gateway on Subnet campus. Ask the network admin to create one: kubectl get vgw"
+    Ready: "False NoGateway: Pod blue is in Vpc blue, which has no accepted Gateway on Subnet campus. Ask the network admin to create one."
+    Stalled: "True NoGateway: Pod blue is in Vpc blue, which has no accepted Gateway on Subnet campus. Ask the network admin to create one."
     status:
       ipv4: 192.0.2.155
       ipv6: fd02::155
@@ -234,8 +234,8 @@ reports:
     Accepted: True Accepted
     ResolvedRefs: True ResolvedRefs
     Programmed: True Programmed
-    Ready: "False GatewayNotReady: No node carries Gateway edge, which translates this address. See kubectl describe vgw edge"
-    Reconciling: "True GatewayNotReady: No node carries Gateway edge, which translates this address. See kubectl describe vgw edge"
+    Ready: "False GatewayNotReady: No node carries Gateway edge, which translates this address. Ask the network admin to check it."
+    Reconciling: "True GatewayNotReady: No node carries Gateway edge, which translates this address. Ask the network admin to check it."
     status:
       ipv4: 192.0.2.158
       ipv6: fd02::158
@@ -245,10 +245,8 @@ reports:
         - 10.4.0.5
   IP/t/not-in-an-external-subnet:
     Accepted: True Accepted
-    ResolvedRefs: "False NotExternal: Subnet red is not of type External, so it has no floating addresses. Recreate this IP in an External Subnet, or without spec.floating: kubectl get vsub --field-selector spec.type=External"
+    ResolvedRefs: "False NotExternal: Subnet red is not of type External, so it has no floating addresses. Recreate this IP in an External Subnet, or without spec.floating."
     Programmed: "False Withheld: Not written to the northbound database."
-    Ready: "False NotExternal: Subnet red is not of type External, so it has no floating addresses. Recreate this IP in an External Subnet, or without spec.floating: kubectl get vsub --field-selector spec.type=External"
-    Stalled: "True NotExternal: Subnet red is not of type External, so it has no floating addresses. Recreate this IP in an External Subnet, or without spec.floating: kubectl get vsub --field-selector spec.type=External"
-    status:
-      ipv4: 10.1.0.77
-      ipv6: fd00:1::77
+    Ready: "False NotExternal: Subnet red is not of type External, so it has no floating addresses. Recreate this IP in an External Subnet, or without spec.floating."
+    Stalled: "True NotExternal: Subnet red is not of type External, so it has no floating addresses. Recreate this IP in an External Subnet, or without spec.floating."
+    status: {}

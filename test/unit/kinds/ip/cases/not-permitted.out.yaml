@@ -14,10 +14,10 @@ rows:
 reports:
   IP/t/spare:
     Accepted: True Accepted
-    ResolvedRefs: "False RefNotPermitted: Subnet web does not permit namespace t (spec.allowedNamespaces.from: None). Use another Subnet, or ask the network admin to permit the namespace. To change spec.subnet, recreate this IP. See kubectl get vsub web -o jsonpath='{.spec.allowedNamespaces}'"
+    ResolvedRefs: "False RefNotPermitted: Subnet web does not permit namespace t (spec.allowedNamespaces.from: None). Use another Subnet, or ask the network admin to permit the namespace. To change spec.subnet, recreate this IP."
     Programmed: "False Withheld: Not written to the northbound database."
-    Ready: "False RefNotPermitted: Subnet web does not permit namespace t (spec.allowedNamespaces.from: None). Use another Subnet, or ask the network admin to permit the namespace. To change spec.subnet, recreate this IP. See kubectl get vsub web -o jsonpath='{.spec.allowedNamespaces}'"
-    Stalled: "True RefNotPermitted: Subnet web does not permit namespace t (spec.allowedNamespaces.from: None). Use another Subnet, or ask the network admin to permit the namespace. To change spec.subnet, recreate this IP. See kubectl get vsub web -o jsonpath='{.spec.allowedNamespaces}'"
+    Ready: "False RefNotPermitted: Subnet web does not permit namespace t (spec.allowedNamespaces.from: None). Use another Subnet, or ask the network admin to permit the namespace. To change spec.subnet, recreate this IP."
+    Stalled: "True RefNotPermitted: Subnet web does not permit namespace t (spec.allowedNamespaces.from: None). Use another Subnet, or ask the network admin to permit the namespace. To change spec.subnet, recreate this IP."
     status:
       port: t.spare
   IP/t/p-x:

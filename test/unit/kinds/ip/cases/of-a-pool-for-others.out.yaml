@@ -21,19 +21,19 @@ reports:
       mtu: 1400
       port: t.reserved
   IP/t/other-pod:
-    Accepted: "False AddressReserved: Address 10.1.0.102 belongs to pool batch of Subnet web, which does not select pod t/web-0. Choose an address outside of spec.pools, or ask the network admin to change the pool's selectors. To change spec.addresses, recreate this IP. See kubectl get vsub web -o jsonpath='{.spec.pools}'"
+    Accepted: "False AddressReserved: Address 10.1.0.102 belongs to pool batch of Subnet web, which does not select pod t/web-0. Choose an address outside of spec.pools, or ask the network admin to change the pool's selectors. To change spec.addresses, recreate this IP."
     ResolvedRefs: True ResolvedRefs
     Programmed: "False Withheld: Not written to the northbound database."
-    Ready: "False AddressReserved: Address 10.1.0.102 belongs to pool batch of Subnet web, which does not select pod t/web-0. Choose an address outside of spec.pools, or ask the network admin to change the pool's selectors. To change spec.addresses, recreate this IP. See kubectl get vsub web -o jsonpath='{.spec.pools}'"
-    Stalled: "True AddressReserved: Address 10.1.0.102 belongs to pool batch of Subnet web, which does not select pod t/web-0. Choose an address outside of spec.pools, or ask the network admin to change the pool's selectors. To change spec.addresses, recreate this IP. See kubectl get vsub web -o jsonpath='{.spec.pools}'"
+    Ready: "False AddressReserved: Address 10.1.0.102 belongs to pool batch of Subnet web, which does not select pod t/web-0. Choose an address outside of spec.pools, or ask the network admin to change the pool's selectors. To change spec.addresses, recreate this IP."
+    Stalled: "True AddressReserved: Address 10.1.0.102 belongs to pool batch of Subnet web, which does not select pod t/web-0. Choose an address outside of spec.pools, or ask the network admin to change the pool's selectors. To change spec.addresses, recreate this IP."
     status:
       port: t.other-pod
   IP/u/other-namespace:
-    Accepted: "False AddressReserved: Address 10.1.0.103 belongs to pool batch of Subnet web, which does not select namespace u. Choose an address outside of spec.pools, or ask the network admin to change the pool's selectors. To change spec.addresses, recreate this IP. See kubectl get vsub web -o jsonpath='{.spec.pools}'"
+    Accepted: "False AddressReserved: Address 10.1.0.103 belongs to pool batch of Subnet web, which does not select namespace u. Choose an address outside of spec.pools, or ask the network admin to change the pool's selectors. To change spec.addresses, recreate this IP."
     ResolvedRefs: True ResolvedRefs
     Programmed: "False Withheld: Not written to the northbound database."
-    Ready: "False AddressReserved: Address 10.1.0.103 belongs to pool batch of Subnet web, which does not select namespace u. Choose an address outside of spec.pools, or ask the network admin to change the pool's selectors. To change spec.addresses, recreate this IP. See kubectl get vsub web -o jsonpath='{.spec.pools}'"
-    Stalled: "True AddressReserved: Address 10.1.0.103 belongs to pool batch of Subnet web, which does not select namespace u. Choose an address outside of spec.pools, or ask the network admin to change the pool's selectors. To change spec.addresses, recreate this IP. See kubectl get vsub web -o jsonpath='{.spec.pools}'"
+    Ready: "False AddressReserved: Address 10.1.0.103 belongs to pool batch of Subnet web, which does not select namespace u. Choose an address outside of spec.pools, or ask the network admin to change the pool's selectors. To change spec.addresses, recreate this IP."
+    Stalled: "True AddressReserved: Address 10.1.0.103 belongs to pool batch of Subnet web, which does not select namespace u. Choose an address outside of spec.pools, or ask the network admin to change the pool's selectors. To change spec.addresses, recreate this IP."
     status:
       port: u.other-namespace
   IP/u/was-there-before:

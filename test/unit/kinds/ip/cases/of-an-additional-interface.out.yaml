@@ -79,10 +79,10 @@ reports:
       port: t.p-z
   IP/t/p-new:
     Accepted: True Accepted
-    ResolvedRefs: "False RefNotPermitted: Subnet closed does not permit namespace t (spec.allowedNamespaces.from: None). Use another Subnet, or ask the network admin to permit the namespace: kubectl get vsub closed -o jsonpath='{.spec.allowedNamespaces}'"
+    ResolvedRefs: "False RefNotPermitted: Subnet closed does not permit namespace t (spec.allowedNamespaces.from: None). Use another Subnet, or ask the network admin to permit the namespace."
     Programmed: "False Withheld: Not written to the northbound database."
-    Ready: "False RefNotPermitted: Subnet closed does not permit namespace t (spec.allowedNamespaces.from: None). Use another Subnet, or ask the network admin to permit the namespace: kubectl get vsub closed -o jsonpath='{.spec.allowedNamespaces}'"
-    Stalled: "True RefNotPermitted: Subnet closed does not permit namespace t (spec.allowedNamespaces.from: None). Use another Subnet, or ask the network admin to permit the namespace: kubectl get vsub closed -o jsonpath='{.spec.allowedNamespaces}'"
+    Ready: "False RefNotPermitted: Subnet closed does not permit namespace t (spec.allowedNamespaces.from: None). Use another Subnet, or ask the network admin to permit the namespace."
+    Stalled: "True RefNotPermitted: Subnet closed does not permit namespace t (spec.allowedNamespaces.from: None). Use another Subnet, or ask the network admin to permit the namespace."
     status:
       node: n1
       uid: p-uid

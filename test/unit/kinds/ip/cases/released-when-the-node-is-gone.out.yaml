@@ -4,8 +4,8 @@ reports:
     Accepted: True Accepted
     ResolvedRefs: True ResolvedRefs
     Programmed: True Programmed
-    Ready: "False PortDown: Pod p is gone. The address is released when its port on node n1 is down. If the node is lost for good, taint it: kubectl taint nodes n1 node.kubernetes.io/out-of-service=:NoExecute"
-    Reconciling: "True PortDown: Pod p is gone. The address is released when its port on node n1 is down. If the node is lost for good, taint it: kubectl taint nodes n1 node.kubernetes.io/out-of-service=:NoExecute"
+    Ready: "False PortDown: Pod p is gone. The address is released when its port on node n1 is down. If the node is lost for good, ask the cluster's admin to give it the taint node.kubernetes.io/out-of-service=:NoExecute."
+    Reconciling: "True PortDown: Pod p is gone. The address is released when its port on node n1 is down. If the node is lost for good, ask the cluster's admin to give it the taint node.kubernetes.io/out-of-service=:NoExecute."
     status:
       ipv4: 10.1.0.10
       ipv6: fd01::10

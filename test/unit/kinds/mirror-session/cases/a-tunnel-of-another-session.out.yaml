@@ -17,11 +17,11 @@ reports:
       sink: gre 192.0.2.200 key 7
       mechanism: OpenVSwitch
   MirrorSession/t/b:
-    Accepted: "False PortTaken: The tunnel gre 192.0.2.200 key 7 is in use by mirrorsessions.subnetes.io t/a. Create a session with another key."
+    Accepted: "False PortTaken: The tunnel gre 192.0.2.200 key 7 is in use by MirrorSession t/a. Create a session with another key."
     ResolvedRefs: True ResolvedRefs
     Programmed: "False Withheld: No traffic is mirrored."
-    Ready: "False PortTaken: The tunnel gre 192.0.2.200 key 7 is in use by mirrorsessions.subnetes.io t/a. Create a session with another key."
-    Stalled: "True PortTaken: The tunnel gre 192.0.2.200 key 7 is in use by mirrorsessions.subnetes.io t/a. Create a session with another key."
+    Ready: "False PortTaken: The tunnel gre 192.0.2.200 key 7 is in use by MirrorSession t/a. Create a session with another key."
+    Stalled: "True PortTaken: The tunnel gre 192.0.2.200 key 7 is in use by MirrorSession t/a. Create a session with another key."
     status:
       startedAt: 2026-01-01T00:00:00Z
       expiresAt: 2026-01-01T01:00:00Z
@@ -62,11 +62,11 @@ reports:
       sink: erspan 192.0.2.200 index 8
       mechanism: OpenVSwitch
   MirrorSession/t/e:
-    Accepted: "False PortTaken: The tunnel erspan 192.0.2.200 index 8 is in use by mirrorsessions.subnetes.io t/d. Create a session with another index."
+    Accepted: "False PortTaken: The tunnel erspan 192.0.2.200 index 8 is in use by MirrorSession t/d. Create a session with another index."
     ResolvedRefs: True ResolvedRefs
     Programmed: "False Withheld: No traffic is mirrored."
-    Ready: "False PortTaken: The tunnel erspan 192.0.2.200 index 8 is in use by mirrorsessions.subnetes.io t/d. Create a session with another index."
-    Stalled: "True PortTaken: The tunnel erspan 192.0.2.200 index 8 is in use by mirrorsessions.subnetes.io t/d. Create a session with another index."
+    Ready: "False PortTaken: The tunnel erspan 192.0.2.200 index 8 is in use by MirrorSession t/d. Create a session with another index."
+    Stalled: "True PortTaken: The tunnel erspan 192.0.2.200 index 8 is in use by MirrorSession t/d. Create a session with another index."
     status:
       startedAt: 2026-01-01T00:00:00Z
       expiresAt: 2026-01-01T01:00:00Z

@@ -1,11 +1,11 @@
 rows: {}
 reports:
   MirrorSession/t/second:
-    Accepted: "False PortTaken: Interface mirror0 is in use by mirrorsessions.subnetes.io t/first. Create a session with another one, for example mirror2."
+    Accepted: "False PortTaken: Interface mirror0 is in use by MirrorSession t/first. Create a session with another one, for example mirror2."
     ResolvedRefs: True ResolvedRefs
     Programmed: "False Withheld: No traffic is mirrored."
-    Ready: "False PortTaken: Interface mirror0 is in use by mirrorsessions.subnetes.io t/first. Create a session with another one, for example mirror2."
-    Stalled: "True PortTaken: Interface mirror0 is in use by mirrorsessions.subnetes.io t/first. Create a session with another one, for example mirror2."
+    Ready: "False PortTaken: Interface mirror0 is in use by MirrorSession t/first. Create a session with another one, for example mirror2."
+    Stalled: "True PortTaken: Interface mirror0 is in use by MirrorSession t/first. Create a session with another one, for example mirror2."
     status:
       startedAt: 2026-01-01T00:00:00Z
       expiresAt: 2026-01-01T01:00:00Z
@@ -33,8 +33,7 @@ reports:
     Accepted: True Accepted
     ResolvedRefs: True ResolvedRefs
     Programmed: True Programmed
-    Ready: "False Expired: Expired at 2026-01-01T01:00:00Z. To continue, raise spec.expiresAfterSeconds, which counts from status.startedAt."
-    Stalled: "True Expired: Expired at 2026-01-01T01:00:00Z. To continue, raise spec.expiresAfterSeconds, which counts from status.startedAt."
+    Ready: "True Expired: Expired at 2026-01-01T01:00:00Z. To continue, raise spec.expiresAfterSeconds, which counts from status.startedAt."
     status:
       startedAt: 2026-01-01T00:00:00Z
       expiresAt: 2026-01-01T01:00:00Z

@@ -4,8 +4,7 @@ reports:
     Accepted: True Accepted
     ResolvedRefs: True ResolvedRefs
     Programmed: True Programmed
-    Ready: "False Expired: Expired at 2026-01-01T00:10:00Z. To continue, raise spec.expiresAfterSeconds, which counts from status.startedAt."
-    Stalled: "True Expired: Expired at 2026-01-01T00:10:00Z. To continue, raise spec.expiresAfterSeconds, which counts from status.startedAt."
+    Ready: "True Expired: Expired at 2026-01-01T00:10:00Z. To continue, raise spec.expiresAfterSeconds, which counts from status.startedAt."
     status:
       startedAt: 2026-01-01T00:00:00Z
       expiresAt: 2026-01-01T00:10:00Z

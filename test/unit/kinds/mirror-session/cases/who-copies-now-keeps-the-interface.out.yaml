@@ -1,11 +1,11 @@
 rows: {}
 reports:
   MirrorSession/t/was-refused:
-    Accepted: "False PortTaken: Interface mirror0 is in use by mirrorsessions.subnetes.io t/younger. Create a session with another one, for example mirror1."
+    Accepted: "False PortTaken: Interface mirror0 is in use by MirrorSession t/younger. Create a session with another one, for example mirror1."
     ResolvedRefs: True ResolvedRefs
     Programmed: "False Withheld: No traffic is mirrored."
-    Ready: "False PortTaken: Interface mirror0 is in use by mirrorsessions.subnetes.io t/younger. Create a session with another one, for example mirror1."
-    Stalled: "True PortTaken: Interface mirror0 is in use by mirrorsessions.subnetes.io t/younger. Create a session with another one, for example mirror1."
+    Ready: "False PortTaken: Interface mirror0 is in use by MirrorSession t/younger. Create a session with another one, for example mirror1."
+    Stalled: "True PortTaken: Interface mirror0 is in use by MirrorSession t/younger. Create a session with another one, for example mirror1."
     status:
       startedAt: 2026-01-01T00:00:00Z
       expiresAt: 2026-01-01T01:00:00Z

@@ -13,10 +13,10 @@ reports:
         shadowed: 0
   NetworkAttachment/t/in-one-that-is-not-there:
     Accepted: True Accepted
-    ResolvedRefs: "False RefNotFound: There is no Subnet nowhere. Create it, or reference another one: kubectl get vsub"
+    ResolvedRefs: "False RefNotFound: There is no Subnet nowhere. Reference another one, or ask the network admin to create it."
     Programmed: True Programmed
-    Ready: "False RefNotFound: There is no Subnet nowhere. Create it, or reference another one: kubectl get vsub"
-    Stalled: "True RefNotFound: There is no Subnet nowhere. Create it, or reference another one: kubectl get vsub"
+    Ready: "False RefNotFound: There is no Subnet nowhere. Reference another one, or ask the network admin to create it."
+    Stalled: "True RefNotFound: There is no Subnet nowhere. Reference another one, or ask the network admin to create it."
     status:
       pods:
         attached: 0
@@ -24,10 +24,10 @@ reports:
         shadowed: 0
   NetworkAttachment/t/in-one-that-does-not-permit-it:
     Accepted: True Accepted
-    ResolvedRefs: "False RefNotPermitted: Subnet closed does not permit namespace t (spec.allowedNamespaces.from: Served). Use another Subnet, or ask the network admin to permit the namespace: kubectl get vsub closed -o jsonpath='{.spec.allowedNamespaces}'"
+    ResolvedRefs: "False RefNotPermitted: Subnet closed does not permit namespace t (spec.allowedNamespaces.from: Served). Use another Subnet, or ask the network admin to permit the namespace."
     Programmed: True Programmed
-    Ready: "False RefNotPermitted: Subnet closed does not permit namespace t (spec.allowedNamespaces.from: Served). Use another Subnet, or ask the network admin to permit the namespace: kubectl get vsub closed -o jsonpath='{.spec.allowedNamespaces}'"
-    Stalled: "True RefNotPermitted: Subnet closed does not permit namespace t (spec.allowedNamespaces.from: Served). Use another Subnet, or ask the network admin to permit the namespace: kubectl get vsub closed -o jsonpath='{.spec.allowedNamespaces}'"
+    Ready: "False RefNotPermitted: Subnet closed does not permit namespace t (spec.allowedNamespaces.from: Served). Use another Subnet, or ask the network admin to permit the namespace."
+    Stalled: "True RefNotPermitted: Subnet closed does not permit namespace t (spec.allowedNamespaces.from: Served). Use another Subnet, or ask the network admin to permit the namespace."
     status:
       pods:
         attached: 0
@@ -35,10 +35,10 @@ reports:
         shadowed: 0
   NetworkAttachment/t/on-a-physical-network:
     Accepted: True Accepted
-    ResolvedRefs: "False RefNotPermitted: Subnet outside has type External and no vpc, so it can't connect pods. Use another Subnet, or ask the network admin to add spec.vpc: kubectl get vsub"
+    ResolvedRefs: "False RefNotPermitted: Subnet outside has type External and no vpc, so it can't connect pods. Use another Subnet, or ask the network admin to add spec.vpc."
     Programmed: True Programmed
-    Ready: "False RefNotPermitted: Subnet outside has type External and no vpc, so it can't connect pods. Use another Subnet, or ask the network admin to add spec.vpc: kubectl get vsub"
-    Stalled: "True RefNotPermitted: Subnet outside has type External and no vpc, so it can't connect pods. Use another Subnet, or ask the network admin to add spec.vpc: kubectl get vsub"
+    Ready: "False RefNotPermitted: Subnet outside has type External and no vpc, so it can't connect pods. Use another Subnet, or ask the network admin to add spec.vpc."
+    Stalled: "True RefNotPermitted: Subnet outside has type External and no vpc, so it can't connect pods. Use another Subnet, or ask the network admin to add spec.vpc."
     status:
       pods:
         attached: 0

@@ -4,7 +4,7 @@ rows:
     tier: 1
     priority: 2001
     direction: to-lport
-    match: outport == @<pods {} of r Port_Group> && (ip4.src == $<pods {} of {"matchLabels":{"team":"g"}} Port_Group 2>_ip4 && ip4.src == {10.3.0.0/24})
+    match: outport == @<pods {} of r Port_Group> && (ip4.src == $<pods {} of {"matchLabels":{"team":"g"}} Port_Group>_ip4 && ip4.src == {10.3.0.0/24})
     action: allow-related
     external_ids:
       policy: r/web-and-its-database
@@ -15,7 +15,7 @@ rows:
     tier: 1
     priority: 2001
     direction: from-lport
-    match: inport == @<pods {} of r Port_Group> && (ip4.dst == $<pods {} with TCP/sql of {"matchLabels":{"team":"g"}} Port_Group 2>_ip4 && ip4.dst == {10.3.0.0/24}) && tcp.dst == 5432
+    match: inport == @<pods {} of r Port_Group> && (ip4.dst == $<pods {} with TCP/sql of {"matchLabels":{"team":"g"}} Port_Group>_ip4 && ip4.dst == {10.3.0.0/24}) && tcp.dst == 5432
     action: allow-related
     options:
       apply-after-lb: "true"
@@ -28,7 +28,7 @@ rows:
     tier: 1
     priority: 2001
     direction: to-lport
-    match: outport == @<pods {} of g Port_Group> && (ip4.src == {$<pods {} of {} Port_Group 2>_ip4} || (ip4.src == $<pods {} of {} Port_Group 3>_ip4 && ip4.src == {10.2.0.0/24}))
+    match: outport == @<pods {} of g Port_Group> && (ip4.src == {$<pods {} of {} Port_Group 1>_ip4} || (ip4.src == $<pods {} of {} Port_Group 2>_ip4 && ip4.src == {10.2.0.0/24}))
     action: allow-related
     external_ids:
       policy: g/database
@@ -39,7 +39,7 @@ rows:
     tier: 1
     priority: 2001
     direction: to-lport
-    match: outport == @<pods {} of g Port_Group> && ip6.src == {$<pods {} of {} Port_Group 2>_ip6}
+    match: outport == @<pods {} of g Port_Group> && ip6.src == {$<pods {} of {} Port_Group 1>_ip6}
     action: allow-related
     external_ids:
       policy: g/database

@@ -4,7 +4,7 @@ rows:
     tier: 1
     priority: 2001
     direction: from-lport
-    match: inport == @<pods {} of t Port_Group> && ip4.dst == $<pods {"matchLabels":{"k8s-app":"kube-dns"}} with UDP/dns of {} Port_Group 2>_ip4 && udp.dst == 1053
+    match: inport == @<pods {} of t Port_Group> && ip4.dst == $<pods {"matchLabels":{"k8s-app":"kube-dns"}} with UDP/dns of {} Port_Group>_ip4 && udp.dst == 1053
     action: allow-related
     options:
       apply-after-lb: "true"
@@ -17,7 +17,7 @@ rows:
     tier: 1
     priority: 2001
     direction: from-lport
-    match: inport == @<pods {} of t Port_Group> && ip6.dst == $<pods {"matchLabels":{"k8s-app":"kube-dns"}} with UDP/dns of {} Port_Group 2>_ip6 && udp.dst == 1053
+    match: inport == @<pods {} of t Port_Group> && ip6.dst == $<pods {"matchLabels":{"k8s-app":"kube-dns"}} with UDP/dns of {} Port_Group>_ip6 && udp.dst == 1053
     action: allow-related
     options:
       apply-after-lb: "true"

@@ -1,0 +1,87 @@
+/** What the controller notes on objects for a restore without status, and how allocation uses these notes afterwards. */
+
+import type { IPFacts } from '../model/addressing/ip-facts.ts';
+import type { BackupFacts, BackupNote } from '../model/backup-note.ts';
+import { formerAddresses, requestOf } from '../model/backup-note.ts';
+import type { Inputs } from '../model/facts.ts';
+import { balancedServices, gatewaysOfSubnet, restoredIPs } from '../model/indexes.ts';
+import type { Address } from '../net/address.ts';
+import { equal } from '../store/equal.ts';
+import type { Derivation, World } from '../store/store.ts';
+import { subnetFinding } from '../topology/addressing/subnets.ts';
+import { holdsRanges } from '../topology/claims/held.ts';
+
+/** The kinds that get a note. */
+export const notedKinds = ['IP', 'Gateway', 'Service', 'Subnet'] as const;
+
+type NotedKind = (typeof notedKinds)[number];
+
+/** A note for addresses that are not all in the spec. An object without addresses keeps its note, because it may be waiting for them. */
+function addressNote(
+  { backup = {} }: BackupFacts,
+  addresses: readonly string[],
+  named: readonly string[] = [],
+): BackupNote {
+  if (addresses.length === 0) return backup;
+  return addresses.every((address) => named.includes(address)) ? {} : { addresses };
+}
+
+function subnetNote(world: World<Inputs>, subnet: Inputs['Subnet']): BackupNote {
+  const { meta, spec, router = [], earlierCidrs, backup = {} } = subnet;
+  const finding = world.derive(subnetFinding, meta.name);
+  if (finding?.reason === 'Overlap' && !holdsRanges(subnet))
+    return { ...backup, refused: requestOf(spec), uid: meta.uid };
+  if (finding) return backup;
+  return {
+    addresses: addressNote(subnet, router, spec.physical?.routerAddresses).addresses,
+    ...(earlierCidrs && { earlierCidrs, gateways: spec.gateways }),
+  };
+}
+
+const notes: { readonly [K in NotedKind]: (world: World<Inputs>, facts: Inputs[K]) => BackupNote } = {
+  // The IPs that the controller created for one pod, Gateway or Service are not restored.
+  IP: (_, ip) => (ip.made ? {} : addressNote(ip, [ip.held.ipv4 ?? [], ip.held.ipv6 ?? []].flat(), ip.spec.addresses)),
+  Gateway: (_, gateway) => addressNote(gateway, gateway.held, gateway.spec.external.addresses),
+  Service: (_, service) =>
+    service.type === 'LoadBalancer'
+      ? addressNote(service, service.pooled ? service.ingress : [], [service.loadBalancerIP ?? ''])
+      : {},
+  Subnet: subnetNote,
+};
+
+/** The new text of an object's annotation; `null` removes it, and `undefined` leaves it as it is. */
+export function changedNote<K extends NotedKind>(
+  world: World<Inputs>,
+  kind: K,
+  key: string,
+): string | null | undefined {
+  const facts = world.get(kind, key);
+  if (!facts || facts.meta.deleting) return undefined;
+  const note = notes[kind](world, facts);
+  if (equal(note, facts.backup ?? {})) return undefined;
+  return equal(note, {}) ? null : JSON.stringify(note);
+}
+
+/** The addresses that an IP had before a restore. Those of a Service or a Subnet's router are noted on that object. */
+export function formerAddressesOfIP(world: World<Inputs>, ip: IPFacts): readonly Address[] {
+  const { kind, name = '' } = ip.spec.target ?? {};
+  if (kind === 'Service') return formerAddresses(world.get(kind, `${ip.meta.namespace}/${name}`));
+  return formerAddresses(kind === 'Subnet' ? world.get(kind, name) : ip);
+}
+
+/** The addresses of a Subnet that restored objects may come back for. Others get them only if nothing else is free. */
+export const awaitedAddresses: Derivation<Inputs, ReadonlySet<string>, [subnet: string]> = {
+  name: 'awaitedAddresses',
+  compute(world, name) {
+    const subnet = world.get('Subnet', name);
+    const noted = [
+      subnet,
+      ...world.list(restoredIPs, name).map((key) => world.get('IP', key)),
+      ...world.list(gatewaysOfSubnet, name).map((key) => world.get('Gateway', key)),
+      ...(subnet?.spec.type === 'External' ? world.list(balancedServices, '') : []).map((key) =>
+        world.get('Service', key),
+      ),
+    ];
+    return new Set(noted.flatMap((facts) => facts?.backup?.addresses ?? []));
+  },
+};

@@ -1,0 +1,73 @@
+/** The annotation that keeps an object's addresses through a restore without status. It is a storage format. Users can edit it, so it grants nothing. */
+
+import type { SubnetSpec, SubnetStatus } from '../api/generated/types.ts';
+import { backupAnnotation } from '../api/group.ts';
+import type { Address } from '../net/address.ts';
+import { parseAddress } from '../net/address.ts';
+import { isWithin } from '../net/cidr.ts';
+import { equal } from '../store/equal.ts';
+import type { ResourceFacts } from './resource-facts.ts';
+
+/** The content of the annotation. */
+export interface BackupNote {
+  /** The addresses that the controller chose for an IP, a Gateway, a Service or a Subnet's router. It chooses them again if they are free. */
+  readonly addresses?: readonly string[] | undefined;
+  /** The status fields of a Subnet that has grown. */
+  readonly gateways?: readonly string[] | undefined;
+  readonly earlierCidrs?: readonly string[] | undefined;
+  /** The Vpc and the ranges with which a Subnet lost a conflict, and its uid at that time. */
+  readonly refused?: readonly string[] | undefined;
+  readonly uid?: string | undefined;
+}
+
+/** The part of an object's facts that holds its note. */
+export interface BackupFacts {
+  readonly backup?: BackupNote;
+}
+
+const MAX_LENGTH = 4096;
+
+const texts = (value: unknown): readonly string[] | undefined =>
+  Array.isArray(value) && value.every((each) => typeof each === 'string') ? value : undefined;
+
+/** Reads the note of an object. One that is malformed counts as absent. */
+export function backupFacts({
+  annotations,
+}: {
+  readonly annotations?: Readonly<Record<string, string>> | undefined;
+}): BackupFacts {
+  const text = annotations?.[backupAnnotation];
+  if (text === undefined || text.length > MAX_LENGTH) return {};
+  try {
+    const { addresses, gateways, earlierCidrs, refused, uid } = JSON.parse(text) as Record<string, unknown>;
+    return {
+      backup: {
+        addresses: texts(addresses),
+        gateways: texts(gateways),
+        earlierCidrs: texts(earlierCidrs),
+        refused: texts(refused),
+        uid: typeof uid === 'string' ? uid : undefined,
+      },
+    };
+  } catch {
+    return {};
+  }
+}
+
+/** The addresses of a note. */
+export const formerAddresses = (facts: BackupFacts | undefined): readonly Address[] =>
+  (facts?.backup?.addresses ?? []).flatMap((text) => parseAddress(text) ?? []);
+
+/** What a Subnet asks for, as {@link BackupNote.refused} lists it. */
+export const requestOf = ({ vpc = '', cidrs }: SubnetSpec): readonly string[] => [vpc, ...cidrs];
+
+/** Whether a Subnet is the restored copy of one that had lost its ranges to another object. */
+export const isRestoredLoser = ({ backup, meta, spec }: ResourceFacts<SubnetSpec> & BackupFacts): boolean =>
+  backup?.refused !== undefined && backup.uid !== meta.uid && equal(backup.refused, requestOf(spec));
+
+/** The status that a restored Subnet needs if it had grown: its router need not be at the start of the wider range. */
+export function grownStatus({ backup }: BackupFacts, { cidrs }: SubnetSpec): SubnetStatus | undefined {
+  const { gateways, earlierCidrs } = backup ?? {};
+  const fits = earlierCidrs?.every((earlier) => cidrs.some((cidr) => isWithin(earlier, cidr)));
+  return gateways && earlierCidrs && fits ? { cidrs, gateways, earlierCidrs } : undefined;
+}

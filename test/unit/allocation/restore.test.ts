@@ -1,0 +1,79 @@
+// A restore without status and uids keeps every address.
+
+import assert from 'node:assert/strict';
+import { changedNote, notedKinds } from '../../../src/allocation/backup-notes.ts';
+import { backupAnnotation } from '../../../src/api/group.ts';
+import { idOf } from '../../../src/manifests/complete.ts';
+import { keyOf } from '../../../src/model/meta.ts';
+import { campus, History, sketch } from '../../support/topology/history.ts';
+
+/** The lines with the annotations that the controller would have written. */
+function backedUp({ now }: History, lines: readonly string[]): readonly string[] {
+  return lines.map((line) => {
+    const object = sketch(line);
+    const kind = notedKinds.find((each) => each === object.kind);
+    const note = kind && changedNote(now.world, kind, keyOf(object.metadata))?.replace('planned/', 'earlier/');
+    return note ? `${line} with {annotations: {${backupAnnotation}: '${note}'}}` : line;
+  });
+}
+
+const service = (name: string): string =>
+  `Service t/${name} {type: LoadBalancer, clusterIPs: [10.96.0.9], ports: [{port: 80}]}`;
+const gateway = (name: string): string => `Gateway ${name} {vpc: default, external: {subnet: campus}}`;
+
+describe('a restore without status', () => {
+  for (const [what, around, lineOf] of [
+    ['a reservation', [], (name: string) => `IP t/${name} {subnet: default}`],
+    ['a Gateway', [], gateway],
+    ['a Service on a Gateway', [gateway('edge')], service],
+    ['a Service of a pool with ranges', ['LoadBalancerIPPool campus {cidrs: [10.8.0.0/24]}'], service],
+  ] as const)
+    it(`keeps the addresses of ${what}, also if a new object chooses first`, () => {
+      const start = History.of(...campus, ...around);
+      const lines = [lineOf('c'), lineOf('b')];
+      const addresses = (history: History) =>
+        lines.map((line) => {
+          const { ipv4, ipv6, addresses: own, loadBalancer } = history.status(idOf(sketch(line)));
+          return [ipv4, ipv6, own, loadBalancer];
+        });
+      const before = lines.reduce((history, line) => history.apply(line), start);
+      assert.notDeepEqual(addresses(start.apply(lineOf('a'), ...lines)), addresses(before));
+      assert.deepEqual(addresses(start.apply(lineOf('a'), ...backedUp(before, lines))), addresses(before));
+    });
+
+  it('keeps the router of a Subnet that has grown', () => {
+    const wide = 'Subnet web {vpc: default, cidrs: [10.1.0.0/23]}';
+    const before = History.of(...campus, 'Subnet web {vpc: default, cidrs: [10.1.1.0/24]}').apply(wide);
+    assert.deepEqual(
+      History.of(...campus, ...backedUp(before, [wide]))
+        .apply()
+        .status('Subnet/web').gateways,
+      ['10.1.1.1'],
+    );
+  });
+
+  it('leaves a range to its winner, also if the loser comes first', () => {
+    const [winner, loser] = [
+      'Subnet b {vpc: default, cidrs: [10.1.0.0/24]}',
+      'Subnet a {vpc: default, cidrs: [10.1.0.0/24]}',
+    ];
+    const after = History.of(...campus, ...backedUp(History.of(...campus, winner).apply(loser), [loser])).apply(winner);
+    assert.match(after.says('Subnet/b'), /^Ready/);
+    assert.match(after.says('Subnet/a'), /^Overlap/);
+  });
+
+  it('gives nothing for a note that is malformed, or names what is taken or excluded', () => {
+    const start = History.of(...campus, 'IP u/own {subnet: campus, addresses: [192.0.2.80]}');
+    for (const note of [
+      'null',
+      '{',
+      '{"addresses":[1]}',
+      '{"addresses":["192.0.2.80","192.0.2.9","192.0.2.1","10.0.0.1","x"]}',
+    ])
+      assert.equal(
+        start.apply(`IP t/a {subnet: campus} with {annotations: {${backupAnnotation}: '${note}'}}`).status('IP/t/a')
+          .ipv4,
+        '192.0.2.50',
+      );
+  });
+});
