@@ -342,7 +342,7 @@ describe('a MirrorSession', function () {
     await reason('first', 'Mirroring');
     await cluster.apply(mirrorSession('second', 'rival', 'web', { nodeInterface: {} }));
     await Promise.all([reason('second', 'PortTaken', 'rival'), reason('port', 'SinkDown'), reason('link', 'SinkDown')]);
-    assert.match(await message('second', 'rival'), /team\/first.*\bmirror1\b/);
+    assert.match(await message('second', 'rival'), /a MirrorSession of another namespace.*\bmirror1\b/);
     assert.match(await message('port'), /^Node n1: .*mirror8/);
     assert.match(await message('link'), /^Node n1: .*mirror9/);
     const { stdout } = await run('ip', ['-n', node.netns, '-j', 'link', 'show', 'mirror9']);

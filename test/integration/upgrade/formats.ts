@@ -59,10 +59,19 @@ export const formats: readonly Format[] = [
       'Load_Balancer.vips': 'a Service whose endpoints differ between nodes no longer keeps them in template variables',
       'Logical_Switch.external_ids': 'an Egress, and no longer the Subnet, records that a switch is in its group',
       'Logical_Switch_Port.external_ids': 'a pod with limits is in the group of its slot',
+      'Port_Group deleted': 'a set of pods has no group in a Vpc where no policy can meet it',
       'Port_Group.external_ids': 'an Egress records the switches in its group',
     },
   },
-  { number: 3, installation: 'b26d2c98-bc93-4c36-a785-c5fa83373162', moreObjects: [], changes: {} },
+  {
+    number: 3,
+    installation: 'b26d2c98-bc93-4c36-a785-c5fa83373162',
+    moreObjects: [],
+    changes: {
+      'Logical_Switch_Port.external_ids': 'pods leave the groups that are deleted',
+      'Port_Group deleted': 'a set of pods has no group in a Vpc where no policy can meet it',
+    },
+  },
 ];
 
 const fileOf = ({ number }: Format, name: string): URL => new URL(`format-${number}/${name}`, import.meta.url);
