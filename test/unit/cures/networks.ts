@@ -156,7 +156,7 @@ export const networks: Partial<Record<Reason, Entry>> = {
         `${web()} with {annotations: {subnetes.io/backup: '{"refused":["red","10.1.0.0/24"],"uid":"old"}'}}`,
       ],
       object: 'Subnet/web',
-      cures: [[/remove the annotation/, `${web()} with {annotations: {}}`]],
+      cures: [[/remove the annotation/, `${web()} with {annotations: {other: stays}}`]],
     },
   ],
   DefaultExists: [
