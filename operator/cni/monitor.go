@@ -34,6 +34,9 @@ var kinds = map[uint16]string{
 	12: "element", 14: "element", 30: "element",
 }
 
+// The first change of a transaction that the agent needs no report of: ownWriteTable in src/kernel/marks.ts.
+const ownWrite = "table inet subnetes-own-write"
+
 var families = map[byte]string{1: "inet", 2: "ip", 3: "arp", 5: "netdev", 7: "bridge", 10: "ip6"}
 
 // Prints lines such as "[nsid 3]rule inet vpc", without the number for its own namespace. An empty line says that events were lost.
@@ -58,6 +61,8 @@ func monitor() error {
 func report(socket int, isOfOthers bool) error {
 	data, control := make([]byte, 1<<16), make([]byte, syscall.CmsgSpace(4))
 	last := ""
+	// The netlink port of the agent's transaction that is being read, or 0.
+	var ownPort uint32
 	for {
 		size, controlSize, _, _, err := syscall.Recvmsg(socket, data, control, 0)
 		if err == syscall.ENOBUFS {
@@ -79,8 +84,12 @@ func report(socket int, isOfOthers bool) error {
 		}
 		for _, message := range messages {
 			if message.Header.Type == nftablesSubsystem<<8|transactionEnd {
-				last = ""
-			} else if change := changeOf(message); change != "" && namespace+change != last {
+				last, ownPort = "", 0
+			} else if ownPort != 0 && message.Header.Pid == ownPort {
+				continue
+			} else if change := changeOf(message); change == ownWrite && !isOfOthers {
+				ownPort = message.Header.Pid
+			} else if change != "" && namespace+change != last {
 				last = namespace + change
 				fmt.Println(last)
 			}

@@ -28,6 +28,9 @@ export const isRoutedDevice = (name: string): boolean => /^s[pr][0-9a-f]{11}$/.t
 /** The handle of the agent's qdiscs. Those of other programs, such as the CNI bandwidth plugin, have other ones. */
 export const qdiscHandle = '5b4e:';
 
+/** The monitor (operator/cni/monitor.go) does not report a transaction that begins by creating and deleting this table. */
+export const ownWriteTable = 'inet subnetes-own-write';
+
 /** The table for domain names. It belongs to a process of the agent, and ends with it. */
 export const namesTable = 'inet subnetes-names';
 

@@ -2,6 +2,7 @@
 import { type Family, formatAddress, parseAddress } from '../net/address.ts';
 import { formatCidr, parseCidr } from '../net/cidr.ts';
 import type { NodePortNeed } from './firewall/findings.ts';
+import { contentCommands, noContent, type TableContent } from './table-content.ts';
 
 interface Placed {
   /** Name of the {@link Netns} that the object is in, or the path of a pod's namespace; absent: the node's own network namespace. */
@@ -24,12 +25,14 @@ export interface Veth extends Placed {
   readonly mac?: string;
 }
 
-/** A table of nftables, in the family inet unless it has `hooks`. It is replaced as a whole, in one transaction. On the node its name must pass `isOurTable`. */
+/** A table of nftables, in the family inet unless it has `hooks`. It changes in one transaction, as a whole unless it has `content`. On the node its name must pass `isOurTable`. */
 export interface Table extends Placed {
   readonly kind: 'Table';
   readonly name: string;
   /** The lines between its braces (nft(8)). Write sets into the rules, without names: the agent watches only rules for changes. */
   readonly body: string;
+  /** Instead of a body, for a large table of the node: named parts, of which only the changed ones are written. */
+  readonly content?: TableContent;
   /** Chains of a table in the family netdev, each with its interface. The chain of a missing interface is left out. */
   readonly hooks?: readonly { readonly device: string; readonly chain: string }[];
   /** What a node needs for it, as a sentence for the message of a failure. */
@@ -387,7 +390,8 @@ export function canonicalAddress(text: string): string {
 export function transactionOf(object: Table): string {
   const chains = (object.hooks ?? []).map(({ chain }) => chain);
   const id = tableId(object);
-  return `table ${id}\ndelete table ${id}\ntable ${id} {\n${[object.body, ...chains].join('\n')}\n}\n`;
+  const parts = contentCommands(id, noContent, object.content ?? noContent);
+  return `table ${id}\ndelete table ${id}\ntable ${id} {\n${[object.body, ...chains].join('\n')}\n}\n${parts}`;
 }
 
 /** Names an object for people. In one namespace it also identifies the object. */

@@ -4,6 +4,7 @@
  * A timer covers what the kernel does not announce.
  */
 import { fileURLToPath } from 'node:url';
+import { isOurTable } from '../../../src/kernel/marks.ts';
 import type { KernelObject } from '../../../src/kernel/objects.ts';
 import type { Log } from '../../../src/log.ts';
 import { NetlinkMonitor, type NetlinkMonitorOptions } from '../host/netlink-monitor.ts';
@@ -152,8 +153,9 @@ export class KernelEvents {
       const netns = this.#numbered.get(Number(number));
       if (line === '') for (const each of new Set(this.#parts.map((part) => part.netns))) this.#tell('nft', each, '');
       else if (netns !== undefined) this.#tell('nft', netns, change);
-      // Sets of the node change often, and the agent's own only together with a rule, or on purpose.
-      else if (number === undefined && /^(table|chain|rule) /.test(change)) this.#tell('nft', undefined, change);
+      // Other programs change their sets often.
+      else if (number === undefined && (/^(table|chain|rule) /.test(change) || isOurTable(change.split(' ')[2] ?? '')))
+        this.#tell('nft', undefined, change);
     });
   }
 

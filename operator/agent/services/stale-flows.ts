@@ -4,6 +4,7 @@
  */
 import type { Log } from '../../../src/log.ts';
 import { familyOf } from '../../../src/net/address.ts';
+import { localhost } from '../../../src/node/services/host-ports.ts';
 import type { NodeServices, Way } from '../../../src/node/services/node-services.ts';
 import { CommandError, runCommand } from '../host/command.ts';
 
@@ -59,7 +60,8 @@ function repliersOf({ own, forwards }: NodeServices): ReadonlyMap<string, Readon
   const found = new Map<string, Set<string>>();
   for (const { family, protocol, address, port, inside, pods, outside } of forwards) {
     if (protocol !== 'UDP') continue;
-    const addresses = address === undefined ? own.filter((each) => familyOf(each) === family) : [address];
+    const addresses =
+      address === undefined ? [...own, localhost].filter((each) => familyOf(each) === family) : [address];
     for (const each of addresses) {
       const key = `${each} ${port}`;
       if (!found.has(key)) found.set(key, new Set([inside, pods, outside].flatMap(targetsOf)));

@@ -39,10 +39,12 @@ export const hostPorts: Derivation<Inputs, readonly Forward[], [node: string, po
 function doorsOf(family: Family, hostIP: string | undefined): readonly (string | undefined)[] {
   const address = hostIP === undefined ? undefined : parseAddress(hostIP);
   const all = hostIP === undefined || (address?.value === 0n && address.family === family);
-  // There is no way from ::1 to another host: the kernel has nothing like route_localnet for IPv6.
-  if (all) return family === 'ipv4' ? [undefined, '127.0.0.1'] : [undefined];
+  if (all) return [undefined];
   return address?.family === family ? [formatAddress(address)] : [];
 }
+
+/** The one loopback address at which the node's ports answer. There is no way from ::1 to another host: IPv6 has nothing like route_localnet. */
+export const localhost = '127.0.0.1';
 
 /** Whether an address is one of the loopback's: 127.0.0.0/8 (RFC 1122, 3.2.1.3) or ::1. */
 export const isLoopback = (address: string): boolean => address.startsWith('127.') || address === '::1';

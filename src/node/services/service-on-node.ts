@@ -31,6 +31,7 @@ import {
 import { type NodeAttachment, nodeAttachments } from '../attachments/node-attachments.ts';
 import { type AgentInputs, local as thisNode } from '../facts.ts';
 import {
+  type Affinity,
   canonical,
   type Forward,
   hidden,
@@ -121,7 +122,8 @@ function forwardsOf(
       .map((door) => ({ ...door, inside: 'drop', outside: 'drop' }));
   const near = local.filter(inReach);
   const here = near.filter((backend) => backend.node === node);
-  const affine = service.affinitySeconds !== undefined;
+  const seconds = service.affinitySeconds;
+  const affine = seconds !== undefined && { scope: `${keyOf(service.meta)} ${protocol} ${port}`, seconds };
   // Where agents read DNS answers, OVN has no load balancer for the DNS server.
   const isDns = keyOf(service.meta) === dnsService(world);
   // For an import OVN could choose a pod of another cluster, which does not answer nodes.
@@ -164,7 +166,7 @@ interface LocalDoors {
   /** The way to any endpoint, behind the node's address. */
   readonly inside: Exclude<Way, string>;
   readonly local: readonly Backend[];
-  readonly affine: boolean;
+  readonly affine: Affinity | false;
   /** Whether the endpoints answer through a Gateway, unless the client is hidden behind the node's address. */
   readonly onGateway: boolean;
 }

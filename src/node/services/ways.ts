@@ -18,13 +18,21 @@ export interface Target {
   readonly port: number;
 }
 
+/** How a node remembers the target of each client. */
+export interface Affinity {
+  /** Names the port of the Service. All its doors share what they remember. */
+  readonly scope: string;
+  /** A client that opens no connection for this long is forgotten. */
+  readonly seconds: number;
+}
+
 /** What becomes of a connection. */
 export type Way =
   | {
       /** One of these, each as likely as the others; never empty, sorted. */
       readonly to: readonly Target[];
       /** Whether a client stays with one of them, by its address. */
-      readonly affine: boolean;
+      readonly affine: Affinity | false;
       /** Whether the client's address is replaced by the node's. If not, only where answers would not come back to it: see `NodeServices.nodes`. */
       readonly hidden: boolean;
     }
@@ -35,7 +43,7 @@ export type Way =
 export interface Forward {
   readonly family: Family;
   readonly protocol: Protocol;
-  /** Canonical text; absent: each address of the node but those of its loopback. */
+  /** Canonical text; absent: each address of the node, and of its loopback only 127.0.0.1. */
   readonly address?: string;
   readonly port: number;
   /** For processes of the node, and for pods. */
@@ -61,7 +69,7 @@ export const targets = (backends: readonly Target[]): readonly Target[] =>
   backends.map(({ address, port }) => ({ address, port }));
 
 /** Behind the node's address. */
-export const hidden = (to: readonly Target[], affine: boolean) => ({ to, affine, hidden: true }) as const;
+export const hidden = (to: readonly Target[], affine: Affinity | false) => ({ to, affine, hidden: true }) as const;
 
 /** Without a target connections are dropped. */
 export const orDropped = (way: Exclude<Way, string>): Way => (way.to.length === 0 ? 'drop' : way);
@@ -70,7 +78,7 @@ export const orDropped = (way: Exclude<Way, string>): Way => (way.to.length === 
  * Keeps the client's address if the answers come back through this node. Answers of a pod whose Subnet leaves by Gateways, or not at all, do
  * not, nor those from a port on which the pod serves a Gateway's Service. For those the client's address is replaced, so that the connection works.
  */
-export function kept(world: World<Inputs>, protocol: Protocol, to: readonly Target[], affine: boolean): Way {
+export function kept(world: World<Inputs>, protocol: Protocol, to: readonly Target[], affine: Affinity | false): Way {
   const elsewhere = to.some(
     ({ address, port }) =>
       !answersThroughNode(world, address) || world.derive(servesGateway, socketOf(protocol, { address, port })),

@@ -3,7 +3,7 @@ import { familyOf } from '../../net/address.ts';
 import { canonicalAddress } from '../../net/loose.ts';
 import type { Derivation } from '../../store/store.ts';
 import { type AgentInputs, local } from '../facts.ts';
-import { isLoopback } from './host-ports.ts';
+import { isLoopback, localhost } from './host-ports.ts';
 import { eachOnce, keyOfForward, type NodeServices } from './node-services.ts';
 
 /** The addresses of the node's interfaces if its kernel lacks `fib`. On other kernels, a change of the host must not rebuild the table. */
@@ -26,8 +26,11 @@ export function withoutFib(services: NodeServices, hostAddresses: readonly strin
     .flatMap((forward) =>
       addresses.filter((address) => familyOf(address) === forward.family).map((address) => ({ ...forward, address })),
     );
+  const onLoopback = services.forwards
+    .filter(({ family, address }) => family === 'ipv4' && address === undefined)
+    .map(({ family, protocol, port, inside }) => ({ family, protocol, port, inside, address: localhost }));
   // An exact forward may serve only one side. The port of the node then serves the other, as it does with `fib`.
   const byKey = new Map(expanded.map((forward) => [keyOfForward(forward), forward]));
   const completed = exact.map((forward) => ({ ...byKey.get(keyOfForward(forward)), ...forward }));
-  return { ...services, forwards: eachOnce([...completed, ...expanded], keyOfForward) };
+  return { ...services, forwards: eachOnce([...completed, ...expanded, ...onLoopback], keyOfForward) };
 }

@@ -244,7 +244,6 @@ describe('what a node does for Services', () => {
     const found = (subject: AnyObject) => told(world('Auto', [subject, address as AnyObject])?.forwards);
     assert.deepEqual(found(ported('p', list)), [
       'TCP *:8080 ~10.1.0.7:80 | 10.1.0.7:80',
-      'TCP 127.0.0.1:8080 ~10.1.0.7:80 | -',
       'TCP 127.0.0.1:8081 ~10.1.0.7:80 | -',
       'UDP 192.0.2.11:8081 ~10.1.0.7:80 | 10.1.0.7:80',
     ]);

@@ -1,9 +1,11 @@
 /** Tables of nftables. Each is written as one transaction when its content must change, or when another program changed it. */
 import { isOurTable, namesTable, nicShieldTable } from '../../../../src/kernel/marks.ts';
 import { type Table, tableId, transactionOf } from '../../../../src/kernel/objects.ts';
+import { getOrCreate } from '../../../../src/store/get-or-create.ts';
 import { CommandError } from '../../host/command.ts';
 import type { Driver, Step } from '../driver.ts';
 import { Place } from '../place.ts';
+import { EditedTable } from './edited-table.ts';
 
 /** Attempts to write a table while another program changes it, too. Its next change starts the next attempts. */
 const ATTEMPTS = 5;
@@ -14,8 +16,12 @@ export class TableDriver implements Driver<Table> {
   readonly monitor = {
     program: 'nft',
     // Lines such as `rule inet NAME`.
-    hears: (line: string, tables: readonly Table[]) =>
-      this.#distrust(tables.filter((table) => line === '' || line.endsWith(` ${tableId(table)}`))),
+    hears: (line: string, tables: readonly Table[]) => {
+      const named = tables.filter((table) => line === '' || line.endsWith(` ${tableId(table)}`));
+      const edited = named.flatMap((table) => this.#edited.get(tableId(table)) ?? []);
+      for (const table of edited) table.hear(line);
+      return this.#distrust(named) || edited.length > 0;
+    },
   } as const;
   /** What was written for each table, and how the kernel showed it then: nft prints the same rules in its own words. */
   readonly #written = new WeakMap<Table, { readonly input: string; readonly shown: string }>();
@@ -23,6 +29,8 @@ export class TableDriver implements Driver<Table> {
   readonly #trusted = new WeakSet<Table>();
   /** Tables with hooks whose interfaces an event has named since. */
   readonly #unsureOfLinks = new WeakSet<Table>();
+  /** The wanted tables with `content`, by family and name. */
+  readonly #edited = new Map<string, EditedTable>();
   #wantedBefore: readonly Table[] = [];
   /** Family and name of the agent's tables on the node; `undefined` until they were listed. */
   #present: Set<string> | undefined;
@@ -44,6 +52,11 @@ export class TableDriver implements Driver<Table> {
     // The pass may have read the links before the event.
     if (unsure.length > 0) place.forget();
     for (const object of wanted) {
+      if (object.content) {
+        const edited = getOrCreate(this.#edited, tableId(object), () => new EditedTable());
+        steps.push(...(await edited.plan(place, object, object.content)));
+        continue;
+      }
       const written = this.#written.get(object);
       if (written && place.path === undefined && this.#trusted.has(object) && !unsure.includes(object)) continue;
       const links = object.hooks && (await place.network()).links;
@@ -58,6 +71,10 @@ export class TableDriver implements Driver<Table> {
     this.#distrust(this.#wantedBefore.filter((table) => !wanted.includes(table)));
     this.#wantedBefore = wanted;
     this.#present ??= new Set(await ourTables());
+    for (const id of this.#edited.keys()) {
+      if (wanted.some((table) => tableId(table) === id)) this.#present.add(id);
+      else this.#edited.delete(id);
+    }
     for (const id of this.#present) {
       if (wanted.some((table) => tableId(table) === id)) continue;
       steps.push({ text: `delete table ${id}`, run: () => deleteTable(id).then(() => this.#present?.delete(id)) });

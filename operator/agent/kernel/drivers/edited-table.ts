@@ -1,0 +1,73 @@
+/**
+ * Keeps a table of the node that is changed part by part. Listing a large table costs far more than changing it, so the agent remembers what
+ * it wrote. The monitor leaves out the agent's own transactions, so each event that names the table means damage.
+ */
+import { ownWriteTable } from '../../../../src/kernel/marks.ts';
+import { type Table, tableId, transactionOf } from '../../../../src/kernel/objects.ts';
+import {
+  contentCommands,
+  hasShapeOf,
+  refillCommands,
+  type TableContent,
+} from '../../../../src/kernel/table-content.ts';
+import { CommandError } from '../../host/command.ts';
+import type { Step } from '../driver.ts';
+import type { Place } from '../place.ts';
+
+/** One such table. */
+export class EditedTable {
+  /** What the kernel has; `undefined` if that is not known. */
+  #written: TableContent | undefined;
+  #mayHaveMissedEvents = false;
+
+  /** Takes a line of the monitor that names the table. The empty line means that lines may have been missed. */
+  hear(line: string): void {
+    if (line === '') this.#mayHaveMissedEvents = true;
+    else this.#written = undefined;
+  }
+
+  /** The step that gives the table this content, if it needs one. */
+  async plan(place: Place, object: Table, content: TableContent): Promise<readonly Step[]> {
+    const doubted = this.#mayHaveMissedEvents ? this.#written : undefined;
+    this.#mayHaveMissedEvents = false;
+    if (doubted && !hasShapeOf(await list(place, object, '--stateless'), doubted)) this.#written = undefined;
+    if (this.#written === content) return [];
+    return [{ object, text: `write table ${object.name}`, run: () => this.#write(place, object, content) }];
+  }
+
+  async #write(place: Place, table: Table, content: TableContent): Promise<void> {
+    const id = tableId(table);
+    const before = this.#written;
+    // Set before the write, so that damage during the write is not forgotten.
+    this.#written = content;
+    try {
+      if (before && (await isAccepted(place, contentCommands(id, before, content)))) return;
+      const hasMemory = [...content.sets.values()].some(({ isMemory }) => isMemory);
+      const refill = hasMemory ? refillCommands(id, await list(place, table, '--terse'), content) : undefined;
+      if (refill === undefined || !(await isAccepted(place, refill))) await commit(place, transactionOf(table));
+    } catch (error) {
+      this.#written = undefined;
+      throw error;
+    }
+  }
+}
+
+function commit(place: Place, commands: string): Promise<string> {
+  const input = `add table ${ownWriteTable}\ndelete table ${ownWriteTable}\n${commands}`;
+  return place.run('nft', ['-f', '-'], { input });
+}
+
+/** The kernel refuses a change if another program has just removed what it refers to. */
+async function isAccepted(place: Place, commands: string): Promise<boolean> {
+  return (await commit(place, commands).catch(ignoreRefusal)) !== undefined;
+}
+
+/** A table that can't be listed counts as absent. Writing it then shows the cause. */
+async function list(place: Place, table: Table, option: string): Promise<string> {
+  return (await place.run('nft', [option, 'list', 'table', ...tableId(table).split(' ')]).catch(ignoreRefusal)) ?? '';
+}
+
+function ignoreRefusal(error: unknown): undefined {
+  if (error instanceof CommandError) return undefined;
+  throw error;
+}

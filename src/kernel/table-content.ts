@@ -1,0 +1,132 @@
+/** A table of nftables as named parts, and the commands that change only the parts that differ (nft(8)). */
+import { equal } from '../store/equal.ts';
+
+/** A named set or map. */
+export interface NamedSet {
+  /** The statements between its braces. They never change while it keeps its name. */
+  readonly declaration: string;
+  /** Present if packets fill it. Its elements then outlive repairs of the table and restarts of the agent. */
+  readonly isMemory?: true;
+}
+
+/** A chain. Its hook never changes while it keeps its name. */
+export interface NamedChain {
+  readonly hook?: string;
+  readonly rules: readonly string[];
+}
+
+/** An element of a set, or with a value an element of a map. */
+export interface SetElement {
+  readonly set: string;
+  readonly key: string;
+  readonly value?: string;
+}
+
+/** All parts of a table. */
+export interface TableContent {
+  readonly sets: ReadonlyMap<string, NamedSet>;
+  readonly chains: ReadonlyMap<string, NamedChain>;
+  /** No set has a key twice. A group that is the same object as before is not compared. */
+  readonly elements: readonly (readonly SetElement[])[];
+}
+
+/** The content of a new table. */
+export const noContent: TableContent = { sets: new Map(), chains: new Map(), elements: [] };
+
+/** The commands that lead from one content to another; empty if both are equal. @param id the family and name of the table */
+export function contentCommands(id: string, before: TableContent, after: TableContent): string {
+  const changed = [...after.chains].filter(([name, chain]) => !equal(chain, before.chains.get(name)));
+  const oldElements = elementsOnlyIn(before, after);
+  const newElements = elementsOnlyIn(after, before);
+  const goneChains = missingIn(after.chains, before.chains);
+  // The kernel refuses a reference to what does not exist yet, and the deletion of what is still referred to.
+  return [
+    ...missingIn(before.sets, after.sets).map(
+      ([name, set]) => `add ${keywordOf(set)} ${id} ${name} { ${set.declaration} }\n`,
+    ),
+    ...changed.map(([name, { hook }]) =>
+      before.chains.has(name)
+        ? `flush chain ${id} ${name}\n`
+        : `add chain ${id} ${name}${hook ? ` { ${hook} }` : ''}\n`,
+    ),
+    ...changed.flatMap(([name, { rules }]) => rules.map((rule) => `add rule ${id} ${name} ${rule}\n`)),
+    ...elementCommands('delete', id, oldElements, newElements),
+    ...elementCommands('add', id, newElements, oldElements),
+    ...goneChains.map(([name]) => `flush chain ${id} ${name}\n`),
+    ...missingIn(after.sets, before.sets).map(([name, set]) => `delete ${keywordOf(set)} ${id} ${name}\n`),
+    ...goneChains.map(([name]) => `delete chain ${id} ${name}\n`),
+  ].join('');
+}
+
+const keywordOf = ({ declaration }: NamedSet): string => (declaration.includes(' : ') ? 'map' : 'set');
+
+function missingIn<T>(known: ReadonlyMap<string, T>, all: ReadonlyMap<string, T>): readonly (readonly [string, T])[] {
+  return [...all].filter(([name]) => !known.has(name));
+}
+
+/** Values by set and key. An element of a set has the empty value. */
+type Elements = ReadonlyMap<string, ReadonlyMap<string, string>>;
+
+function elementsOnlyIn(content: TableContent, other: TableContent): Elements {
+  const shared = new Set(other.elements);
+  const bySet = new Map<string, Map<string, string>>();
+  for (const group of content.elements) {
+    if (shared.has(group)) continue;
+    for (const { set, key, value = '' } of group) bySet.set(set, (bySet.get(set) ?? new Map()).set(key, value));
+  }
+  return bySet;
+}
+
+function elementCommands(verb: 'add' | 'delete', id: string, elements: Elements, except: Elements): readonly string[] {
+  return [...elements].flatMap(([set, values]) => {
+    const texts = [...values]
+      .filter(([key, value]) => except.get(set)?.get(key) !== value)
+      .map(([key, value]) => (verb === 'delete' || value === '' ? key : `${key} : ${value}`));
+    return texts.length === 0 ? [] : [`${verb} element ${id} ${set} { ${texts.join(', ')} }\n`];
+  });
+}
+
+/** A set, map or chain in the output of `nft list table`. */
+interface ListedPart {
+  readonly keyword: string;
+  readonly name: string;
+  /** The number of its elements, or of its rules and its hook. */
+  readonly size: number;
+}
+
+function listedParts(listing: string): readonly ListedPart[] {
+  return [...listing.matchAll(/^\t(set|map|chain) ([\w./-]+) \{\n(.*?)^\t\}/gms)].map(
+    ([, keyword = '', name = '', body = '']) => ({
+      keyword,
+      name,
+      size: keyword === 'chain' ? body.split('\n').length - 1 : (body.split('elements = ')[1]?.split(',').length ?? 0),
+    }),
+  );
+}
+
+/** Whether a listed table has the wanted parts in the wanted sizes. Their texts can't be compared, because nft prints them in its own words. */
+export function hasShapeOf(listing: string, { sets, chains, elements }: TableContent): boolean {
+  const counts = new Map<string, number>();
+  for (const { set } of elements.flat()) counts.set(set, (counts.get(set) ?? 0) + 1);
+  const isWanted = ({ keyword, name, size }: ListedPart): boolean => {
+    const chain = chains.get(name);
+    if (keyword === 'chain') return chain !== undefined && size === chain.rules.length + (chain.hook ? 1 : 0);
+    return sets.has(name) && (sets.get(name)?.isMemory === true || size === (counts.get(name) ?? 0));
+  };
+  const parts = listedParts(listing);
+  return parts.length === sets.size + chains.size && parts.every(isWanted) && !listing.includes('flags dormant');
+}
+
+/** The commands that give a listed table this content and keep its memories; `undefined` if it has none that is still wanted. */
+export function refillCommands(id: string, listing: string, content: TableContent): string | undefined {
+  const parts = listedParts(listing);
+  const listedSets = new Set(parts.filter(({ keyword }) => keyword === 'set').map(({ name }) => name));
+  const sets = new Map([...content.sets].filter(([name, { isMemory }]) => isMemory && listedSets.has(name)));
+  if (sets.size === 0 || listing.includes('flags dormant')) return undefined;
+  const gone = [
+    ...parts.filter(({ keyword, name }) => keyword !== 'chain' && !sets.has(name)),
+    ...parts.filter(({ keyword }) => keyword === 'chain'),
+  ];
+  const deletions = gone.map(({ keyword, name }) => `delete ${keyword} ${id} ${name}\n`).join('');
+  return `flush table ${id}\n${deletions}${contentCommands(id, { ...noContent, sets }, content)}`;
+}

@@ -1,0 +1,162 @@
+/**
+ * What one forwarded port adds to the table of Services. A map of doors leads to a chain that chooses the target. Ports with equally many
+ * targets share that chain, and their targets are elements of the maps `…-target-0`, `…-target-1` and so on.
+ *
+ * No map has `numgen` or `jhash` in its key. Such a map crashes nft 0.9.8 on the node, and nft 1.0.6 can't add a rule that refers to one.
+ */
+
+import { mark } from '../../kernel/hidden-mark.ts';
+import { ipOf } from '../../kernel/nft.ts';
+import type { NamedChain, NamedSet, SetElement } from '../../kernel/table-content.ts';
+import { nameHash } from '../../model/name-hash.ts';
+import type { Family } from '../../net/address.ts';
+import { hostPort } from '../../net/text.ts';
+import { equal } from '../../store/equal.ts';
+import type { Affinity, Forward, Target, Way } from './ways.ts';
+
+/** Whose connections a map of doors is for. `all` has the ports that treat `inside` and `outside` alike. */
+export type Side = 'inside' | 'pods' | 'outside' | 'all';
+
+/** How doors are looked up: by address and port, or by the port alone at the node's own addresses. */
+export interface DoorKind {
+  readonly family: Family;
+  readonly hasAddress: boolean;
+}
+
+/** Parts of a table. Several ports may bring the same set or chain. */
+export interface Parts {
+  readonly sets: (readonly [name: string, set: NamedSet])[];
+  readonly chains: (readonly [name: string, chain: NamedChain])[];
+  readonly elements: SetElement[];
+}
+
+/** A port with more targets gets a chain of its own, so that the number of maps stays small. */
+const MAX_SHARED_TARGETS = 16;
+
+/** Kubernetes' default for `timeoutSeconds`. */
+const DEFAULT_AFFINITY_SECONDS = 10_800;
+
+/** The name of a map or set whose keys are doors. */
+export const doorsName = (purpose: Side | 'refused' | 'guarded', { family, hasAddress }: DoorKind): string =>
+  `${purpose}-${family}-${hasAddress ? 'addresses' : 'ports'}`;
+
+/** The type of its keys. */
+export const doorType = ({ family, hasAddress }: DoorKind): string =>
+  `${hasAddress ? `${family}_addr . ` : ''}inet_proto . inet_service`;
+
+/** The expression that reads such a key from a packet. */
+export const doorOfPacket = ({ family, hasAddress }: DoorKind): string =>
+  `${hasAddress ? `${ipOf(family)} daddr . ` : ''}meta l4proto . th dport`;
+
+/** With a name, nft reads /etc/protocols for each element. */
+const protocolNumbers = { TCP: 6, UDP: 17, SCTP: 132 } as const;
+
+/** The key of a door. */
+export const doorKey = ({ protocol, address, port }: Pick<Forward, 'protocol' | 'address' | 'port'>): string =>
+  `${address === undefined ? '' : `${address} . `}${protocolNumbers[protocol]} . ${port}`;
+
+const known = new WeakMap<Forward, Parts>();
+
+/** The parts of a port. The same forward gives the same object, so a change of one port computes and compares no other. */
+export function partsOf(forward: Forward): Parts {
+  const remembered = known.get(forward);
+  if (remembered) return remembered;
+  const parts: Parts = { sets: [], chains: [], elements: [] };
+  const { inside, pods, outside } = forward;
+  if (equal(inside, outside)) addWay(parts, forward, 'all', inside);
+  else {
+    addWay(parts, forward, 'inside', inside);
+    addWay(parts, forward, 'outside', outside);
+  }
+  addWay(parts, forward, 'pods', pods);
+  if (inside === 'reject') {
+    const set = doorsName('refused', kindOf(forward));
+    parts.sets.push([set, { declaration: `type ${doorType(kindOf(forward))};` }]);
+    parts.elements.push({ set, key: doorKey(forward) });
+  }
+  known.set(forward, parts);
+  return parts;
+}
+
+const kindOf = ({ family, address }: Forward): DoorKind => ({ family, hasAddress: address !== undefined });
+
+type Choice = Exclude<Way, string>;
+
+function addWay(parts: Parts, forward: Forward, side: Side, way: Way | undefined): void {
+  if (way === undefined || way === 'reject') return;
+  const set = doorsName(side, kindOf(forward));
+  const value = way === 'drop' ? way : `goto ${addChoice(parts, forward, set, way)}`;
+  parts.sets.push([set, { declaration: `type ${doorType(kindOf(forward))} : verdict;` }]);
+  parts.elements.push({ set, key: doorKey(forward), value });
+}
+
+/** Adds the chain that chooses a target, and returns its name. */
+function addChoice(parts: Parts, forward: Forward, doors: string, { to, affine, hidden }: Choice): string {
+  const hiding = hidden ? [mark] : [];
+  if (affine || to.length > MAX_SHARED_TARGETS) {
+    const choice = affine
+      ? rememberingRules(parts, forward, to, affine)
+      : atRandom(to.map((target) => translation(forward, target)));
+    const rules = [...hiding, ...choice];
+    const name = `choice-${nameHash(rules.join())}`;
+    parts.chains.push([name, { rules }]);
+    return name;
+  }
+  const kind = kindOf(forward);
+  const declaration = `type ${doorType(kind)} : ${kind.family}_addr . inet_service;`;
+  const translations = to.map(({ address, port }, index) => {
+    const set = `${doors}-target-${index}`;
+    parts.sets.push([set, { declaration }]);
+    parts.elements.push({ set, key: doorKey(forward), value: `${address} . ${port}` });
+    return `dnat ${ipOf(kind.family)} to ${doorOfPacket(kind)} map @${set}`;
+  });
+  const name = `${doors}-${hidden ? 'hidden' : 'kept'}-${to.length}`;
+  parts.chains.push([name, { rules: [...hiding, ...atRandom(translations)] }]);
+  return name;
+}
+
+const translation = ({ family, protocol }: Forward, { address, port }: Target): string =>
+  `meta l4proto ${protocolNumbers[protocol]} dnat ${ipOf(family)} to ${hostPort(address, port)}`;
+
+/** Rules that run one of these final statements, each as likely as the others. */
+const atRandom = (statements: readonly string[]): readonly string[] =>
+  statements.map((statement, index) => {
+    const left = statements.length - index;
+    return left === 1 ? statement : `numgen random mod ${left} 0 ${statement}`;
+  });
+
+/** Rules that choose by the client's address. With the fixed seed all nodes choose alike. */
+const byClient = (family: Family, statements: readonly string[]): readonly string[] =>
+  statements.length === 1
+    ? statements
+    : statements.map(
+        (each, index) => `jhash ${ipOf(family)} saddr mod ${statements.length} seed 0x5eed ${index} ${each}`,
+      );
+
+/**
+ * Session affinity: each target has a set of its clients, which goes away with the target. A new client is placed by its address, so that it may
+ * come through several nodes. A shortened timeout asks for clients to be spread anew, so then they are placed at random.
+ */
+function rememberingRules(
+  parts: Parts,
+  forward: Forward,
+  to: readonly Target[],
+  { scope, seconds }: Affinity,
+): readonly string[] {
+  const { family } = forward;
+  const client = `${ipOf(family)} saddr`;
+  const declaration = `type ${family}_addr; flags dynamic, timeout; timeout ${seconds}s;`;
+  const targets = to.map((target) => {
+    const set = `clients-${nameHash(scope, String(seconds), target.address, String(target.port))}`;
+    parts.sets.push([set, { declaration, isMemory: true }]);
+    return { set, remember: `update @${set} { ${client} } ${translation(forward, target)}` };
+  });
+  const placements = targets.map(({ remember }) => remember);
+  const unremembered = to.map((target) => translation(forward, target));
+  return [
+    ...targets.map(({ set, remember }) => `${client} @${set} ${remember}`),
+    ...(seconds < DEFAULT_AFFINITY_SECONDS ? atRandom(placements) : byClient(family, placements)),
+    // A rule whose set is full does not match.
+    ...byClient(family, unremembered),
+  ];
+}
