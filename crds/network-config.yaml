@@ -345,6 +345,12 @@ spec:
                   default: 30
                   minimum: 0
                   maximum: 86400
+                policyEnforcement:
+                  type: string
+                  description: "Strict: policies also judge what nodes forward from their ports, and know a node by all its addresses; absent means status.policyEnforcement, or without that Legacy."
+                  enum:
+                    - Strict
+                    - Legacy
                 narrowWatches:
                   type: string
                   description: Whether agents watch only the IPs and EndpointSlices that their nodes need, for which the controller labels Services; absent means from 100 nodes on.
@@ -855,6 +861,12 @@ spec:
                     - port
                     - peers
                     - nodeCidrs
+                policyEnforcement:
+                  type: string
+                  description: What holds while spec.policyEnforcement is absent; the controller sets it once, in a new installation.
+                  enum:
+                    - Strict
+                    - Legacy
                 defaultsCreated:
                   type: boolean
                   description: Whether the controller has created the Vpc and the Subnet named default, which it does once.

@@ -496,6 +496,14 @@ spec:
                   description: The number in the names of the interfaces through which a node reaches these Services.
                   minimum: 0
                   maximum: 4095
+                forwardedCidrs:
+                  type: array
+                  description: The part of joinCidrs behind which nodes hide the clients that they forward; absent unless policyEnforcement is Strict.
+                  maxItems: 2
+                  items:
+                    type: string
+                    maxLength: 43
+                  x-kubernetes-list-type: atomic
                 joinCidrs:
                   type: array
                   description: The ranges that the nodes' addresses in this Vpc come from.

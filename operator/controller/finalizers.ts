@@ -122,6 +122,9 @@ export class Finalizers {
   async #makeDefaults(key: string): Promise<void> {
     const config: Inputs['NetworkConfig'] | undefined = this.#context.store.world.get('NetworkConfig', key);
     if (!config) return;
+    // Only a new installation comes here. The verdict is recorded first, so that no pod ever has the other one.
+    if (!config.initialEnforcement)
+      await patchAt(this.#context, 'NetworkConfig', key, { status: { policyEnforcement: 'Strict' } }, 'status');
     await this.#make('Vpc', { nodeAttachment: {} });
     const cidrs = config.spec.podCidrs ?? [];
     if (cidrs.length > 0) await this.#make('Subnet', { vpc: defaultName, default: true, cidrs });

@@ -50,6 +50,10 @@ export interface NetworkConfigSpecProps {
    */
   readonly quarantineSeconds?: number;
   /**
+   * Strict: policies also judge what nodes forward from their ports, and know a node by all its addresses; absent means status.policyEnforcement, or without that Legacy.
+   */
+  readonly policyEnforcement?: 'Strict' | 'Legacy';
+  /**
    * Whether agents watch only the IPs and EndpointSlices that their nodes need, for which the controller labels Services; absent means from 100 nodes on.
    */
   readonly narrowWatches?: 'Enabled' | 'Disabled';

@@ -12,6 +12,7 @@ import type { World } from '../store/store.ts';
 import { presentPodKey } from '../topology/addressing/ip.ts';
 import { domainNames, learnedAddresses } from '../topology/names/learned-addresses.ts';
 import { ipIsolatedBy } from '../topology/policies/pod-set-members.ts';
+import { doorAddresses, serviceWithNodePort } from '../topology/services/node-doors.ts';
 import { addressesOfService } from '../topology/services/services.ts';
 
 /** A connection as one of its ends saw it. */
@@ -82,7 +83,10 @@ export class Naming {
     const protocol = protocols.get(sighting.protocol) ?? 'Other';
     const hasPorts = protocol !== 'ICMP' && protocol !== 'Other';
     const [subject, other] = mark.direction === 'egress' ? [from, to] : [to, from];
-    const service = called === undefined || mark.direction === 'ingress' ? undefined : this.#service(vpc, called);
+    const service =
+      called === undefined || mark.direction === 'ingress'
+        ? undefined
+        : (this.#service(vpc, called) ?? this.#nodePort(vpc, called, protocol, calledPort));
     const flow: Flow = {
       time: new Date(sighting.time).toISOString(),
       from: from.end,
@@ -178,6 +182,11 @@ export class Naming {
     // Several Services may share an address.
     const find = () => (serviceAt(world, vpc, address, [any]) ?? serviceAt(world, vpc, address))?.key;
     return getOrCreate(this.#services, `${vpc} ${address}`, find);
+  }
+
+  #nodePort(vpc: string, address: string, protocol: string, port = 0): string | undefined {
+    const node = this.#world.derive(doorAddresses, vpc).get(address);
+    return node && serviceWithNodePort(this.#world, node.family, protocol, port);
   }
 
   #nodes(vpc: string): ReadonlyMap<string, string> {

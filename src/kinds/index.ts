@@ -6,6 +6,7 @@ import { clusterNetworkPolicy } from './cluster-network-policy/index.ts';
 import { egress } from './egress/index.ts';
 import { flowExport } from './flow-export/index.ts';
 import { gateway } from './gateway/index.ts';
+import { hostPorts } from './host-ports/index.ts';
 import { inspection } from './inspection/index.ts';
 import { ip } from './ip/index.ts';
 import type { Kind, ReadOnlyKind } from './kind.ts';
@@ -65,6 +66,7 @@ export const kubernetesKinds: readonly ReadOnlyKind[] = [
   networkPolicy,
   clusterNetworkPolicy,
   nodeAccess,
+  hostPorts,
   subnetLimits,
 ];
 

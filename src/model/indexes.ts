@@ -105,6 +105,8 @@ export const balancedServices = indexName('Service by type LoadBalancer');
 /** The same by one of {@link serviceShards}, and by the addresses in their status. */
 export const balancedShards = indexName('Service of type LoadBalancer by shard');
 export const servicesByIngress = indexName('Service by ingress');
+/** Services by their node ports, such as `TCP/30080`. The empty value has all Services with a node port. */
+export const servicesByNodePort = indexName('Service by node port');
 /** The names of the shards. */
 export const serviceShards: readonly string[] = Array.from({ length: 64 }, (_, index) => String(index));
 
@@ -362,6 +364,13 @@ export const indexes: readonly Index<Inputs>[] = [
     name: balancedShards,
     kind: 'Service',
     values: (service: Inputs['Service'], key: string) => (isBalanced(service) ? [shardOf(key)] : []),
+  },
+  {
+    name: servicesByNodePort,
+    kind: 'Service',
+    values: ({ ports }: Inputs['Service']) => [
+      ...new Set(ports.flatMap(({ protocol, nodePort }) => (nodePort ? ['', `${protocol}/${nodePort}`] : []))),
+    ],
   },
   { name: servicesByIngress, kind: 'Service', values: ({ ingress }: Inputs['Service']) => ingress },
 ];

@@ -2,8 +2,8 @@
 import type { Inputs } from '../model/facts.ts';
 import type { PolicyPort } from '../model/kubernetes/kubernetes.ts';
 import type { PodSetFacts } from '../model/policies/pod-sets.ts';
-import type { Cidr } from '../net/cidr.ts';
 import type { World } from '../store/store.ts';
+import type { Block } from '../topology/policies/node-blocks.ts';
 import type { Northbound } from './rows.ts';
 
 /** A policy as the pods of one Vpc see it. */
@@ -25,7 +25,7 @@ export type Direction = 'ingress' | 'egress';
 /** The other end of the traffic: a set of pods, or networks of any family. */
 export type MatchPeer =
   | { readonly set: PodSetFacts }
-  | { readonly networks: readonly Cidr[] /** What was cut out of them. */; readonly except?: readonly Cidr[] };
+  | (Block & { /** Present if the networks are all addresses of some nodes. */ readonly isOfNodes?: true });
 
 /** The traffic that a rule is about: of any of the peers, on any of the ports; an empty list is all of them. */
 export interface Traffic {

@@ -17,11 +17,15 @@ import {
 import { isMeant } from '../model/policies/domain-names.ts';
 import { type PodSetFacts, peerSet } from '../model/policies/pod-sets.ts';
 import { byAge } from '../model/precedence.ts';
-import { parseAddress } from '../net/address.ts';
-import { contains } from '../net/cidr.ts';
+import { familyOf, parseAddress } from '../net/address.ts';
+import { contains, isInRanges } from '../net/cidr.ts';
 import { parseLooseCidr } from '../net/loose.ts';
 import type { Direction, TrafficPort } from '../northbound/policy-view.ts';
 import type { Derivation, World } from '../store/store.ts';
+import { attachedVpcs, joinCidrsOf } from '../topology/addressing/join-network.ts';
+import { hasStrictDoors } from '../topology/addressing/enforcement.ts';
+import { blockOf, strictNetworks } from '../topology/policies/node-blocks.ts';
+import { attachedVpcOf } from '../topology/services/services.ts';
 
 type Labels = Readonly<Record<string, string>>;
 
@@ -149,7 +153,9 @@ class Question {
       const { podSelector, [direction]: rules } = world.get('NetworkPolicy', key)!;
       if (!rules || !selects(podSelector, labels)) continue;
       const allows = rules.some(({ peers, ports }) => {
-        const isPeer = anyOrAll(peers, (peer) => this.#isPeer(namespace, peer));
+        const isPeer =
+          this.#isInBlocks(peers.flatMap(({ ipBlock }) => ipBlock ?? [])) ||
+          anyOrAll(peers, (peer) => this.#isPeer(namespace, peer));
         return this.#matches('Accept', isPeer, ports);
       });
       said.set(`NetworkPolicy ${key}`, allows);
@@ -168,9 +174,12 @@ class Question {
   }
 
   #groupAllows(own: string, { peers = [], ports = [] }: SecurityGroupRule): boolean {
-    const isPeer = anyOrAll(peers, ({ group, namespace = own, cidr = '' }) =>
-      group === undefined ? this.#isInRange(cidr) : this.#isInGroup(`${namespace}/${group}`, this.#other),
-    );
+    const isPeer =
+      this.#isInBlocks(peers.flatMap(({ cidr }) => (cidr === undefined ? [] : { cidr }))) ||
+      anyOrAll(
+        peers,
+        ({ group, namespace = own }) => group !== undefined && this.#isInGroup(`${namespace}/${group}`, this.#other),
+      );
     return this.#matches('Accept', isPeer, ports);
   }
 
@@ -192,19 +201,35 @@ class Question {
 
   #isPeer(namespace: string, peer: PolicyPeer): Maybe {
     const set = peerSet(namespace, peer);
-    return set ? this.#isMember(set, this.#other) : this.#isInRange(peer.ipBlock?.cidr ?? '', peer.ipBlock?.except);
+    return set ? this.#isMember(set, this.#other) : false;
   }
 
   #isClusterPeer(peer: ClusterPolicyPeer): Maybe {
     const { node, domainName, pod, isHidden } = this.#other;
     if ('pods' in peer) return this.#isMember(peer.pods, this.#other);
-    if ('networks' in peer) return peer.networks.some((cidr) => this.#isInRange(cidr));
+    if ('networks' in peer) return this.#isInBlocks(peer.networks.map((cidr) => ({ cidr })));
     if ('nodes' in peer) return node !== undefined && selects(peer.nodes, this.#world.get('Node', node)?.labels ?? {});
     if (pod || isHidden || node !== undefined) return false;
     // Nodes read the answers of DNS only for the names that policies had during the watch.
     if (domainName === undefined) return undefined;
     // Of a wildcard, the flow does not say which name was asked for.
     return any(peer.domainNames.map((name) => isMeant(domainName, name) || (isMeant(name, domainName) && undefined)));
+  }
+
+  /** Whether the blocks of one rule have the other end. The strict verdict differs only for nodes, and for the clients that they hide. */
+  #isInBlocks(blocks: readonly NonNullable<PolicyPeer['ipBlock']>[]): boolean {
+    if (blocks.length === 0) return false;
+    const world = this.#world;
+    const { address, node } = this.#other;
+    const family = familyOf(address);
+    const vpc =
+      world.derive(attachedVpcs, '').find((name) => isInRanges(joinCidrsOf(world, name), address)) ??
+      (node === undefined ? undefined : attachedVpcOf(world, this.#own.address));
+    const isKnown = node === undefined || world.get('NodeNetwork', node) !== undefined;
+    if (!family || vpc === undefined || !isKnown || !hasStrictDoors(world, vpc))
+      return blocks.some(({ cidr, except }) => this.#isInRange(cidr, except));
+    const parsed = blocks.map(({ cidr, except }) => blockOf(cidr, except));
+    return isInRanges(strictNetworks(world, vpc, this.#direction, family, parsed), address);
   }
 
   /** A range with a node's InternalIP admits that node, although it comes from its address in the join network. */

@@ -1,13 +1,14 @@
 // Services on node addresses: ports of nodes and of containers, external addresses, and endpoints that are no pods. A host outside is the
 // client; whom a server sees tells whether the client's address was kept.
 import assert from 'node:assert/strict';
+import { hairpinAddresses } from '../../src/net/internal-ranges.ts';
 import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
 import { underlayHostAddress as outside } from '../support/bed/external.ts';
 import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
 import { type EndpointPod, endpointSlices, service } from '../support/expect/objects.ts';
 import { assertBlocked, tcp, untilBlocked } from '../support/packets/blocked.ts';
 import { askUdp, eventually, fetchHttp, type Runner, serveUdp } from '../support/packets/traffic.ts';
-import { seenAs, serveWhoAsks } from '../support/packets/who-asks.ts';
+import { forwardedFrom, seenAs, serveWhoAsks } from '../support/packets/who-asks.ts';
 
 const http = (nodePort?: number) => ({ name: 'http', protocol: 'TCP', port: 80, ...(nodePort ? { nodePort } : {}) });
 const served = { name: 'http', protocol: 'TCP', port: 8080 };
@@ -58,11 +59,13 @@ describe('Services on node addresses', function () {
     assert.ok(as.includes(seen), `who asks at ${address} port ${port} is seen as ${seen}, not as ${as.join(' or ')}`);
   }
 
-  /** The addresses of nodes in the join network, by which pods see whom the nodes hide. */
+  /** The addresses of nodes in the join network. */
   const joinOf = async (name: string): Promise<readonly string[]> =>
     JSON.parse(
       await cluster.kubectl('get', 'vnode', name, '-o', 'jsonpath={.status.attachments[0].addresses}'),
     ) as readonly string[];
+
+  const hiddenBy = async (name: string): Promise<readonly string[]> => (await joinOf(name)).map(forwardedFrom);
 
   before(async () => {
     cluster = await borrowCluster();
@@ -81,11 +84,16 @@ describe('Services on node addresses', function () {
     await serviceOf('everywhere', [two], { type: 'NodePort' }, [http(30080)]);
     for (const node of ['n1', 'n2']) {
       const join = await joinOf(node);
-      for (const [index, address] of addressesOf(node).entries())
-        for (const from of [host, client.from, two.from, cluster.fromNode('n1'), cluster.fromNode('n2')]) {
-          // A node asks at its neighbour's address, and is a client like others; at its own, it is hidden as they are.
-          await assertSeen(from, address, 30080, join[index]);
-        }
+      const hidden = join.map(forwardedFrom);
+      for (const [index, address] of addressesOf(node).entries()) {
+        await assertSeen(host, address, 30080, hidden[index]);
+        await assertSeen(client.from, address, 30080, client.addresses[index]);
+        await assertSeen(two.from, address, 30080, Object.values(hairpinAddresses)[index]);
+        // At its neighbour's address a node is a client like others.
+        for (const asking of ['n1', 'n2'])
+          await assertSeen(cluster.fromNode(asking), address, 30080, (asking === node ? join : hidden)[index]);
+      }
+      await assertSeen(cluster.fromNode(node), '127.0.0.1', 30080, join[0]);
     }
   });
 
@@ -95,11 +103,9 @@ describe('Services on node addresses', function () {
     for (const [index, own] of [outside.ipv4, outside.ipv6].entries()) {
       await assertSeen(host, there[index]!, 30081, own);
       await keptOut(host, here[index]!, 30081);
-      // A pod is a client whom the endpoint would answer past the node that was asked.
-      for (const from of [client.from, two.from]) {
-        await assertSeen(from, there[index]!, 30081, (await joinOf('n2'))[index]);
-        await keptOut(from, here[index]!, 30081);
-      }
+      await assertSeen(client.from, there[index]!, 30081, client.addresses[index]);
+      await assertSeen(two.from, there[index]!, 30081, Object.values(hairpinAddresses)[index]);
+      for (const from of [client.from, two.from]) await keptOut(from, here[index]!, 30081);
       await assertSeen(cluster.fromNode('n1'), there[index]!, 30081, here[index]);
       await keptOut(cluster.fromNode('n2'), here[index]!, 30081);
       // At its own addresses a node reaches any endpoint, also one on another node.
@@ -147,14 +153,14 @@ describe('Services on node addresses', function () {
     await underlayHost.route(`${external.ipv6}/128`, v6!);
     await serviceOf('external', [two], { externalIPs: Object.values(external) });
     for (const [index, address] of Object.values(external).entries()) {
-      await assertSeen(host, address, 80, (await joinOf('n1'))[index]);
+      await assertSeen(host, address, 80, (await hiddenBy('n1'))[index]);
       await assertSeen(cluster.fromNode('n1'), address, 80, (await joinOf('n1'))[index]);
     }
     const served = 'jsonpath={.status.conditions[?(@.type=="subnetes.io/ExternalIPsServed")].reason}';
     await cluster.wait('service/external', `${served}=Served`);
     await serviceOf('copycat', [], { externalIPs: Object.values(external) });
     await cluster.wait('service/copycat', `${served}=PortTaken`);
-    await assertSeen(host, external.ipv4, 80, (await joinOf('n1'))[0]);
+    await assertSeen(host, external.ipv4, 80, (await hiddenBy('n1'))[0]);
     await cluster.kubectl('delete', 'service/external');
     await cluster.wait('service/copycat', `${served}=Served`);
     await cluster.kubectl('delete', 'service/copycat');
@@ -167,7 +173,7 @@ describe('Services on node addresses', function () {
       JSON.stringify({ status: { loadBalancer: { ingress } } }),
     );
     for (const [index, address] of Object.values(external).entries())
-      await assertSeen(host, address, 80, (await joinOf('n1'))[index]);
+      await assertSeen(host, address, 80, (await hiddenBy('n1'))[index]);
     await balanced(['192.0.2.0/24', '2001:db8:ffff::/48']);
     for (const address of Object.values(external)) await keptOut(host, address, 80);
   });
@@ -187,7 +193,7 @@ describe('Services on node addresses', function () {
       await assertSeen(cluster.fromNode('n2'), address, 80, (await joinOf('n2'))[index], [ipv4, ipv6][index]);
       await assertSeen(client.from, address, 80, client.addresses[index]);
       await assertSeen(host, here[index]!, 30083, here[index]);
-      await assertSeen(client.from, here[index]!, 30083, here[index]);
+      await assertSeen(client.from, here[index]!, 30083, client.addresses[index]);
     }
   });
 
@@ -240,8 +246,8 @@ describe('Services on node addresses', function () {
     const join = await joinOf('n1');
     await assertSeen(host, v4!, 31080, outside.ipv4);
     await assertSeen(host, v6!, 31080, outside.ipv6);
-    await assertSeen(client.from, v4!, 31080, join[0]);
-    await assertSeen(pod.from, v4!, 31080, join[0]);
+    await assertSeen(client.from, v4!, 31080, client.ipv4);
+    await assertSeen(pod.from, v4!, 31080, hairpinAddresses.ipv4);
     for (const [address, port] of [
       ['127.0.0.1', 31080],
       ['127.0.0.1', 31081],

@@ -66,6 +66,7 @@ export class RemovedEndpoints {
 
 /** The two arguments of `dpctl/flush-conntrack`, with a space between: parts of the original tuple and of the reply's (Open vSwitch 3.1). */
 function tuplesOf({ service, endpoint }: UdpEndpoint): string {
-  const ip = familyOf(service.address) === 'ipv4' ? 'ct_nw' : 'ct_ipv6';
-  return `${ip}_dst=${service.address},ct_tp_dst=${service.port},ct_nw_proto=17 ${ip}_src=${endpoint.address},ct_tp_src=${endpoint.port}`;
+  const ip = familyOf(endpoint.address) === 'ipv4' ? 'ct_nw' : 'ct_ipv6';
+  const address = service.address === undefined ? '' : `${ip}_dst=${service.address},`;
+  return `${address}ct_tp_dst=${service.port},ct_nw_proto=17 ${ip}_src=${endpoint.address},ct_tp_src=${endpoint.port}`;
 }

@@ -12,6 +12,7 @@ import {
   type NodeNetwork,
   type RemoteCluster,
   systemNamespace,
+  type Vpc,
   type VpcPeering,
   withoutConditions,
 } from '../../../src/api/index.ts';
@@ -37,6 +38,7 @@ import { type BGPStatus, bgpLines, bgpOf } from './bgp-status.ts';
 import { remoteClusterLines } from './cluster-status.ts';
 import { type DpdkStatus, dpdkLines, dpdkOf } from './dpdk-status.ts';
 import { type EncryptionStatus, encryptionLines, encryptionOf } from './encryption-status.ts';
+import { enforcementWarning } from './enforcement-status.ts';
 import { type HybridStatus, hybridLines, hybridOf, hybridRefusalOf } from './hybrid-status.ts';
 import { ovnAdvice } from './ovn-advice.ts';
 import { processesOf } from './processes.ts';
@@ -86,6 +88,8 @@ export interface Status {
   readonly dns?: ClusterDns | undefined;
   /** Kinds of other projects that are installed in no version that Subnetes reads. */
   readonly unreadableKinds?: readonly string[] | undefined;
+  /** Says so if policies can be passed through the ports of nodes. It does not count for `ready`. */
+  readonly policyEnforcement?: string | undefined;
   /** Absent while it is off. */
   readonly encryption?: EncryptionStatus;
   /** Absent without one. */
@@ -192,6 +196,10 @@ export async function readStatus(api: Api): Promise<Status> {
     database,
     ovn: ovnReleaseOf(settings ?? {}, database.schema),
     unreadableKinds: await unlessForbidden(unreadableKinds(api)),
+    policyEnforcement: enforcementWarning(
+      config as NetworkConfig | undefined,
+      (await unlessMissing(api.listAll<Vpc>(kinds.Vpc))) ?? [],
+    ),
     dns: await unlessForbidden(clusterDns(api, (config as NetworkConfig | undefined)?.spec)),
     ...(encryption ? { encryption } : {}),
     ...(hybridOverlay ? { hybridOverlay } : {}),
@@ -300,6 +308,7 @@ export function screen(status: Status): string {
     ...remoteClusterLines(status.remoteClusters ?? []),
     ...dpdkLines(status.dpdk ?? []),
     ...(status.dns?.ready === false ? [marked('warning', `cluster DNS: ${dnsAdvice(status.dns)}`)] : []),
+    ...(status.policyEnforcement ? [marked('warning', status.policyEnforcement)] : []),
     ...(status.unreadableKinds ?? []).map((text) => marked('warning', text)),
     ...nodesNotReady.map(({ name, message }) => line(false, `node ${name} is not Ready: ${message}`)),
     line(

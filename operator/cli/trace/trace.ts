@@ -1,5 +1,5 @@
 /** `subnetes trace`: what becomes of a packet between two ends, and who decided it. */
-import type { InspectionPacket, InspectionStatus } from '../../../src/api/index.ts';
+import { type InspectionPacket, type InspectionStatus, systemNamespace } from '../../../src/api/index.ts';
 import { familyOf } from '../../../src/net/address.ts';
 import { Api } from '../cluster/api.ts';
 import { inspect } from '../cluster/inspection.ts';
@@ -26,7 +26,13 @@ export async function trace(from: string, to: string, port: string | undefined, 
     const sender = await findEnd(api, from, namespace);
     const beside = (sender.pod ?? sender.service)?.namespace;
     const receiver = await findEnd(api, target.host, namespace, { beside, isHost: target.isHost });
-    const { asked, packet } = question(sender, receiver, transportOf(port ?? target.port, receiver), flags.ipv6);
+    const { asked, packet } = question(
+      sender,
+      receiver,
+      transportOf(port ?? target.port, receiver),
+      flags.ipv6,
+      flags.namespace,
+    );
     const vpcs = sender.pod && receiver.pod && (await separateVpcs(api, sender.pod, receiver.pod));
     const {
       conditions: _,
@@ -69,12 +75,16 @@ export function told(
 
 type Transport = Pick<InspectionPacket, 'protocol' | 'port'>;
 
-/** The question, and the namespace that it is about. */
+/**
+ * The question, and the namespace that it is about.
+ * @param otherwise where to ask if neither end says it, as for a node port
+ */
 export function question(
   sender: NamedEnd,
   receiver: NamedEnd,
   transport: Transport,
   ipv6: boolean | undefined,
+  otherwise: string = systemNamespace,
 ): { readonly asked: string; readonly packet: InspectionPacket } {
   const pod = sender.pod ?? sender.endpoints?.[0];
   const families: readonly unknown[] = pod ? ['ipv4', 'ipv6'] : sender.addresses.map(familyOf);
@@ -88,13 +98,9 @@ export function question(
         : `${sender.title} and ${receiver.title} have no address of the same family${ipv6 ? ' (IPv6)' : ''}`,
     );
   if (pod) return { asked: pod.namespace, packet: { pod: pod.name, namespace: pod.namespace, to, ...transport } };
-  const asked = receiver.pod?.namespace ?? receiver.floatingIn ?? (sender.isNode && receiver.nodeReach?.namespace);
-  if (asked === undefined)
-    throw new UsageError(
-      receiver.endpoints?.[0]
-        ? `a node chooses the pod behind ${receiver.title} itself: trace to one of its pods, for example ${receiver.endpoints[0].namespace}/${receiver.endpoints[0].name}`
-        : `one end must be a pod or a floating address: ${sender.title} reaches ${receiver.title} without Subnetes`,
-    );
+  if (transport.protocol === 'ICMP' && !receiver.pod && !receiver.floatingIn && !receiver.nodeReach)
+    throw new UsageError('without a port, one end must be a pod or a floating address: add the port of a Service, a node port or a host port');
+  const asked = (receiver.pod ?? receiver.service ?? receiver.nodeReach)?.namespace ?? receiver.floatingIn ?? otherwise;
   const from = sender.addresses.find((address) => familyOf(address) === familyOf(to))!;
   return { asked, packet: { from, to, ...transport } };
 }

@@ -9,9 +9,11 @@ import {
   kinds,
   systemNamespace,
 } from '../../../src/api/index.ts';
-import { answerOf } from '../../../src/explain/trace/answer.ts';
+import { answerOf, type PacketAnswer } from '../../../src/explain/trace/answer.ts';
+import { doorAnswer } from '../../../src/explain/trace/door-answer.ts';
+import { doorQuestion } from '../../../src/explain/trace/doors.ts';
 import { readOvnTrace } from '../../../src/explain/trace/ovn-trace.ts';
-import { packetOf } from '../../../src/explain/trace/packet.ts';
+import { type Packet, packetOf } from '../../../src/explain/trace/packet.ts';
 import type { KubeObject } from '../../../src/kube/index.ts';
 import { sources } from '../../../src/model/sources.ts';
 import type { Finding } from '../../../src/model/verdict.ts';
@@ -87,27 +89,33 @@ export class Inspections {
   async #answer(namespace: string, { spec }: Inspection): Promise<Answer | Finding> {
     if (spec.object) return this.#rows(namespace, spec.object);
     const { world } = this.#context.store;
-    const packet = packetOf(world, namespace, spec.packet!);
-    if ('reason' in packet) return packet;
+    const question = doorQuestion(world, namespace, spec.packet!) ?? packetOf(world, namespace, spec.packet!);
+    if ('reason' in question) return question;
     try {
-      const { northbound, southbound, southboundAccess, installation } = this.#databases;
-      const node = { name: packet.node, variables: variablesOn(northbound, installation, packet.node) };
-      const text = await ovnTrace(southboundAccess, packet.flow, node);
-      const rows = explainingRows(northbound, installation);
-      const answer = answerOf(world, namespace, packet, readOvnTrace(text), rows);
-      const nodes = [packet.from.ip, packet.to.ip].flatMap((ip) => world.get('IP', ip ?? '')?.bound?.node ?? []);
-      const behind = await nodesBehind(world, [...new Set(nodes)], northbound, southbound);
-      if (behind.length === 0) return answer;
-      const late = `Open vSwitch on ${behind.join(' and ')} does not have the present configuration yet: see ovn-controller there.`;
-      return {
-        ...answer,
-        answer: `${answer.answer} But ${late}`,
-        hops: [...answer.hops, { at: behind.join(', '), does: late }],
-      };
+      const trace = (packet: Packet) => this.#trace(namespace, packet);
+      return await ('passages' in question ? doorAnswer(world, namespace, question, trace) : trace(question));
     } catch (error) {
       if (!(error instanceof OvnTraceError)) throw error;
       return { reason: 'Unsupported', message: error.message };
     }
+  }
+
+  async #trace(namespace: string, packet: Packet): Promise<PacketAnswer> {
+    const { world } = this.#context.store;
+    const { northbound, southbound, southboundAccess, installation } = this.#databases;
+    const node = { name: packet.node, variables: variablesOn(northbound, installation, packet.node) };
+    const text = await ovnTrace(southboundAccess, packet.flow, node);
+    const rows = explainingRows(northbound, installation);
+    const answer = answerOf(world, namespace, packet, readOvnTrace(text), rows);
+    const nodes = [packet.from.ip, packet.to.ip].flatMap((ip) => world.get('IP', ip ?? '')?.bound?.node ?? []);
+    const behind = await nodesBehind(world, [...new Set(nodes)], northbound, southbound);
+    if (behind.length === 0) return answer;
+    const late = `Open vSwitch on ${behind.join(' and ')} does not have the present configuration yet: see ovn-controller there.`;
+    return {
+      ...answer,
+      answer: `${answer.answer} But ${late}`,
+      hops: [...answer.hops, { at: behind.join(', '), does: late }],
+    };
   }
 
   #rows(asking: string, { kind, name, namespace = asking }: InspectionObject): Answer | Finding {

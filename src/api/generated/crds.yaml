@@ -496,6 +496,14 @@ spec:
                   description: The number in the names of the interfaces through which a node reaches these Services.
                   minimum: 0
                   maximum: 4095
+                forwardedCidrs:
+                  type: array
+                  description: The part of joinCidrs behind which nodes hide the clients that they forward; absent unless policyEnforcement is Strict.
+                  maxItems: 2
+                  items:
+                    type: string
+                    maxLength: 43
+                  x-kubernetes-list-type: atomic
                 joinCidrs:
                   type: array
                   description: The ranges that the nodes' addresses in this Vpc come from.
@@ -9102,6 +9110,12 @@ spec:
                   default: 30
                   minimum: 0
                   maximum: 86400
+                policyEnforcement:
+                  type: string
+                  description: "Strict: policies also judge what nodes forward from their ports, and know a node by all its addresses; absent means status.policyEnforcement, or without that Legacy."
+                  enum:
+                    - Strict
+                    - Legacy
                 narrowWatches:
                   type: string
                   description: Whether agents watch only the IPs and EndpointSlices that their nodes need, for which the controller labels Services; absent means from 100 nodes on.
@@ -9612,6 +9626,12 @@ spec:
                     - port
                     - peers
                     - nodeCidrs
+                policyEnforcement:
+                  type: string
+                  description: What holds while spec.policyEnforcement is absent; the controller sets it once, in a new installation.
+                  enum:
+                    - Strict
+                    - Legacy
                 defaultsCreated:
                   type: boolean
                   description: Whether the controller has created the Vpc and the Subnet named default, which it does once.

@@ -182,6 +182,10 @@ export interface VpcStatus {
    */
   readonly serviceLink?: number;
   /**
+   * The part of joinCidrs behind which nodes hide the clients that they forward; absent unless policyEnforcement is Strict.
+   */
+  readonly forwardedCidrs?: readonly string[];
+  /**
    * The ranges that the nodes' addresses in this Vpc come from.
    */
   readonly joinCidrs?: readonly string[];
@@ -3133,6 +3137,10 @@ export interface NetworkConfigSpec {
    */
   readonly quarantineSeconds: number;
   /**
+   * Strict: policies also judge what nodes forward from their ports, and know a node by all its addresses; absent means status.policyEnforcement, or without that Legacy.
+   */
+  readonly policyEnforcement?: 'Strict' | 'Legacy';
+  /**
    * Whether agents watch only the IPs and EndpointSlices that their nodes need, for which the controller labels Services; absent means from 100 nodes on.
    */
   readonly narrowWatches?: 'Enabled' | 'Disabled';
@@ -3314,6 +3322,10 @@ export interface NetworkConfigStatus {
    * The hybrid overlay as it is in effect, which agents follow; absent while there is none.
    */
   readonly hybridOverlay?: HybridOverlayStatus;
+  /**
+   * What holds while spec.policyEnforcement is absent; the controller sets it once, in a new installation.
+   */
+  readonly policyEnforcement?: 'Strict' | 'Legacy';
   /**
    * Whether the controller has created the Vpc and the Subnet named default, which it does once.
    */

@@ -7,9 +7,10 @@ import { isWithin } from '../../net/cidr.ts';
 import { disconnection, isKnownToPeers } from '../../preview/hybrid.ts';
 import type { World } from '../../store/store.ts';
 import { portOf } from '../../topology/addressing/ip.ts';
+import { doorAddresses } from '../../topology/services/node-doors.ts';
 import { remoteEndpoints } from '../../topology/services/remote-endpoints.ts';
 import { type AgreedPeering, agreedPeering, isLinkUp } from '../../topology/services/remote-peerings.ts';
-import { attachedVpcOf } from '../../topology/services/services.ts';
+import { attachedVpcOf, serviceRoutes } from '../../topology/services/services.ts';
 import { dropReason } from './drops.ts';
 import { Names } from './names.ts';
 import type { OvnTrace, Step } from './ovn-trace.ts';
@@ -75,6 +76,10 @@ function endingOf(story: Story): Ending {
     };
   }
   const [, node] = /^join\/[^/]+\/node\/(.+)$/.exec(port) ?? [];
+  if (packet.to.kind === 'Service' && isLeftWithoutEndpoint(story, node)) {
+    const text = `Dropped by ${names.end(packet.to)}: its externalTrafficPolicy is Local, and node ${node} has no ready endpoint.`;
+    return { verdict: 'Dropped', text, by: [['Service', packet.to.key ?? '']] };
+  }
   if (packet.to.kind === 'Node')
     return {
       verdict: 'Delivered',
@@ -89,6 +94,13 @@ function endingOf(story: Story): Ending {
   const peer = node !== undefined && other === packet.vpc ? peerAt(world, packet.to.address) : undefined;
   if (peer) return left(story, `node ${node} and the hybrid overlay (${describePeer(peer.name)})`);
   return left(story, node === undefined ? wayOutside(story, type) : `node ${node}`);
+}
+
+/** Whether the packet ends at the node port of a node that has no endpoint for it. */
+function isLeftWithoutEndpoint({ world, packet: { vpc, to } }: Story, node: string | undefined): boolean {
+  const key = to.key ?? '';
+  if (!world.derive(doorAddresses, vpc).has(to.address) || !world.get('Service', key)?.externalLocal) return false;
+  return !world.derive(serviceRoutes, key).some(({ local }) => local.some((endpoint) => endpoint.node === node));
 }
 
 /** What is lost between the two sides of the hybrid overlay, whatever OVN would do with it. */

@@ -1,11 +1,13 @@
 /** Why a packet goes no further: the object that drops it, and which part of it. */
 
-import { isInRanges } from '../../net/cidr.ts';
+import { isInRanges, overlaps } from '../../net/cidr.ts';
+import { parseLooseCidr } from '../../net/loose.ts';
 import { aclPlaces } from '../../northbound/priorities.ts';
 import { ipPhase } from '../../topology/addressing/ip.ts';
 import { policyRouteAt, routerPriority } from '../../topology/egress/priorities.ts';
 import { remotePeeringsOf } from '../../topology/peerings/peerings.ts';
 import { isolatedBy } from '../../topology/policies/pod-set-members.ts';
+import { dnsService } from '../../topology/services/dns-service.ts';
 import { addressesOfService, serviceRoutes } from '../../topology/services/services.ts';
 import type { Step } from './ovn-trace.ts';
 import { type AclRow, aclsBehind } from './rows.ts';
@@ -17,7 +19,7 @@ export function dropReason(story: Story): Ending {
   const last = trace.steps.at(-1);
   if (trace.ending.kind === 'reject')
     return {
-      ...(last?.stage.endsWith('_lb') ? unserved(story) : plain(`Refused by OVN in ${last?.stage}.`)),
+      ...(/_(lb|dnat)$/.test(last?.stage ?? '') ? unserved(story) : plain(`Refused by OVN in ${last?.stage}.`)),
       verdict: 'Rejected',
     };
   // Later tables sample the packet and carry out the verdict of ACLs. Their flows name no ACL.
@@ -63,8 +65,26 @@ function byIsolation({ world, names, packet }: Story, { side, inport, outport }:
   const shown = [...new Set(policies.map(([kind, key]) => names.of(kind, key)))];
   const other = direction === 'ingress' ? packet.from : packet.to;
   const rule = policies.length === 1 ? `no ${direction} rule allows` : `none of their ${direction} rules allows`;
-  const text = `Dropped by ${shown.join(' and ')}: ${rule} ${names.end(other)} ${asPoliciesSee({ world, names, packet })}`;
+  const isByAddress =
+    direction === 'egress' &&
+    other.kind === 'Service' &&
+    policies.some((policy) => namesAddress(world, policy, other.address));
+  const cure = isByAddress
+    ? `${onPort(packet)}. A rule has the address ${other.address}, but policies see the pods behind a Service: select these.`
+    : asPoliciesSee({ world, names, packet });
+  const text = `Dropped by ${shown.join(' and ')}: ${rule} ${names.end(other)} ${cure}`;
   return plain(text, policies);
+}
+
+/** Whether an egress rule has a range with the address of a Service, and with no pod of a Subnet. */
+function namesAddress(world: Story['world'], [kind, key]: Decider, address: string): boolean {
+  const texts =
+    kind === 'SecurityGroup'
+      ? world.get(kind, key)?.spec.egress?.flatMap(({ peers = [] }) => peers.map(({ cidr }) => cidr))
+      : world.get('NetworkPolicy', key)?.egress?.flatMap(({ peers }) => peers.map(({ ipBlock }) => ipBlock?.cidr));
+  const parse = (all: readonly (string | undefined)[] = []) => all.flatMap((text) => parseLooseCidr(text ?? '') ?? []);
+  const subnets = parse(world.all('Subnet').flatMap((name) => world.get('Subnet', name)?.spec.cidrs ?? []));
+  return parse(texts).some((range) => isInRanges([range], address) && !subnets.some((each) => overlaps(each, range)));
 }
 
 /** The end of that sentence. Policies see a packet to a Service with the port of its endpoint, and people write the Service's. */
@@ -72,15 +92,25 @@ function asPoliciesSee({ world, names, packet }: Pick<Story, 'world' | 'names' |
   const { to, protocol, port } = packet;
   if (to.kind !== 'Service' || to.key === undefined || port === undefined) return `${onPort(packet)}.`;
   if (!names.knows('Service', to.key)) return `${onPort(packet)}. Policies see the pod's port, not the Service's.`;
-  const routes = world.derive(serviceRoutes, to.key).filter((each) => each.protocol === protocol && each.port === port);
+  const routes = world
+    .derive(serviceRoutes, to.key)
+    .filter((each) => each.protocol === protocol && [each.port, each.nodePort].includes(port));
   const ports = [...new Set(routes.flatMap(({ cluster }) => cluster.map((endpoint) => endpoint.port)))];
   if (ports.every((each) => each === port)) return `${onPort(packet)}.`;
   const seen = (word: string): string => `${protocol} ${ports.slice(0, 8).join(` ${word} `)}`;
   return `on ${seen('or')}. Policies see the pod's port, not port ${port} of the Service: allow ${seen('and')}.`;
 }
 
+const isAtNode = (world: Story['world'], address: string): boolean =>
+  world.all('Node').some((name) => world.get('Node', name)?.addresses.includes(address));
+
 const isServed = ({ world, packet: { to, protocol, port } }: Story): boolean =>
-  world.get('Service', to.key ?? '')?.ports.some((each) => each.port === port && each.protocol === protocol) === true;
+  world
+    .get('Service', to.key ?? '')
+    ?.ports.some(
+      (each) =>
+        each.protocol === protocol && (each.port === port || (each.nodePort === port && isAtNode(world, to.address))),
+    ) === true;
 
 /** An address of Services that no load balancer answered. */
 function unserved(story: Story): Ending {
@@ -130,8 +160,18 @@ function byRouter({ world, names, packet, rows }: Story, { stage, priority, pipe
       `Dropped by ${names.of('VpcPeering', unlinked.name)}: the other cluster has not agreed to it. Its condition Ready says what is missing.`,
       [['VpcPeering', unlinked.name]],
     );
+  const isClusterIP = world
+    .all('Service')
+    .some(
+      (key) =>
+        (key === dnsService(world) || names.knows('Service', key)) &&
+        world.get('Service', key)?.clusterIPs.includes(packet.to.address),
+    );
   if (stage.startsWith('lr_in_ip_routing'))
-    return plain(`Dropped by ${router}: it has no route to ${receiver}.`, [owner]);
+    return plain(
+      `Dropped by ${router}: it has no route to ${receiver}.${isClusterIP ? ' That is a Service of another Vpc: list it in spec.clusterServices of this Vpc.' : ''}`,
+      [owner],
+    );
   return plain(`Dropped by ${router} in ${stage}.`, [owner]);
 }
 
@@ -140,6 +180,11 @@ function bySwitch({ world, names, packet }: Story, step: Step | undefined): Endi
     return plain('Dropped: a pod at one end has been deleted.');
   if (step?.stage === 'ls_in_l2_unknown' || step?.stage === 'ls_in_l2_lkup')
     return plain(`Dropped: nothing has the address ${packet.to.address}.`);
+  const receiver = step?.pipeline.side === 'egress' ? podOfPort(world, step.pipeline.outport) : undefined;
+  if (receiver && step?.stage.includes('port_sec'))
+    return plain(
+      `Dropped: ${names.end(receiver)} may receive packets for its own addresses only, not for ${packet.to.address}.`,
+    );
   if (step?.stage.includes('port_sec'))
     return plain(`Dropped: ${names.end(packet.from)} may send from its own addresses only.`);
   return plain(`Dropped by OVN in ${step?.stage ?? 'its first table'}.`);

@@ -8,6 +8,7 @@ import type { World } from '../../store/store.ts';
 import { holderOf } from '../../topology/addressing/virtual-ips.ts';
 import { peersOf, reachesPeer } from '../../topology/peerings/peerings.ts';
 import { clusterServices } from '../../topology/services/cluster-services.ts';
+import { hostPortsAt, serviceWithNodePort } from '../../topology/services/node-doors.ts';
 import { serviceInVpcs } from '../../topology/services/service-vpcs.ts';
 import { addressesOfService } from '../../topology/services/services.ts';
 
@@ -19,6 +20,8 @@ export interface End {
   readonly key?: string;
   /** The IP of a pod; one on a foreign node has none. */
   readonly ip?: string;
+  /** What answers call it, if its address would mislead. */
+  readonly title?: string;
 }
 
 /** The pod that has an address in a Vpc. */
@@ -85,6 +88,24 @@ export function nodeAt(world: World<Inputs>, vpc: string, address: string): End 
         world.get('Node', name)?.addresses.includes(address) || joinAddresses(world, vpc, name).includes(address),
     );
   return key === undefined ? undefined : { address, kind: 'Node', key };
+}
+
+/** The Service or the pod to which a port at an address of a node leads. */
+export function behindNodePort(
+  world: World<Inputs>,
+  node: string,
+  address: string,
+  protocol: string,
+  port: number,
+): (End & { readonly key: string }) | undefined {
+  const service = serviceWithNodePort(world, familyOf(address), protocol, port);
+  if (service !== undefined) return { address, kind: 'Service', key: service };
+  const key = world.all('HostPorts').find((each) => {
+    const pod = world.get('Pod', each);
+    const doors = pod?.node === node ? hostPortsAt(world, pod, address) : [];
+    return doors.some((door) => door.protocol === protocol && door.port === port);
+  });
+  return key === undefined ? undefined : { address, kind: 'Pod', key };
 }
 
 /** The addresses of a node in a Vpc's join network. */

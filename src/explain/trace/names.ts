@@ -40,7 +40,8 @@ export class Names {
   }
 
   /** One end of a packet. */
-  end({ kind, key, address }: End): string {
+  end({ kind, key, address, title }: End): string {
+    if (title !== undefined) return title;
     if (key === undefined || !(kind === 'Node' || this.knows(kind, key))) return address;
     return kind === 'Pod' ? key : `${kind === 'Node' ? 'node' : kind} ${key}`;
   }

@@ -16,6 +16,7 @@ import { contains, parseCidr } from '../../net/cidr.ts';
 import { borderAddress } from '../../net/cluster-link.ts';
 import { macOf } from '../../net/mac.ts';
 import { isIPv6Text } from '../../net/text.ts';
+import { physicalPortName } from '../../northbound/names.ts';
 import { disconnection } from '../../preview/hybrid.ts';
 import type { World } from '../../store/store.ts';
 import { addressesOf, macOfIp, portOf } from '../../topology/addressing/ip.ts';
@@ -25,9 +26,11 @@ import { serviceLinkPorts, serviceLinkRouter } from '../../topology/addressing/s
 import { type SubnetNetwork, subnetNetwork } from '../../topology/addressing/subnets.ts';
 import { nodesThroughVpc, rangesIntoVpc } from '../../topology/egress/ranges-into-vpc.ts';
 import { clusterName } from '../../topology/peerings/remote.ts';
+import type { GatewayServing } from '../../topology/services/gateway-services.ts';
+import { doorAddresses } from '../../topology/services/node-doors.ts';
 import { offeredServices } from '../../topology/services/offered-services.ts';
 import { type AgreedPeering, peeringTowards } from '../../topology/services/remote-peerings.ts';
-import { type End, endAt, joinAddresses, nodeAt, podAt, sameFamily } from './ends.ts';
+import { behindNodePort, type End, endAt, joinAddresses, nodeAt, podAt, sameFamily } from './ends.ts';
 import { floatingEntry } from './floating.ts';
 
 /** A packet that can be traced. */
@@ -86,15 +89,50 @@ export function packetOf(
     return { reason: 'Unsupported', message: 'A pod reaches its own address without sending a packet.' };
   const entry = end.ip === undefined ? throughNode(world, vpc, end, to) : fromPod(world, end.ip, to);
   if (isFinding(entry)) return entry;
+  const door = world.derive(doorAddresses, vpc).get(address);
   return {
     vpc,
     from: { ...end, address: entry.source },
-    to,
+    to: (door && behindNodePort(world, door.node, address, protocol, port ?? 0)) ?? to,
     protocol,
     port,
     node: world.get('IP', end.ip ?? to.ip ?? '')?.bound?.node,
     flow: flowOf(entry, address, protocol, port),
   };
+}
+
+type Connection = Pick<Packet, 'from' | 'to' | 'protocol' | 'port'>;
+
+/** What a node sends on to a pod for a client. The sender has the address that the pod sees. */
+export function forwardedPacket(
+  world: World<Inputs>,
+  vpc: string,
+  node: string,
+  connection: Connection,
+): Packet | Finding {
+  const { from, to, protocol, port } = connection;
+  const entry = throughNode(world, vpc, { kind: 'Node', key: node, address: from.address }, to);
+  if (isFinding(entry)) return entry;
+  const flow = flowOf({ ...entry, source: from.address }, to.address, protocol, port);
+  return { ...connection, vpc, node: world.get('IP', to.ip ?? '')?.bound?.node, flow };
+}
+
+/** From the physical network to a Service on a Gateway; `undefined` while the Gateway has no address. */
+export function gatewayPacket(
+  { gateway, subnet }: Extract<GatewayServing, { readonly state: 'served' }>,
+  connection: Connection,
+): Packet | undefined {
+  const { from, to, protocol, port } = connection;
+  const router = parseAddress(gateway.addresses[0] ?? '');
+  const source = parseAddress(from.address);
+  if (!router || !source) return undefined;
+  const entry = {
+    inport: physicalPortName(subnet),
+    destinationMac: macOf(router),
+    source: formatAddress(source),
+    sourceMac: macOf(source),
+  };
+  return { ...connection, vpc: gateway.vpc, node: undefined, flow: flowOf(entry, to.address, protocol, port) };
 }
 
 interface Sender {
@@ -155,7 +193,7 @@ function senderAt(
       return { vpc, end: podAt(world, vpc, address) ?? endAt(world, vpc, address) };
   }
   return notFound(
-    `No pod of namespace ${namespace} has the address ${to}. Ask in the namespace of the pod that sends or receives.`,
+    `No pod of namespace ${namespace} has the address ${to}, and no Service or host port of it has that address and port. Ask in the namespace of the pod that sends or receives.`,
   );
 }
 

@@ -45,7 +45,7 @@ export function backendsOf({ world }: Known, { service, protocol }: Flow): reado
   if (service?.name === undefined) return undefined;
   const routes = world
     .derive(serviceRoutes, `${service.namespace}/${service.name}`)
-    .filter((route) => route.protocol === protocol && route.port === service.port);
+    .filter((route) => route.protocol === protocol && [route.port, route.nodePort].includes(service.port));
   return (routes.find(({ family }) => family === familyOf(service.address)) ?? routes[0])?.cluster;
 }
 

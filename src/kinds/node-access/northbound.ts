@@ -9,16 +9,18 @@ import { formatAddress, parseAddress } from '../../net/address.ts';
 import { onNode, switchesOf } from '../../northbound/nodes.ts';
 import { observed } from '../../northbound/observed.ts';
 import { aclPlaces } from '../../northbound/priorities.ts';
-import { aclInGroup, ipOf, type Northbound } from '../../northbound/rows.ts';
+import { aclInGroup, ipOf, type Northbound, row } from '../../northbound/rows.ts';
 import { nothing, type Translation } from '../../reconcile/output.ts';
+import { stampName } from '../../reconcile/ownership.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { configOf, hasNodePorts } from '../../topology/addressing/join-network.ts';
+import { hasStrictDoors } from '../../topology/addressing/enforcement.ts';
 
 /** So many nodes share an ACL on average, at most. All nodes read an ACL again when one of its nodes changes. */
 const NODES_OF_ACL = 128;
 
-/** The ACLs of a Vpc, by its name. */
+/** The ACLs of a Vpc, by its name, and the group of its load balancers at the nodes' addresses. */
 export function northbound(context: Northbound, world: World<Inputs>, vpc: string): Translation {
   const nodes = world.derive(hasNodePorts, vpc) ? world.all('Node') : [];
   const terms = nodes.flatMap((node) => {
@@ -34,6 +36,8 @@ export function northbound(context: Northbound, world: World<Inputs>, vpc: strin
     const columns = { direction: 'to-lport', match: matches.join(' || '), action: 'allow-related' };
     return aclInGroup(context, owner, String(part), switchesOf(context, vpc), aclPlaces.own, columns);
   });
+  if (hasStrictDoors(world, vpc))
+    rows.push(row(context, 'Load_Balancer_Group', owner, '', { name: stampName(context.installation, owner) }));
   return { resolved: true, output: { rows: observed(context, world, owner, vpc, rows), contributions: [] } };
 }
 

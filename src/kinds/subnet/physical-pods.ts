@@ -6,6 +6,8 @@
 import type { Inputs } from '../../model/facts.ts';
 import { physicalPodsPortName } from '../../model/port-names.ts';
 import { familyOf, formatAddress } from '../../net/address.ts';
+import { asNetwork } from '../../net/text.ts';
+import { balancerGroupsOfPods } from '../../northbound/balancers.ts';
 import { podSwitchName, routerPortName, switchPortName } from '../../northbound/names.ts';
 import { onNode, switchesOf } from '../../northbound/nodes.ts';
 import { observed, undecidedRows } from '../../northbound/observed.ts';
@@ -31,9 +33,10 @@ import { type PhysicalRouterPort, physicalRouterPort } from '../../topology/addr
 import type { SubnetNetwork } from '../../topology/addressing/subnets.ts';
 import { hasWayOut } from '../../topology/egress/egress.ts';
 import { routerPriority } from '../../topology/egress/priorities.ts';
-import { overlayMtu, rangesIntoVpc } from '../../topology/egress/ranges-into-vpc.ts';
+import { nodesThroughVpc, overlayMtu, rangesIntoVpc } from '../../topology/egress/ranges-into-vpc.ts';
 import { throughTunnels } from '../../topology/encryption/state.ts';
 import { unservedCidrs } from '../../topology/services/cluster-services.ts';
+import { doorAddresses } from '../../topology/services/node-doors.ts';
 import { guardedServices } from '../../topology/services/source-ranges.ts';
 import { dhcpRows } from './dhcp.ts';
 import { localnetPort } from './external.ts';
@@ -71,7 +74,9 @@ export function physicalPodRows(
   return [
     row(context, 'Logical_Switch', owner, 'pods', {
       name: podSwitchName(name),
-      load_balancer_group: new Set([loadBalancerGroupOf(context, vpc)]),
+      load_balancer_group: routesToAllNodes(world, subnet, vpc)
+        ? balancerGroupsOfPods(context, world, vpc)
+        : new Set([loadBalancerGroupOf(context, vpc)]),
     }),
     row(context, 'Logical_Switch_Port', owner, 'pods', localnetPort(subnet, physicalPodsPortName(name)), pods),
     row(context, 'Logical_Router_Port', owner, '', routerPort, routerOf(context, vpc)),
@@ -87,6 +92,13 @@ export function physicalPodRows(
     ...nodeAnswerRows(context, world, network, vpc),
     ...dhcpRows(context, subnet.spec, network, { ...port, ranges: rangesIntoVpc(world, vpc, name) }),
   ];
+}
+
+/** Whether the pods reach every address of a node through the Vpc's router. A translated packet would get lost on the physical network. */
+function routesToAllNodes(world: World<Inputs>, { meta, spec }: Inputs['Subnet'], vpc: string): boolean {
+  const routed = new Set(nodesThroughVpc(world, vpc, meta.name));
+  const addresses = [...world.derive(doorAddresses, vpc).keys()];
+  return spec.dhcp.mode === 'Disabled' && addresses.every((address) => routed.has(asNetwork(address)));
 }
 
 /**

@@ -7,6 +7,7 @@ import { type Table, table } from '../../kernel/objects.ts';
 import type { World } from '../../store/store.ts';
 import type { AgentInputs } from '../facts.ts';
 import { forgedTunnelRules } from './forged-tunnels.ts';
+import { forwardedClientChains } from './forwarded-clients.ts';
 import { type NodeEgress, type NodeEgressFamily, nodeEgress } from './node-egress.ts';
 
 /** The table, if the node has interfaces into Vpcs. */
@@ -14,12 +15,15 @@ export function egressKernel(world: World<AgentInputs>, node: string): readonly 
   const egress = world.derive(nodeEgress, node);
   if (!egress) return undefined;
   const { interfaces } = egress;
-  return interfaces.length === 0 ? [] : [egressTableOf(egress, forgedTunnelRules(world, node, interfaces))];
+  return interfaces.length === 0
+    ? []
+    : [egressTableOf(egress, forgedTunnelRules(world, node, interfaces), forwardedClientChains(world, node))];
 }
 
 /** The table. */
-function egressTableOf(egress: NodeEgress, first: readonly string[]): Table {
+function egressTableOf(egress: NodeEgress, first: readonly string[], chains: readonly string[]): Table {
   return table('subnetes', [
+    ...chains,
     ...chain('forward', 'type filter hook forward priority filter; policy accept;', [
       ...first,
       // Answers of Services to a node link: their addresses are no Subnet's.

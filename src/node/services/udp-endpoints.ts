@@ -2,12 +2,14 @@
 import type { Inputs } from '../../model/facts.ts';
 import { familyOf } from '../../net/address.ts';
 import type { Derivation } from '../../store/store.ts';
+import { wantsStrict } from '../../topology/addressing/enforcement.ts';
 import { addressesOfService, isForwarded, serviceRoutes } from '../../topology/services/services.ts';
-import type { Target } from './ways.ts';
+import { type Target, targets } from './ways.ts';
 
 /** An address and port of a Service, and one of its endpoints. */
 export interface UdpEndpoint {
-  readonly service: Target;
+  /** A node port has no address: it is at those of all nodes. */
+  readonly service: { readonly address?: string; readonly port: number };
   readonly endpoint: Target;
 }
 
@@ -34,15 +36,15 @@ const ofService: Derivation<Inputs, readonly UdpEndpoint[]> = {
     return world
       .derive(serviceRoutes, key)
       .filter(({ protocol }) => protocol === 'UDP')
-      .flatMap(({ family, port, cluster, local }) =>
-        [...clusterIPs, ...outer]
-          .filter((address) => familyOf(address) === family)
-          .flatMap((address) =>
-            (service.internalLocal && clusterIPs.includes(address) ? local : cluster).map((endpoint) => ({
-              service: { address, port },
-              endpoint: { address: endpoint.address, port: endpoint.port },
-            })),
-          ),
-      );
+      .flatMap(({ family, port, nodePort, cluster, local }) => {
+        const behind = (door: UdpEndpoint['service'], isLocal: boolean): readonly UdpEndpoint[] =>
+          targets(isLocal ? local : cluster).map((endpoint) => ({ service: door, endpoint }));
+        return [
+          ...[...clusterIPs, ...outer]
+            .filter((address) => familyOf(address) === family)
+            .flatMap((address) => behind({ address, port }, service.internalLocal && clusterIPs.includes(address))),
+          ...(nodePort && world.derive(wantsStrict, '') ? behind({ port: nodePort }, service.externalLocal) : []),
+        ];
+      });
   },
 };

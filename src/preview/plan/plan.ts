@@ -15,6 +15,7 @@ import { type ClusterPolicy, type PodNetwork, podNetwork } from '../pod-network.
 import type { SimulatedRow, Simulation } from '../simulation.ts';
 import { type Action, type Comparison, compare, type PlanOptions, ready } from './comparison.ts';
 import { dpdkChanges, dpdkNotes } from './dpdk.ts';
+import { enforcementChanges } from './enforcement.ts';
 import { interfaceChanges } from './interface-changes.ts';
 import { peerChanges } from './peer-changes.ts';
 import { ruleChanges } from './rule-changes.ts';
@@ -185,6 +186,7 @@ function laterEffects(before: Simulation, after: Simulation, key: string): reado
     ...(was && is ? peerChanges(before.world, after.world, key) : []),
     ...interfaceChanges(before.world, after.world, key),
     ...dpdkChanges(before.world, after.world, key),
+    ...enforcementChanges(before.world, after.world, key),
   ];
 }
 

@@ -349,6 +349,7 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
       serviceCidrs: ['10.96.0.0/16'],
       quarantineSeconds: 30,
       narrowWatches: 'Enabled',
+      policyEnforcement: 'Strict',
       flowHistoryMinutes: 15,
       connectionsPerPod: 50_000,
       clusterServices: [{ namespace: 'kube-system', name: 'kube-dns' }],

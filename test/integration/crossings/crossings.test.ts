@@ -20,6 +20,7 @@ import {
   networks,
   objectsOf,
   others,
+  peerNodePort,
   physicalNetworks,
   podWith,
   routed,
@@ -49,6 +50,7 @@ const around = {
   ...everywhere,
   node: ['172.30.0.11', 'fd30::11'],
   join: ['100.64.0.2', 'fd00:100:64::2'],
+  forwarded: ['100.64.128.2', 'fd00:100:64::8002'],
   metadata: ['169.254.169.254', 'fd00:ec2::254'],
   stranger: ['10.77.0.9', 'fd01:77::9'],
   imported: ['10.96.4.9', 'fd00:10:96::4009'],
@@ -91,7 +93,7 @@ const slices = (history: History, namespace: string, service: string): readonly 
 function clusterWith(settings: string, group: typeof combinations): History {
   const history = History.of(
     ...campus,
-    'NetworkConfig default {clusterName: east, serviceCidrs: [10.96.0.0/16, "fd00:10:96::/112"], hybridOverlay: {agent: Flannel, port: 8472}}',
+    'NetworkConfig default {clusterName: east, policyEnforcement: Strict, serviceCidrs: [10.96.0.0/16, "fd00:10:96::/112"], hybridOverlay: {agent: Flannel, port: 8472}}',
     ownNode(1, '10.244.0.0/20'),
     windowsNode(1),
     `Vpc default {nodeAttachment: {}, ${settings}}`,
@@ -156,6 +158,8 @@ class Paths {
     const ask = (entry: Entry, from: string, to: string, port = 80) =>
       this.#follow(entry, from, to, `tcp.src == 40000 && tcp.dst == ${port}`, 'new');
     const to = (address: string) => ask(this.#fromPod(own, address), pod, address);
+    const atNode = (first: number) =>
+      ask(this.#fromPod('peer', at('node')), this.#address('IP/peer/p'), at('node'), first + this.#index);
     const answer = (address: string) =>
       this.#follow(this.#fromPod(own, address), pod, address, 'tcp.src == 8080 && tcp.dst == 40000', 'est,rpl');
     const outside = {
@@ -176,6 +180,10 @@ class Paths {
         ? { 'from another cluster with a foreign source': () => ask(tunnels, this.#address('IP/peer/p'), pod) }
         : {}),
       'to a ClusterIP': () => to(at('peerService')),
+      'to a NodePort of its node': () => ask(this.#fromPod(own, at('node')), pod, at('node'), peerNodePort),
+      'from a pod to its NodePort': () => atNode(firstPorts.local),
+      'from a pod to its hostPort': () => atNode(firstPorts.host),
+      'from outside to its NodePort with the policy Cluster': () => ask(node, at('forwarded'), pod),
       'to its node': () => to(at('node')),
       'to a node-local address': () => to(at('nodeLocal')),
       'to the outside from its virtual IP': () =>
@@ -202,8 +210,8 @@ class Paths {
         ),
       'fragment of an answer at the Gateway': () => this.#fragment(pod, at('outside')),
       'answer to a probe': () => answer(at('join')),
-      'answer through a NodePort': () => answer(at(this.#hides(firstPorts.local) ? 'join' : 'outside')),
-      'answer through a hostPort': () => answer(at(this.#hides(firstPorts.host) ? 'join' : 'outside')),
+      'answer through a NodePort': () => answer(at(this.#hides(firstPorts.local) ? 'forwarded' : 'outside')),
+      'answer through a hostPort': () => answer(at(this.#hides(firstPorts.host) ? 'forwarded' : 'outside')),
       // ovn-trace does not undo the translation of a load balancer.
       'answer through the Gateway': async () => (await answer(at('outside'))).replace(/ as .*/, ''),
     };

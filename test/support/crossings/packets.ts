@@ -1,6 +1,7 @@
 // The judge with packets: asks each path of the table on a cluster, and tells who answered and whose address it saw.
 import { setTimeout as delay } from 'node:timers/promises';
 import { patient } from '../../../tools/patience.ts';
+import { forwardedFrom } from '../packets/who-asks.ts';
 import type { Scene } from './scene.ts';
 import { around, domainName, firstPorts, others, peerNodePort, port, sources } from './surroundings.ts';
 import { expected, type Outcome, type Path } from './table.ts';
@@ -77,6 +78,7 @@ class Asking {
       'to a pod of a peered Vpc': to(podOf('friend')),
       'to a ClusterIP': to(at('ClusterIP peer/web'), 80),
       'to its own ClusterIP': to(at(`ClusterIP ${own}/cluster`), 80),
+      'to a NodePort of its node': to(node, peerNodePort),
       'to a NodePort of another node': to(otherNode, peerNodePort),
       'to a Service on a Gateway': to(at('ingress public/outer'), 80),
       'to a floating address': to(at('IP public/public')),
@@ -94,6 +96,10 @@ class Asking {
       'from a pod of its node': from('neighbour', pod),
       'from a pod of a peered Vpc': from('friend', pod),
       'from a pod to its ClusterIP': from('peer', at(`ClusterIP ${own}/cluster`), 80),
+      'from a pod to its NodePort': from('peer', node, firstPorts.local + index),
+      'from a pod to its NodePort on another node': from('peer', otherNode, firstPorts.cluster + index),
+      'from a pod to its hostPort': from('peer', node, firstPorts.host + index),
+      'from outside to its NodePort with the policy Cluster': from('outside', node, firstPorts.cluster + index),
       'from a multicast sender': multicast('peer', own, groups.pods),
       'from a probe': from('node', pod, port, 'TCP'),
       'from another node': from('other node', pod),
@@ -140,6 +146,7 @@ class Asking {
       ['pod', at(`${own}/p eth0`)],
       ['additional interface', at(`${own}/p net1`, `${own}/p net2`)],
       ['floating address', at(`${own}/public`, `${own}/spread`)],
+      ['forwarded', at('join n1', 'join n2').map(forwardedFrom)],
       ['join', at('join n1')],
       ['other join', at('join n2')],
       ['node', this.#node('n1')],

@@ -23,9 +23,10 @@ export type End =
   /** The node of a routed Gateway. */
   | 'fabric';
 
-/** Whose address the answering side sees. `join` is the address of the pod's node in the join network. */
+/** Whose address the answering side sees. `join` is the address of the pod's node in the join network, `forwarded` the second one of any node. */
 export type Source =
   | End
+  | 'forwarded'
   | 'join'
   | 'other join'
   | 'Gateway'
@@ -44,9 +45,7 @@ const plain = {
   'to a pod of a peered Vpc': 'friend as pod',
   'to a pod of another cluster': 'stranger as pod',
   'to an imported Service': 'stranger as pod',
-  'to a ClusterIP': 'peer as pod',
   'to its own ClusterIP': 'pod',
-  'to a NodePort of another node': 'peer as other join',
   'to a Service on a Gateway': 'public pod as pod',
   'to a floating address': 'public pod',
   'to the cluster DNS': 'DNS',
@@ -64,13 +63,13 @@ const plain = {
   'from a pod of a peered Vpc': 'pod as friend',
   'from a pod of another cluster': 'pod as stranger',
   'from another cluster with a foreign source': 'dropped',
-  'from a pod to its ClusterIP': 'pod as peer',
   'from a multicast sender': 'pod as peer',
   'from a probe': 'pod as join',
   'from another node': 'pod as other join',
   'from another node to its ClusterIP': 'pod as other join',
   'from outside to its NodePort': 'pod as outside',
-  'from outside to its NodePort on another node': 'pod as other join',
+  'from outside to its NodePort on another node': 'pod as forwarded',
+  'from outside to its NodePort with the policy Cluster': 'pod as forwarded',
   'from outside to its hostPort': 'pod as outside',
   'from outside to its load balancer on the nodes': 'pod as outside',
   'query of multicast': 'pod',
@@ -79,9 +78,21 @@ const plain = {
   'answer through a hostPort': 'node',
 } as const satisfies Readonly<Record<string, Outcome>>;
 
+/** A law: through a Service, a node port or a host port, a pod reaches exactly the pods that it may reach directly. */
+const doors = {
+  'to a ClusterIP': 'to a pod of another node',
+  'to a NodePort of its node': 'to a pod of another node',
+  'to a NodePort of another node': 'to a pod of another node',
+  'from a pod to its ClusterIP': 'from a pod of another node',
+  'from a pod to its NodePort': 'from a pod of another node',
+  'from a pod to its NodePort on another node': 'from a pod of another node',
+  'from a pod to its hostPort': 'from a pod of another node',
+} as const satisfies Readonly<Record<string, keyof typeof plain>>;
+
 /** A path. Those that are not in {@link plain} come with a feature. */
 export type Path =
   | keyof typeof plain
+  | keyof typeof doors
   | 'to a foreign pod'
   | 'from a foreign pod'
   | 'from a pod of the storage Vpc'
@@ -143,9 +154,9 @@ const leaves = (outcome: Outcome): Outcomes => ({
 
 /** docs/guides/services-and-policies.md: the node hides a client from outside if the pod's answers would leave another way. */
 const hidesClients: Outcomes = {
-  'from outside to its NodePort': 'pod as join',
-  'from outside to its hostPort': 'pod as join',
-  'from outside to its load balancer on the nodes': 'pod as join',
+  'from outside to its NodePort': 'pod as forwarded',
+  'from outside to its hostPort': 'pod as forwarded',
+  'from outside to its load balancer on the nodes': 'pod as forwarded',
 };
 const hidesClientsIn = (place: Place): Outcomes => (place === 'tenant' ? {} : hidesClients);
 
@@ -177,8 +188,8 @@ export const onGateway = 'type: LoadBalancer, allocateLoadBalancerNodePorts: fal
 
 const peers = '{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: peer}}}';
 const dns = '{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}}';
-const toPeers: Rule = ['to a pod of another node', 'to a pod of its node', 'to a ClusterIP'];
-const toNodes: Rule = ['to its node', 'to another node', 'to a NodePort of another node'];
+const toPeers: Rule = ['to a pod of another node', 'to a pod of its node'];
+const toNodes: Rule = ['to its node', 'to another node'];
 
 export const features: Readonly<Record<string, Feature>> = {
   'egress Centralized': { place: 'central', changes: () => ({ ...leaves('campus as Gateway'), ...hidesClients }) },
@@ -313,7 +324,7 @@ export const features: Readonly<Record<string, Feature>> = {
     objects: (namespace) => [`NetworkPolicy ${namespace}/out {podSelector: {}, policyTypes: [Egress]}`],
     allows: { egress: [] },
   },
-  // docs/guides/services-and-policies.md: "A range with a node's InternalIP admits that node", with the clients that it hides.
+  // docs/guides/services-and-policies.md: a range with a node's InternalIP admits that node, but not the clients that it hides.
   'a policy that allows pods and a node': {
     objects: (namespace) => [
       `NetworkPolicy ${namespace}/some {podSelector: {}, policyTypes: [Ingress, Egress],
@@ -386,7 +397,7 @@ export const placeOf = (names: readonly string[]): Place =>
 function isAllowed(own: readonly Feature[], path: Path, outcome: Outcome): boolean {
   const direction = path.startsWith('to ') ? 'egress' : path.startsWith('from ') ? 'ingress' : undefined;
   // "A pod's own node always reaches the pod", and answers pass.
-  if (direction === undefined || path === 'from a probe' || outcome === 'pod as join') return true;
+  if (direction === undefined || path === 'from a probe') return true;
   const names = (rule: Rule): boolean =>
     rule.some((each) =>
       each.startsWith('as ')
@@ -396,7 +407,7 @@ function isAllowed(own: readonly Feature[], path: Path, outcome: Outcome): boole
   const isEth0 = path !== 'from a pod of the storage Vpc';
   // "isolation: Private and policies must both allow a packet." It admits all nodes.
   const isPrivate = isEth0 && own.some(({ place }) => place === 'private');
-  if (direction === 'ingress' && isPrivate && !names(['as other join'])) return false;
+  if (direction === 'ingress' && isPrivate && !names(['as other join', 'as forwarded'])) return false;
   for (const { admin } of own) {
     if (admin && names(admin.accepts)) return true;
     if (admin && names(admin.denies)) return false;
@@ -415,6 +426,7 @@ export function expected(names: readonly string[]): ReadonlyMap<Path, Outcome> {
   const outcomes = new Map<Path, Outcome>();
   for (const [path, outcome] of Object.entries(routed) as [Path, Outcome | undefined][])
     if (outcome !== undefined) outcomes.set(path, isAllowed(own, path, outcome) ? outcome : 'dropped');
+  for (const [door, direct] of Object.entries(doors)) outcomes.set(door as Path, outcomes.get(direct)!);
   if (outcomes.get('to the cluster DNS') === 'dropped') outcomes.set('to a domain name', 'dropped');
   // docs/guides/virtual-ips.md: policies and Egresses take it for the pod. A floating address is for the pod's own addresses.
   if (names.includes('a virtual IP') && placeOf(names) !== 'office') {

@@ -56,3 +56,9 @@ export async function untilSeen(
   for (const address of addresses.filter((_, index) => sources[index] === undefined))
     await untilBlocked(what, 20, tcp(from, address, port), onLoopback(server, port));
 }
+
+/** The address behind which a node hides the clients that it forwards, by its own in the default join network. */
+export function forwardedFrom(join: string): string {
+  const address = parseAddress(join) ?? assert.fail(`${join} is no address`);
+  return formatAddress({ ...address, value: address.value + 0x8000n });
+}

@@ -925,6 +925,7 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
       nodeLocalCidrs: { type: 'array', items: { type: 'string' } },
       serviceCidrs: { type: 'array', items: { type: 'string' } },
       quarantineSeconds: { type: 'integer' },
+      policyEnforcement: { type: 'string', enum: ['Strict', 'Legacy'] },
       narrowWatches: { type: 'string', enum: ['Enabled', 'Disabled'] },
       connectionsPerPod: { type: 'integer' },
       clusterServices: {

@@ -1,0 +1,42 @@
+/** Writes the warning events about Services and pods, each once for as long as its cause lasts. */
+import type { EventRecorder } from '../../../src/kube/index.ts';
+import type { Inputs } from '../../../src/model/facts.ts';
+import { hostPortNotices, type Notice, serviceNotices } from '../../../src/topology/policies/notices.ts';
+import { type Concern, Stage, type StageContext } from '../stage.ts';
+
+type Notices = readonly Notice[];
+
+/** The stage. */
+export function noticesStage(context: StageContext, events: EventRecorder): Stage {
+  const { world } = context.store;
+  /** The messages that each object has got, by `Kind/key`. */
+  const told = new Map<string, readonly string[]>();
+  context.feed.listen({ remove: (kind, key) => void told.delete(`${kind}/${key}`) });
+  const concern = (kind: 'Service' | 'Pod', ask: Concern<Notices>['ask']): Concern<Notices> => ({
+    kind,
+    ask,
+    calls: () => true,
+    isDone: (key, notices) => notices.length === 0 && !told.has(`${kind}/${key}`),
+    async act(key, notices) {
+      const id = `${kind}/${key}`;
+      const object: Inputs['Service' | 'Pod'] | undefined = world.get(kind, key);
+      if (!object) return false;
+      const { name, namespace, uid } = object.meta;
+      const regarding = { apiVersion: 'v1', kind, name, namespace, uid };
+      for (const { reason, message } of notices)
+        if (!told.get(id)?.includes(message))
+          events.record({ regarding, type: 'Warning', action: 'Check', reason, note: message });
+      if (notices.length === 0) told.delete(id);
+      else
+        told.set(
+          id,
+          notices.map(({ message }) => message),
+        );
+      return false;
+    },
+  });
+  return new Stage('notices', context).add(concern('Service', serviceNotices)).add({
+    ...concern('Pod', hostPortNotices),
+    includes: (key) => world.get('HostPorts', key) !== undefined,
+  });
+}

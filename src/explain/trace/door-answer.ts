@@ -1,0 +1,60 @@
+/** The answer about a door: a verdict for each node, and the way through the node that decides. */
+import type { Inputs } from '../../model/facts.ts';
+import { formatCidr, isInRanges } from '../../net/cidr.ts';
+import type { World } from '../../store/store.ts';
+import { forwardedRanges } from '../../topology/addressing/enforcement.ts';
+import type { PacketAnswer } from './answer.ts';
+import type { DoorQuestion, Passage } from './doors.ts';
+import { Names } from './names.ts';
+import type { Packet } from './packet.ts';
+
+/** Each run of ovn-trace reads the whole southbound database. */
+const MAX_TRACES = 8;
+
+const arrives = ({ verdict }: PacketAnswer): boolean => verdict === 'Delivered' || verdict === 'Left';
+
+/** @param trace follows one packet through OVN */
+export async function doorAnswer(
+  world: World<Inputs>,
+  namespace: string,
+  { title, asked, passages, omitted }: DoorQuestion,
+  trace: (packet: Packet) => Promise<PacketAnswer>,
+): Promise<PacketAnswer> {
+  const names = new Names(world, namespace);
+  const traced = new Map<string, PacketAnswer>();
+  const answerAt = async ({ outcome }: Passage): Promise<PacketAnswer | undefined> => {
+    if ('verdict' in outcome) {
+      const decidedBy = outcome.by.map(([kind, key]) => names.decider(kind, key));
+      return { verdict: outcome.verdict, answer: outcome.text, decidedBy, hops: [] };
+    }
+    // Policies treat all hidden clients alike, so one trace holds for all nodes. The range is what a rule must name.
+    const { vpc, from, to } = outcome;
+    const range = world.derive(forwardedRanges, vpc).find((each) => isInRanges([each], from.address));
+    const source = range ? `a client that nodes hide behind ${formatCidr(range)}` : from.address;
+    const key = `${source} ${to.address}`;
+    if (!traced.has(key) && traced.size < MAX_TRACES)
+      traced.set(key, await trace({ ...outcome, from: range ? { ...from, title: source } : from }));
+    return traced.get(key);
+  };
+  const answers: (Passage & PacketAnswer)[] = [];
+  for (const passage of passages) {
+    const answer = await answerAt(passage);
+    if (answer) answers.push({ ...passage, ...answer });
+  }
+  const deciding =
+    answers.find(({ node }) => node === asked) ??
+    answers.find((each) => !arrives(each) && !each.isIdle) ??
+    answers.find(arrives) ??
+    answers[0]!;
+  const untried = omitted + passages.length - answers.length;
+  const share =
+    answers.length > 1 ? ` It arrives through ${answers.filter(arrives).length} of ${answers.length} nodes.` : '';
+  const rest = untried > 0 ? ` ${untried} more were not tried: trace to the address of one.` : '';
+  const lines = answers.map(({ node, answer }) => ({ at: `node ${node}`, does: answer.slice(0, 1024) }));
+  return {
+    verdict: deciding.verdict,
+    answer: `${title}.${share}${rest} At node ${deciding.node}: ${deciding.answer}`.slice(0, 1024),
+    decidedBy: deciding.decidedBy,
+    hops: [...(lines.length > 1 ? lines : []), ...deciding.hops].slice(0, 64),
+  };
+}

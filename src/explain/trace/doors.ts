@@ -1,0 +1,221 @@
+/**
+ * A client outside, or a node, at a Service or a host port. The nodes' own rules come first there, which ovn-trace does not see. So the functions
+ * that write these rules say what each node does, and the trace begins with the packet that the node sends on.
+ */
+import { type InspectionPacket, systemNamespace } from '../../api/index.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { isForeign } from '../../model/hybrid/own-nodes.ts';
+import { familyOf } from '../../net/address.ts';
+import { isInRanges, parseCidr } from '../../net/cidr.ts';
+import { canonicalAddress } from '../../net/loose.ts';
+import { hostPort } from '../../net/text.ts';
+import { hostPorts } from '../../node/services/host-ports.ts';
+import { serviceOnNode } from '../../node/services/service-on-node.ts';
+import type { Forward, Target, Way } from '../../node/services/ways.ts';
+import type { World } from '../../store/store.ts';
+import { attachedVpcs } from '../../topology/addressing/join-network.ts';
+import { forwardedRanges, forwardingAddress } from '../../topology/addressing/enforcement.ts';
+import { gatewayServing } from '../../topology/services/gateway-services.ts';
+import { outerAddressesAt } from '../../topology/services/outer-ports.ts';
+import { attachedVpcOf, type ServiceRoute, serviceRoutes } from '../../topology/services/services.ts';
+import { behindNodePort, type End, joinAddresses, podAt, sameFamily } from './ends.ts';
+import { forwardedPacket, gatewayPacket, type Packet } from './packet.ts';
+import type { Ending } from './story.ts';
+
+/** What one node does with the client's packet. */
+export interface Passage {
+  readonly node: string;
+  /** The packet that it sends into OVN, or why it sends none. */
+  readonly outcome: Packet | Ending;
+  /** Present if it has no endpoint for `Local`, so that load balancers send it nothing. */
+  readonly isIdle?: true;
+}
+
+/** A question about a door, with the passages of the nodes. */
+export interface DoorQuestion {
+  /** Such as `198.51.100.7 asks Service shop/web at node port TCP 30080`. */
+  readonly title: string;
+  /** The node whose answer counts; absent if the client may come to any. */
+  readonly asked: string | undefined;
+  readonly passages: readonly Passage[];
+  /** How many further nodes there are. */
+  readonly omitted: number;
+}
+
+/** An answer has room for about this many lines about nodes. */
+const MAX_NODES = 40;
+
+/** A port of a Service or a pod. Without an address it is at those of the nodes. */
+interface Door {
+  readonly owner: End & { readonly key: string };
+  readonly address?: string;
+  readonly port: number;
+  readonly route?: ServiceRoute | undefined;
+}
+
+interface Asking {
+  readonly world: World<Inputs>;
+  readonly client: End;
+  readonly to: string;
+  readonly protocol: Forward['protocol'];
+  readonly door: Door;
+}
+
+/** The question; a packet if a Gateway is the door; `undefined` if a pod asks, or if the namespace has no such door. */
+export function doorQuestion(
+  world: World<Inputs>,
+  namespace: string,
+  packet: InspectionPacket,
+): DoorQuestion | Packet | undefined {
+  const { protocol, port } = packet;
+  const to = canonicalAddress(packet.to);
+  const mayKnow = (key: string): boolean => namespace === systemNamespace || key.startsWith(`${namespace}/`);
+  const sender = `${packet.namespace ?? namespace}/${packet.pod}`;
+  const client = packet.pod === undefined ? clientAt(world, packet.from ?? '') : hostOf(world, sender, to);
+  if (!client || !mayKnow(sender) || protocol === 'ICMP' || port === undefined) return undefined;
+  if (familyOf(client.address) !== familyOf(to)) return undefined;
+  const entered = nodeWith(world, to);
+  const door =
+    entered === undefined
+      ? serviceDoor(world, world.all('Service').filter(mayKnow), client, { to, protocol, port })
+      : nodeDoor(world, entered, { to, protocol, port });
+  if (!door || !mayKnow(door.owner.key)) return undefined;
+  const { owner, address, route } = door;
+  const serving = route && client.kind === 'Outside' ? world.derive(gatewayServing, owner.key) : undefined;
+  if (address !== undefined && serving?.state === 'served' && serving.addresses.includes(address))
+    return gatewayPacket(serving, { from: client, to: { ...owner, address }, protocol, port });
+  const asked = entered ?? client.key;
+  const others =
+    route && client.kind === 'Outside' ? [...route.local.map(({ node }) => node), ...world.all('Node')] : [];
+  const nodes = [...new Set([asked, ...others])].flatMap((node) =>
+    node && !world.derive(isForeign, node) ? node : [],
+  );
+  if (nodes.length === 0 || (asked !== undefined && nodes[0] !== asked)) return undefined;
+  const place = address === undefined ? `${route ? 'node' : 'host'} port ${door.port}` : hostPort(address, port);
+  return {
+    title: `${client.key ? `node ${client.key}` : client.address} asks ${owner.kind} ${owner.key} at ${place} (${protocol})`,
+    asked,
+    passages: nodes.slice(0, MAX_NODES).map((node) => passageAt({ world, client, to, protocol, door }, node)),
+    omitted: Math.max(0, nodes.length - MAX_NODES),
+  };
+}
+
+const nodeWith = (world: World<Inputs>, address: string): string | undefined =>
+  world.all('Node').find((name) => world.get('Node', name)?.addresses.includes(address));
+
+function clientAt(world: World<Inputs>, text: string): End | undefined {
+  const address = canonicalAddress(text);
+  const key = nodeWith(world, address);
+  if (key !== undefined) return { kind: 'Node', key, address };
+  return familyOf(address) && attachedVpcOf(world, address) === undefined ? { kind: 'Outside', address } : undefined;
+}
+
+/** The node of a pod that uses its node's network. */
+function hostOf(world: World<Inputs>, key: string, to: string): End | undefined {
+  const pod = world.get('Pod', key);
+  const address = pod?.hostNetwork ? sameFamily(world.get('Node', pod.node)?.addresses ?? [], to) : undefined;
+  return address === undefined ? undefined : clientAt(world, address);
+}
+
+type Called = Pick<Asking, 'to' | 'protocol'> & { readonly port: number };
+
+const routesFor = (world: World<Inputs>, key: string, { to, protocol }: Called): readonly ServiceRoute[] =>
+  world.derive(serviceRoutes, key).filter((route) => route.protocol === protocol && route.family === familyOf(to));
+
+function nodeDoor(world: World<Inputs>, node: string, called: Called): Door | undefined {
+  const { to, protocol, port } = called;
+  const owner = behindNodePort(world, node, to, protocol, port);
+  const routes = owner?.kind === 'Service' ? routesFor(world, owner.key, called) : [];
+  return owner && { owner, port, route: routes.find(({ nodePort }) => nodePort === port) };
+}
+
+/** For a client outside, a ClusterIP stands for the way in that its Service has: an outer address, or else the node port. */
+function serviceDoor(world: World<Inputs>, keys: readonly string[], client: End, called: Called): Door | undefined {
+  const { to, port } = called;
+  for (const key of keys) {
+    const service = world.get('Service', key)!;
+    const isClusterIP = service.clusterIPs.includes(to);
+    if (!isClusterIP && !service.ingress.includes(to) && !service.externalIPs.includes(to)) continue;
+    const route = routesFor(world, key, called).find((each) => each.port === port);
+    // A node reaches a private Vpc through the service link, which OVN shows.
+    if (!route || (isClusterIP && client.kind === 'Node' && service.nodeReach)) continue;
+    const owner = { kind: 'Service', key, address: to } as const;
+    const outer = outerAddressesAt(world, service, route);
+    if (outer.includes(to) || (isClusterIP && client.kind === 'Node')) return { owner, route, address: to, port };
+    const address = isClusterIP ? sameFamily(outer, to) : undefined;
+    if (address === undefined && route.nodePort !== undefined) return { owner, route, port: route.nodePort };
+    return { owner, route, address: address ?? to, port };
+  }
+  return undefined;
+}
+
+/** The rule of a node for the door, as its table finds it: by the address first. */
+function forwardAt({ world, to, protocol, door }: Asking, node: string): Forward | undefined {
+  const { key } = door.owner;
+  const all = door.route ? world.derive(serviceOnNode, node, key).forwards : world.derive(hostPorts, node, key);
+  const own = all.filter(
+    (each) => each.family === familyOf(to) && each.protocol === protocol && each.port === door.port,
+  );
+  const exact = door.address ?? (door.route ? undefined : to);
+  return own.find(({ address }) => address === exact) ?? own.find(({ address }) => address === door.address);
+}
+
+function passageAt(asking: Asking, node: string): Passage {
+  const { world, client, door } = asking;
+  const { kind, key } = door.owner;
+  const ending = (verdict: Ending['verdict'], cause: string): Passage => ({
+    node,
+    outcome: {
+      verdict,
+      text: `${verdict === 'Rejected' ? 'Refused' : verdict} by ${kind} ${key}: ${cause}.`,
+      by: [[kind, key]],
+    },
+  });
+  const service = door.route && world.get('Service', key);
+  const isOwn = client.key === node;
+  const sources = !isOwn && service?.ingressIPs.includes(door.address ?? '') ? service.sourceRanges : [];
+  const ranges = sources.flatMap((text) => parseCidr(text) ?? []);
+  if (sources.length > 0 && !isInRanges(ranges, client.address))
+    return ending('Dropped', `its loadBalancerSourceRanges leave out ${client.address}`);
+  const forward = forwardAt(asking, node);
+  // A node needs no rule for a ClusterIP whose endpoint OVN chooses.
+  const byOvn: Way | undefined = door.route?.cluster.length
+    ? { to: door.route.cluster, affine: false, hidden: true }
+    : undefined;
+  const way = isOwn ? (forward?.inside ?? byOvn) : forward?.outside;
+  if (way === 'reject') return ending('Rejected', 'it has no ready endpoint');
+  if (way === undefined && service)
+    return ending(
+      'Dropped',
+      'nodes do not serve this address for clients outside. Use the type NodePort or LoadBalancer',
+    );
+  if (way === undefined || (way === 'drop' && service?.nodeReach))
+    return ending('Dropped', 'nodes forward nothing into a Vpc without nodeAttachment. Use a Gateway');
+  const isInternalLocal = service?.internalLocal && service.clusterIPs.includes(door.address ?? '');
+  if (way === 'drop' || (isInternalLocal && !door.route?.local.some((each) => each.node === node)))
+    return { ...ending('Dropped', 'its traffic policy is Local, and this node has no ready endpoint'), isIdle: true };
+  const endpoints = way.to.some(({ address }) => service?.clusterIPs.includes(address)) ? door.route!.cluster : way.to;
+  const here = door.route?.local.find((each) => each.node === node);
+  const target = isInternalLocal && here ? here : endpoints[0]!;
+  // With Local, a node that asks another one sends to the endpoint itself.
+  const sender = client.key !== undefined && service?.externalLocal ? client.key : node;
+  return { node, outcome: sentOn(asking, sender, target, way.hidden) };
+}
+
+function sentOn({ world, client, protocol }: Asking, node: string, target: Target, isHidden: boolean): Packet | Ending {
+  const vpc = world.derive(attachedVpcs, '').find((name) => podAt(world, name, target.address));
+  const receiver = vpc === undefined ? undefined : podAt(world, vpc, target.address);
+  if (vpc === undefined || !receiver)
+    return {
+      verdict: 'Left',
+      text: `The node passes it on to ${hostPort(target.address, target.port)}, which is in no Vpc.`,
+      by: [],
+    };
+  const own = sameFamily(joinAddresses(world, vpc, node), target.address) ?? '';
+  const second = client.key === node ? undefined : forwardingAddress(world.derive(forwardedRanges, vpc), own);
+  const hiding: End =
+    second === undefined ? { kind: 'Node', key: node, address: own } : { kind: 'Outside', address: second };
+  const from = isHidden || client.kind === 'Node' ? hiding : client;
+  const packet = forwardedPacket(world, vpc, node, { from, to: receiver, protocol, port: target.port });
+  return 'reason' in packet ? { verdict: 'Dropped', text: `Dropped: ${packet.message}`, by: [] } : packet;
+}

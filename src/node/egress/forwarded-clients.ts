@@ -1,0 +1,44 @@
+/** Under the strict verdict a node hides the clients that it forwards into a Vpc behind a second address, which no policy exempts. */
+import { isMarked, unmark } from '../../kernel/hidden-mark.ts';
+import { chain, ipOf } from '../../kernel/nft.ts';
+import { formatCidr, parseCidr } from '../../net/cidr.ts';
+import { internalRanges } from '../../net/internal-ranges.ts';
+import type { World } from '../../store/store.ts';
+import { forwardingAddress } from '../../topology/addressing/enforcement.ts';
+import { nodeAttachments } from '../attachments/node-attachments.ts';
+import type { AgentInputs } from '../facts.ts';
+
+/** The chains for the node's table; none under the legacy verdict. No interface has the second address, so no process sends from it. */
+export function forwardedClientChains(world: World<AgentInputs>, node: string): readonly string[] {
+  const hiding: string[] = [];
+  const guards: string[] = [];
+  for (const { vpc, interface: device, cidrs } of world.derive(nodeAttachments, node) ?? []) {
+    const ranges = (world.get('Vpc', vpc)?.forwardedCidrs ?? []).flatMap((text) => parseCidr(text) ?? []);
+    for (const cidr of cidrs) {
+      const [own = ''] = cidr.split('/');
+      const second = forwardingAddress(ranges, own);
+      const join = parseCidr(cidr);
+      if (second === undefined || !join) continue;
+      const { family } = join;
+      const ip = ipOf(family);
+      const hide = `${unmark} snat ${ip} to ${second}`;
+      hiding.push(
+        // Pods of private Vpcs keep their source port, as in the table of node links.
+        `oifname "${device}" ${ip} saddr ${internalRanges.nodeCables[family]} meta iif != 0 ${hide}`,
+        // What the node itself sends came in through no interface.
+        `oifname "${device}" meta nfproto ${family} meta iif != 0 ${isMarked} ${hide} fully-random`,
+      );
+      guards.push(
+        `${ip} daddr ${second} drop`,
+        // OVN translates the node's ports only at the addresses of its Node. Here a pod would pass as a client outside.
+        `iifname "${device}" ct state new ct original ${ip} daddr ${own} ${ip} saddr != ${formatCidr(join)} reject`,
+      );
+    }
+  }
+  if (hiding.length === 0) return [];
+  return [
+    ...chain('guard-forwarded', 'type filter hook forward priority -10; policy accept;', guards),
+    // Before the tables of node links and of Services, which would masquerade.
+    ...chain('hide-forwarded', 'type nat hook postrouting priority 85; policy accept;', hiding),
+  ];
+}

@@ -1,0 +1,58 @@
+/** What the load balancers of Services and of host ports have in common. */
+import type { Inputs } from '../model/facts.ts';
+import type { Protocol } from '../model/kubernetes/kubernetes.ts';
+import { hairpinAddresses } from '../net/internal-ranges.ts';
+import { hostPort } from '../net/text.ts';
+import type { Uuid } from '../ovsdb/index.ts';
+import type { Output, Owner } from '../reconcile/output.ts';
+import type { World } from '../store/store.ts';
+import { hasStrictDoors } from '../topology/addressing/enforcement.ts';
+import type { NodeDoor } from '../topology/services/node-doors.ts';
+import { type Columns, loadBalancerGroupOf, map, type Northbound, row, uuidOf } from './rows.ts';
+
+/**
+ * `reject`: refuse connections if there is no endpoint. `ct_flush`: a client that keeps sending UDP from one port gets
+ * another endpoint when its own is gone. TCP connections last until their endpoint closes them.
+ */
+export const balancerOptions = (protocol: Protocol): ReadonlyMap<string, string> =>
+  map({
+    reject: 'true',
+    ct_flush: protocol === 'UDP' ? 'true' : undefined,
+    // The source address of a pod that reaches itself by its own Service: policies match it.
+    hairpin_snat_ip: Object.values(hairpinAddresses).join(' '),
+  });
+
+/** The load balancers at the nodes' addresses. They have a group of their own, because only the switches of pods need them. */
+const doorGroupOf = (context: Northbound, vpc: string): Uuid =>
+  uuidOf(context, 'Load_Balancer_Group', `NodeAccess/${vpc}`);
+
+/** `load_balancer_group` of a switch whose pods reach the nodes through the Vpc's router. */
+export const balancerGroupsOfPods = (context: Northbound, world: World<Inputs>, vpc: string): ReadonlySet<Uuid> =>
+  new Set([loadBalancerGroupOf(context, vpc), ...(hasStrictDoors(world, vpc) ? [doorGroupOf(context, vpc)] : [])]);
+
+/** One load balancer for each protocol of some doors. @param columnsOf its name and options */
+export function doorOutput(
+  context: Northbound,
+  owner: Owner,
+  vpc: string,
+  doors: readonly NodeDoor[],
+  columnsOf: (protocol: Protocol) => Columns<'Load_Balancer'>,
+): Output {
+  const rows = [...new Set(doors.map(({ protocol }) => protocol))].sort().map((protocol) => {
+    const vips = doors
+      .filter((door) => door.protocol === protocol)
+      .map(({ address, port, targets }): [string, string] => [
+        hostPort(address, port),
+        targets.map((target) => hostPort(target.address, target.port)).join(','),
+      ]);
+    const columns = { ...columnsOf(protocol), protocol: protocol.toLowerCase(), vips: new Map(vips) };
+    return row(context, 'Load_Balancer', owner, `${vpc}/${protocol}/nodes`, columns);
+  });
+  const contributions = rows.map(({ uuid }) => ({
+    table: 'Load_Balancer_Group',
+    row: doorGroupOf(context, vpc),
+    column: 'load_balancer',
+    element: uuid,
+  }));
+  return { rows, contributions };
+}

@@ -1,0 +1,127 @@
+/**
+ * What the address blocks of a rule mean under the strict verdict. In each family a node is one thing: a block has all its addresses if it has
+ * one of them and excepts none. The clients that nodes hide are one thing too, so that it does not matter which node they ask.
+ */
+import type { Inputs } from '../../model/facts.ts';
+import { type Address, type Family, parseAddress } from '../../net/address.ts';
+import {
+  type Cidr,
+  contains,
+  everything,
+  formatCidr,
+  gaps,
+  networkOfOne,
+  overlaps,
+  parseCidr,
+  without,
+} from '../../net/cidr.ts';
+import { parseLooseCidr } from '../../net/loose.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { hasNodePorts } from '../addressing/join-network.ts';
+import { nodePortsIn } from '../addressing/physical-nodes.ts';
+import { serviceLinkPorts } from '../addressing/service-links.ts';
+import { forwardedRanges } from '../addressing/enforcement.ts';
+
+/** Networks of any family that a rule names. */
+export interface Block {
+  readonly networks: readonly Cidr[];
+  /** What was cut out of them. */
+  readonly except?: readonly Cidr[];
+}
+
+/**
+ * An ipBlock as the networks that remain without its exceptions, because OVN creates a flow for every combination of negated networks. If an
+ * exception can't be read, the whole block allows nothing, so that the policy fails closed.
+ */
+export function blockOf(cidr: string, exceptions: readonly string[] = []): Block {
+  const network = parseLooseCidr(cidr);
+  const except = exceptions.flatMap((text) => parseLooseCidr(text) ?? []);
+  return { networks: network && except.length === exceptions.length ? without(network, except) : [], except };
+}
+
+/** A node in one family, as the pods of one Vpc see it. */
+export interface NodeInVpc {
+  readonly name: string;
+  /** All addresses by which a block can name it. */
+  readonly known: readonly Address[];
+  /** Those that are surely the node's in this Vpc. Pods of a private Vpc may have the others. */
+  readonly seen: readonly Address[];
+  /** Whether it has a port in the join network, through which it forwards clients. */
+  readonly forwards: boolean;
+}
+
+/** The nodes that have an address of a family. */
+export const nodesInVpc: Derivation<Inputs, readonly NodeInVpc[], [vpc: string, family: Family]> = {
+  name: 'nodesInVpc',
+  compute(world, vpc, family) {
+    const ofFamily = (addresses: readonly (Address | undefined)[]): readonly Address[] =>
+      addresses.flatMap((address) => (address?.family === family ? address : []));
+    const ports = new Map(world.derive(nodePortsIn, vpc).map(({ node, addresses }) => [node, addresses]));
+    const links = world.derive(serviceLinkPorts, vpc);
+    const isAttached = world.derive(hasNodePorts, vpc);
+    return (isAttached ? world.all('Node') : [...links.keys()]).flatMap((name) => {
+      const inside = ofFamily(ports.get(name) ?? [parseAddress(links.get(name)?.[family] ?? '')]);
+      const known = [...ofFamily((world.get('Node', name)?.addresses ?? []).map(parseAddress)), ...inside];
+      return known.length === 0 ? [] : [{ name, known, seen: isAttached ? known : inside, forwards: ports.has(name) }];
+    });
+  },
+};
+
+/** Whether one of the addresses is in one of the networks. */
+export const hasAny = (networks: readonly Cidr[], addresses: readonly Address[]): boolean =>
+  addresses.some((address) => networks.some((network) => contains(network, address)));
+
+/** Whether a block stands for a node. */
+export const hasNode = ({ networks, except = [] }: Block, { known }: NodeInVpc): boolean =>
+  hasAny(networks, known) && !hasAny(except, known);
+
+/** The networks of one family that all blocks of a rule stand for together, in ascending order. */
+export function strictNetworks(
+  world: World<Inputs>,
+  vpc: string,
+  direction: 'ingress' | 'egress',
+  family: Family,
+  blocks: readonly Block[],
+): readonly Cidr[] {
+  const texts = (cidrs: readonly Cidr[] = []) => cidrs.filter((cidr) => cidr.family === family).map(formatCidr);
+  const own: BlockTexts = blocks.map(({ networks, except }) => [texts(networks), texts(except)]);
+  if (own.every(([networks]) => networks.length === 0)) return [];
+  return world.derive(networksOfBlocks, vpc, direction, family, JSON.stringify(own));
+}
+
+type BlockTexts = readonly (readonly [networks: readonly string[], except: readonly string[]])[];
+
+/** A derivation, because many policies have the same blocks, and most changes of nodes leave its result as it is. */
+const networksOfBlocks: Derivation<
+  Inputs,
+  readonly Cidr[],
+  [vpc: string, direction: string, family: Family, blocks: string]
+> = {
+  name: 'networksOfBlocks',
+  compute(world, vpc, direction, family, json) {
+    const parse = (texts: readonly string[]) => texts.flatMap((text) => parseCidr(text) ?? []);
+    const blocks = (JSON.parse(json) as BlockTexts).map(([networks, except]) => ({
+      networks: parse(networks),
+      except: parse(except),
+    }));
+    const nodes = world.derive(nodesInVpc, vpc, family);
+    const added: Cidr[] = [];
+    const removed: Cidr[] = [];
+    for (const node of nodes)
+      (blocks.some((block) => hasNode(block, node)) ? added : removed).push(...node.seen.map(networkOfOne));
+    const forwarded = world.derive(forwardedRanges, vpc).find((range) => range.family === family);
+    if (forwarded && direction === 'ingress')
+      (admitsForwarded(blocks, nodes, forwarded) ? added : removed).push(forwarded);
+    const others = gaps(everything(family), [...blocks.flatMap(({ networks }) => networks), ...added]);
+    return without(everything(family), [...others, ...removed]);
+  },
+};
+
+/** A rule admits hidden clients if it has their whole range. So does one that has every node, which admitted them under the legacy verdict. */
+function admitsForwarded(blocks: readonly Block[], nodes: readonly NodeInVpc[], range: Cidr): boolean {
+  const named = blocks.flatMap(({ networks }) => networks);
+  if (gaps(range, named).length === 0) return true;
+  const open = blocks.filter(({ except = [] }) => !except.some((each) => overlaps(each, range)));
+  const forwarding = nodes.filter(({ forwards }) => forwards);
+  return forwarding.length > 0 && forwarding.every((node) => open.some((block) => hasNode(block, node)));
+}

@@ -1,0 +1,65 @@
+/** What the owners of Services and pods should know although nothing is refused. These kinds have no conditions of ours for it, so they get events. */
+import type { Inputs } from '../../model/facts.ts';
+import type { World } from '../../store/store.ts';
+import { hasNodePorts } from '../addressing/join-network.ts';
+import { hasStrictDoors } from '../addressing/enforcement.ts';
+import { limits, setsOfPod } from './pod-set-members.ts';
+import { servedExternalIPs } from '../services/external-ips.ts';
+import { isPastDoorLimit, MAX_NODE_DOORS, placeOfPod } from '../services/node-doors.ts';
+import { vpcsOfService } from '../services/service-vpcs.ts';
+import { endpointsOfService } from '../services/services.ts';
+
+/** The content of a warning event. */
+export interface Notice {
+  readonly reason: string;
+  readonly message: string;
+}
+
+/** Whether nodes forward clients to a Service: it has a node port, or an address outside of the cluster. */
+export const isExposed = (world: World<Inputs>, service: Inputs['Service']): boolean =>
+  service.ports.some(({ nodePort }) => nodePort) ||
+  service.ingressIPs.length + servedExternalIPs(world, service).length > 0;
+
+/** Whether a policy limits who reaches a pod, by its key. */
+export const isProtected = (world: World<Inputs>, pod: string): boolean =>
+  world.derive(setsOfPod, pod).some(({ set }) => limits(world, set, 'ingress'));
+
+const hasOpenDoors = (world: World<Inputs>, vpc: string): boolean =>
+  world.derive(hasNodePorts, vpc) && !hasStrictDoors(world, vpc);
+
+const bypassed = (doors: string): Notice => ({
+  reason: 'PoliciesBypassed',
+  message: `Policies do not stop clients that use ${doors}, because they count as that node. Ask the cluster's admin to set spec.policyEnforcement: Strict in NetworkConfig default.`,
+});
+
+/** The notices about a Service, by its key. */
+export function serviceNotices(world: World<Inputs>, key: string): readonly Notice[] {
+  const service = world.get('Service', key);
+  const notices: Notice[] = [];
+  if (!service) return notices;
+  const vpcs = isExposed(world, service) ? world.derive(vpcsOfService, key) : [];
+  const hasProtectedPod = (): boolean =>
+    world.derive(endpointsOfService, key).some(({ pod }) => pod && isProtected(world, `${pod.namespace}/${pod.name}`));
+  if (vpcs.some((vpc) => hasOpenDoors(world, vpc)) && hasProtectedPod())
+    notices.push(bypassed('this Service through the node of one of its pods'));
+  if (vpcs.some((vpc) => world.derive(isPastDoorLimit, key, vpc)))
+    notices.push({
+      reason: 'TooManyNodePorts',
+      message: `Pods that use the node ports of this Service count as clients outside in policies, because the cluster has more than ${MAX_NODE_DOORS} pairs of a node's address and a node port. Let pods use the ClusterIP, or set allocateLoadBalancerNodePorts: false on Services that need no node ports.`,
+    });
+  return notices;
+}
+
+/** The notices about the host ports of a pod, by its key. */
+export function hostPortNotices(world: World<Inputs>, key: string): readonly Notice[] {
+  const pod = world.get('HostPorts', key) && world.get('Pod', key);
+  const vpc = pod && placeOfPod(world, pod)?.vpc;
+  if (vpc === undefined) return [];
+  if (world.derive(hasNodePorts, vpc))
+    return hasOpenDoors(world, vpc) && isProtected(world, key)
+      ? [bypassed('a hostPort of this pod and are hidden by its node')]
+      : [];
+  const message =
+    'The hostPorts of this pod do not answer, because its Vpc has no nodeAttachment. Use a floating address, or a Service on a Gateway.';
+  return [{ reason: 'HostPortNotServed', message }];
+}

@@ -1,0 +1,172 @@
+// A policy can't be passed through a node port, a host port or an outer address, and knows a node by all its addresses.
+import assert from 'node:assert/strict';
+import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
+import { underlayHostAddress } from '../support/bed/external.ts';
+import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
+import { runSubnetes } from '../support/bed/subnetes.ts';
+import { endpointSlices, service } from '../support/expect/objects.ts';
+import { inForce, networkPolicy } from '../support/expect/policies.ts';
+import type { Spec } from '../support/expect/policy-oracle.ts';
+import { assertBlocked, onLoopback, tcp } from '../support/packets/blocked.ts';
+import { eventually, fetchTcp, type Runner, serveTcp } from '../support/packets/traffic.ts';
+
+const [port, nodePort, hostPort] = [8080, 30_180, 31_180];
+const outer = ['203.0.113.81', '2001:db8:113::81'];
+const internetOnly = [
+  { ipBlock: { cidr: '0.0.0.0/0', except: ['10.0.0.0/8', '172.16.0.0/12', '192.168.0.0/16'] } },
+  // The usual exception, fc00::/7, has the join network too.
+  { ipBlock: { cidr: '::/0', except: ['fd30::/16', 'fd00:10::/32'] } },
+];
+
+type Path = readonly [from: Runner, address: string, port: number];
+const paths = (from: Runner, addresses: readonly string[], number: number): readonly Path[] =>
+  addresses.map((address) => [from, address, number]);
+const blocks = (...cidrs: readonly string[]) => cidrs.map((cidr) => ({ ipBlock: { cidr } }));
+
+describe('policies at the doors of nodes', function () {
+  this.timeout(180_000);
+  let cluster: Cluster;
+  let server: RunningPod;
+  let friend: RunningPod;
+  let stranger: RunningPod;
+  let host: Runner;
+
+  const at = (node: string): readonly string[] => Object.values(cluster.bed.node(node).address);
+  const list = async (object: string, path: string): Promise<readonly string[]> =>
+    JSON.parse(await cluster.kubectl('get', object, '-o', `jsonpath={${path}}`));
+  const joinOf = (node: string) => list(`vnode/${node}`, '.status.attachments[0].addresses');
+  const nodePorts = (from: Runner) => paths(from, [...at('n1'), ...at('n2')], nodePort);
+  const doorsOfPod = ({ from }: RunningPod) => [...nodePorts(from), ...paths(from, at('n1'), hostPort)];
+  const doorsOutside = () => [...nodePorts(host), ...paths(host, outer, 80)];
+  const fromNode = (node: string) => paths(cluster.fromNode(node), server.addresses, port);
+  const subnetes = async (...args: readonly string[]): Promise<string> => {
+    const { stdout, stderr } = await runSubnetes(cluster.bed.kube.kubeconfig, args);
+    return stdout + stderr;
+  };
+
+  async function setPolicy(app: string, spec: Omit<Spec, 'podSelector'>): Promise<void> {
+    await cluster.apply(networkPolicy('default', 'rule', { podSelector: { matchLabels: { app } }, ...spec }));
+    await inForce(cluster, 'default');
+  }
+
+  async function assertPaths(open: readonly Path[], closed: readonly Path[]): Promise<void> {
+    for (const [from, address, number] of open)
+      await eventually(`${address} port ${number} answers`, 20, () => fetchTcp(from, address, number, 1));
+    await Promise.all(
+      closed.map(([from, address, number], index) =>
+        assertBlocked(
+          `path ${index}, to ${address} port ${number}`,
+          tcp(from, address, number),
+          onLoopback(server, port),
+        ),
+      ),
+    );
+  }
+
+  const enforce = (policyEnforcement: string | null) =>
+    cluster.kubectl(
+      'patch',
+      'networkconfig/default',
+      '--type=merge',
+      '-p',
+      JSON.stringify({ spec: { policyEnforcement } }),
+    );
+
+  before(async () => {
+    cluster = await borrowCluster();
+    const { underlayHost } = cluster.bed.external;
+    host = underlayHost.from;
+    [server, friend, stranger] = await Promise.all([
+      cluster.runPod('server', { node: 'n1', labels: { app: 'server' }, ports: [{ containerPort: port, hostPort }] }),
+      cluster.runPod('friend', { node: 'n2', labels: { app: 'friend' } }),
+      cluster.runPod('stranger', { node: 'n1', labels: { app: 'stranger' } }),
+    ]);
+    await cluster.serve(server, port);
+    await serveTcp(cluster.bed.manifest, cluster.bed.node('n2').netns, 2222, 'n2');
+    await underlayHost.route(`${outer[0]}/32`, at('n1')[0]!);
+    await underlayHost.route(`${outer[1]}/128`, at('n1')[1]!);
+    await cluster.apply(
+      service('doors', 'default', [{ port: 80, nodePort }], { type: 'NodePort', externalIPs: outer }),
+      ...endpointSlices('doors', 'default', [{ name: '', port }], [server]),
+    );
+    await assertPaths([...doorsOutside(), ...doorsOfPod(stranger)], []);
+  });
+
+  after(async () => {
+    await enforce(null);
+    await returnCluster();
+  });
+
+  it('judge a pod as itself, and exempt only what the own node sends', async () => {
+    await setPolicy('server', { ingress: [{ from: [{ podSelector: { matchLabels: { app: 'friend' } } }] }] });
+    await assertPaths(
+      [
+        ...doorsOfPod(friend),
+        ...fromNode('n1'),
+        ...paths(cluster.fromNode('n1'), [...at('n1'), '127.0.0.1'], nodePort),
+      ],
+      [...doorsOfPod(stranger), ...doorsOutside(), ...paths(cluster.fromNode('n2'), at('n1'), hostPort)],
+    );
+  });
+
+  it('are explained by trace, with a verdict for each node', async () => {
+    const [client, node] = [underlayHostAddress.ipv4, at('n1')[0]!];
+    const denied = 'Dropped by NetworkPolicy default/rule: no ingress rule allows';
+    const hidden = `${denied} a client that nodes hide behind 100.64.128.0/17 on TCP 8080`;
+    for (const [question, answer] of [
+      [`${client} ${node} ${nodePort}`, `through 0 of 2 nodes.*node n1 +${hidden}.*node n2 +${hidden}`],
+      [`${client} svc/doors`, `asks Service default/doors at ${outer[0]}:80.*${hidden}`],
+      [`${client} node/n1 ${hostPort}`, `at host port ${hostPort}.*${denied} ${client} on TCP 8080`],
+      ['node/n1 svc/doors', 'node n1 reaches default/server'],
+      ['node/n2 svc/doors', `${denied} node n2`],
+      [`friend ${node} ${nodePort}`, 'reaches Service default/doors, here pod default/server'],
+      [`stranger ${node} ${hostPort}`, `${denied} default/stranger`],
+    ] as const)
+      assert.match(await subnetes('trace', ...question.split(' ')), new RegExp(answer, 's'));
+  });
+
+  it('admit clients outside by the forwarded range, which has neither pods nor nodes', async () => {
+    await setPolicy('server', {
+      ingress: [{ from: blocks(...(await list('vpc/default', '.status.forwardedCidrs'))) }],
+    });
+    const atJoin = paths(stranger.from, await joinOf('n1'), nodePort);
+    await assertPaths(doorsOutside(), [...nodePorts(stranger.from), ...atJoin, ...fromNode('n2')]);
+  });
+
+  it('keep other nodes out of "the Internet only", in both directions', async () => {
+    const otherNode = paths(stranger.from, [...at('n2'), ...(await joinOf('n2'))], 2222);
+    await setPolicy('server', { ingress: [{ from: internetOnly }] });
+    await assertPaths([...doorsOutside(), ...otherNode], fromNode('n2'));
+    await setPolicy('stranger', { policyTypes: ['Egress'], egress: [{ to: internetOnly }] });
+    await assertPaths([], otherNode);
+  });
+
+  it('apply egress rules to the pod behind a door, and not to the node', async () => {
+    const toServer = [{ podSelector: { matchLabels: { app: 'server' } } }];
+    await setPolicy('stranger', { policyTypes: ['Egress'], egress: [{ to: toServer }] });
+    await assertPaths(doorsOfPod(stranger), []);
+    await setPolicy('stranger', { policyTypes: ['Egress'], egress: [{ to: blocks('172.30.0.0/24', 'fd30::/64') }] });
+    await assertPaths(paths(stranger.from, [...at('n2'), ...(await joinOf('n2'))], 2222), doorsOfPod(stranger));
+  });
+
+  it('keep the old verdict with Legacy, and warn of it', async () => {
+    await setPolicy('server', { policyTypes: ['Ingress'] });
+    assert.doesNotMatch(await subnetes('status'), /policyEnforcement/);
+    await enforce('Legacy');
+    const atOwnNode = [host, stranger.from].flatMap((from) => paths(from, at('n1'), nodePort));
+    await assertPaths(atOwnNode, paths(host, at('n2'), nodePort));
+    assert.match(await subnetes('status'), /set spec.policyEnforcement: Strict/);
+    await eventually('the Service and the pod have an event', 20, async () => {
+      const events = await cluster.kubectl('get', 'events', '--field-selector=reason=PoliciesBypassed');
+      return events.includes('service/doors') && events.includes('pod/server');
+    });
+    await enforce('Strict');
+    await eventually(
+      'the node hides clients again',
+      20,
+      async () => !(await fetchTcp(host, at('n1')[0]!, nodePort, 1)),
+    );
+    await inForce(cluster, 'default');
+    await assertPaths(fromNode('n1'), atOwnNode);
+  });
+});
