@@ -316,9 +316,9 @@ spec:
                   x-kubernetes-list-type: atomic
                 serviceCidrs:
                   type: array
-                  description: The cluster's Service ranges, which no attached Subnet may overlap, at most one of each family.
+                  description: The ranges of all ServiceCIDRs of the cluster, which no attached Subnet may overlap.
                   minItems: 1
-                  maxItems: 2
+                  maxItems: 16
                   items:
                     type: string
                     description: "A network that can hold hosts: unicast, IPv4 /8 to /30 or IPv6 /32 to /126."
@@ -336,9 +336,6 @@ spec:
                       - rule: "!isCIDR(self) || cidr(self).ip().isGlobalUnicast()"
                         message: "is a loopback, link-local, multicast or unspecified range: write a unicast range, for example 10.1.0.0/24 or fd00:10:1::/64"
                   x-kubernetes-list-type: atomic
-                  x-kubernetes-validations:
-                    - rule: self.size() < 2 || !self.all(c, isCIDR(c)) || cidr(self[0]).ip().family() != cidr(self[1]).ip().family()
-                      message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range"
                 quarantineSeconds:
                   type: integer
                   description: How long a released address is not reused, in seconds, unless no other address is free.

@@ -474,6 +474,9 @@ spec:
                   description: The permanent number from which the node's addresses in Vpcs with servicesForNodes follow; the controller writes it.
                   minimum: 0
                   maximum: 8188
+                bandwidthPlugin:
+                  type: boolean
+                  description: True if a chained CNI plugin on the node limits pods by their bandwidth annotations; absent otherwise.
                 privateProbes:
                   type: string
                   description: Whether probes reach pods of Vpcs without nodeAttachment, or what the node lacks for that; absent while no such pod has probes.

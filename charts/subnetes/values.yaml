@@ -17,6 +17,7 @@ apiServer:
 # networkConfig:
 #   podCidrs: [10.244.0.0/16, "fd00:10:244::/64"]
 #   serviceCidrs: [10.96.0.0/16]
+#   joinCidrs: [198.19.128.0/18, "fd00:100:64::/112"] # in a new installation; Tailscale drops the default range
 #   clusterServices: [{namespace: kube-system, name: kube-dns}] # cluster DNS for private Vpcs
 #   database:
 #     northbound: ["ssl:10.0.0.1:6641"]

@@ -8007,6 +8007,9 @@ spec:
                   description: The permanent number from which the node's addresses in Vpcs with servicesForNodes follow; the controller writes it.
                   minimum: 0
                   maximum: 8188
+                bandwidthPlugin:
+                  type: boolean
+                  description: True if a chained CNI plugin on the node limits pods by their bandwidth annotations; absent otherwise.
                 privateProbes:
                   type: string
                   description: Whether probes reach pods of Vpcs without nodeAttachment, or what the node lacks for that; absent while no such pod has probes.
@@ -9110,9 +9113,9 @@ spec:
                   x-kubernetes-list-type: atomic
                 serviceCidrs:
                   type: array
-                  description: The cluster's Service ranges, which no attached Subnet may overlap, at most one of each family.
+                  description: The ranges of all ServiceCIDRs of the cluster, which no attached Subnet may overlap.
                   minItems: 1
-                  maxItems: 2
+                  maxItems: 16
                   items:
                     type: string
                     description: "A network that can hold hosts: unicast, IPv4 /8 to /30 or IPv6 /32 to /126."
@@ -9130,9 +9133,6 @@ spec:
                       - rule: "!isCIDR(self) || cidr(self).ip().isGlobalUnicast()"
                         message: "is a loopback, link-local, multicast or unspecified range: write a unicast range, for example 10.1.0.0/24 or fd00:10:1::/64"
                   x-kubernetes-list-type: atomic
-                  x-kubernetes-validations:
-                    - rule: self.size() < 2 || !self.all(c, isCIDR(c)) || cidr(self[0]).ip().family() != cidr(self[1]).ip().family()
-                      message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range"
                 quarantineSeconds:
                   type: integer
                   description: How long a released address is not reused, in seconds, unless no other address is free.
@@ -11221,6 +11221,7 @@ spec:
 # spec:
 #   podCidrs: [10.244.0.0/16, "fd00:10:244::/64"]
 #   serviceCidrs: [10.96.0.0/16, "fd00:10:96::/112"]
+#   joinCidrs: [198.19.128.0/18, "fd00:100:64::/112"]
 #   database:
 #     northbound: ["ssl:10.0.0.1:6641"]
 #     southbound: ["ssl:10.0.0.1:6642"]

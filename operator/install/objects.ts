@@ -64,6 +64,7 @@ export const unfilled = `# What only you know; 'operator/install/main.ts --help'
 # spec:
 #   podCidrs: [10.244.0.0/16, "fd00:10:244::/64"]
 #   serviceCidrs: [10.96.0.0/16, "fd00:10:96::/112"]
+#   joinCidrs: [198.19.128.0/18, "fd00:100:64::/112"]
 #   database:
 #     northbound: ["ssl:10.0.0.1:6641"]
 #     southbound: ["ssl:10.0.0.1:6642"]

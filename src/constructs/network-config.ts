@@ -42,7 +42,7 @@ export interface NetworkConfigSpecProps {
    */
   readonly nodeLocalCidrs?: readonly string[];
   /**
-   * The cluster's Service ranges, which no attached Subnet may overlap, at most one of each family.
+   * The ranges of all ServiceCIDRs of the cluster, which no attached Subnet may overlap.
    */
   readonly serviceCidrs?: readonly string[];
   /**

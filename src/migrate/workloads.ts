@@ -5,6 +5,7 @@ import { getOrCreate } from '../store/get-or-create.ts';
 import { type Field, type Fields, labelsIn, type Source } from './field.ts';
 import type { Migration } from './migration.ts';
 import { selectorFrom } from './values.ts';
+import { bandwidthKeys, rateOf } from '../model/kubernetes/bandwidth.ts';
 
 /** A pod, a virtual machine, or what creates them. */
 export interface Workload {
@@ -104,12 +105,6 @@ export const needsName =
 export const needsLabel = (object: string): string =>
   `No label tells these pods from others of their namespace. Give them one, and write ${object} that selects it.`;
 
-/** The annotations of the bandwidth plugin. */
-export const bandwidthKeys = {
-  ingress: 'kubernetes.io/ingress-bandwidth',
-  egress: 'kubernetes.io/egress-bandwidth',
-} as const;
-
 /**
  * Writes a QoSPolicy for each workload with limits.
  * @param unit the bits per second that a plain number in the annotations counts
@@ -143,15 +138,3 @@ export function migrateLimits(
   }
 }
 
-/** A quantity of Kubernetes as a rate of Subnetes, which counts whole thousands. */
-function rateOf(text: string, unit: number): string | undefined {
-  const [, amount, prefix, binary] = /^(\d+(?:\.\d+)?)(?:([kKMGT])(i)?)?$/.exec(text.trim()) ?? [];
-  const factor = prefix === undefined ? unit : (binary ? 1024 : 1000) ** ('KMGT'.indexOf(prefix.toUpperCase()) + 1);
-  const thousands = Math.floor((Number(amount) * factor) / 1000);
-  if (!(thousands >= 1)) return undefined;
-  return thousands % 1e6 === 0
-    ? `${thousands / 1e6}G`
-    : thousands % 1000 === 0
-      ? `${thousands / 1000}M`
-      : `${thousands}k`;
-}

@@ -15,6 +15,7 @@ import {
   serveUdp,
 } from '../support/packets/traffic.ts';
 import { UdpClient } from '../support/packets/udp-client.ts';
+import { serviceCidrs } from '../support/bed/api-server.ts';
 
 const http = { name: 'http', protocol: 'TCP', port: 80 };
 const served = { name: 'http', protocol: 'TCP', port: 8080 };
@@ -120,6 +121,31 @@ describe('Services', function () {
     }
     await cluster.kubectl('delete', 'networkpolicy/nothing');
     for (const address of addresses) await answeredBy(a.from, address, 'c');
+  });
+
+  it('answer in a second ServiceCIDR', async () => {
+    const { a, d } = pods;
+    const [range, address] = ['10.99.0.0/24', '10.99.0.9'];
+    const list = (cidrs: readonly string[]) =>
+      cluster.kubectl('patch', 'networkconfig/default', '--type=merge', '-p', JSON.stringify({ spec: { serviceCidrs: cidrs } }));
+    await cluster.apply({ apiVersion: 'networking.k8s.io/v1', kind: 'ServiceCIDR', metadata: { name: 'more' }, spec: { cidrs: [range] } });
+    await eventually('the API server gives addresses of the range', 20, () =>
+      serviceOf('more', [a], { clusterIP: address, ipFamilyPolicy: 'SingleStack' }).catch(() => undefined),
+    );
+    const assertAnswers = async () => {
+      for (const from of [d.from, cluster.fromNode('n2')]) await answeredBy(from, address, 'a');
+    };
+    try {
+      await assertAnswers();
+      await list([...serviceCidrs, range]);
+      await eventually('the node routes the range into the Vpc', 20, async () =>
+        (await cluster.fromNode('n2')('ip', ['route', 'show', range])).stdout.includes('ovn0'),
+      );
+      await assertAnswers();
+    } finally {
+      await list(serviceCidrs);
+      await cluster.kubectl('delete', 'service/more', 'servicecidr/more', '--wait=false');
+    }
   });
 
   it('keep a client on one endpoint with session affinity, and lose no first connection', async () => {

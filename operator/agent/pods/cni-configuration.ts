@@ -1,16 +1,16 @@
 /**
  * Tells the node's container runtime that it can run pods: installs the CNI plugin, and writes the configuration that names it. A file that
- * another program deletes is written again. One that it changes stays, because Istio adds its own plugin to the configuration.
+ * another program deletes is written again. Plugins that it adds to the configuration stay, as Istio's does.
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Log } from '../../../src/log.ts';
 import { Retrigger } from '../host/retrigger.ts';
-import { conflistName, writeConflist } from './conflist.ts';
+import { honoursBandwidth, readConflist, conflistName, writeConflist } from './conflist.ts';
 import { installPlugin, missingPlugins } from './plugin.ts';
 import type { Served } from './served.ts';
 
-/** Milliseconds between two checks for deleted files. */
+/** Milliseconds between two checks of the files. */
 const POLL_MS = 3_000;
 
 /** How a {@link CniConfiguration} is set up. */
@@ -23,16 +23,19 @@ export type CniConfigurationOptions = {
   readonly served: Served;
   /** Opens the socket again. */
   readonly listenAgain: () => Promise<void>;
+  /** Called at first and after each change with whether a chained plugin limits pods by their annotations. */
+  readonly onBandwidth?: (isHonoured: boolean) => void;
   readonly log: Log;
 };
 
 /** The CNI configuration of the node. */
 export class CniConfiguration {
   readonly #options: CniConfigurationOptions;
-  readonly #due = new Retrigger(() => (this.#isWritten ? this.#restore() : this.#write()), {
+  readonly #due = new Retrigger(() => (this.#isWritten ? this.#restore() : this.#write()).then(() => this.#followChain()), {
     onError: (error) => this.#options.log.warn('cannot write the CNI configuration; retrying', { error }),
   });
   #isWritten = false;
+  #honoursBandwidth: boolean | undefined;
   #poll: NodeJS.Timeout | undefined;
 
   constructor(options: CniConfigurationOptions) {
@@ -58,7 +61,18 @@ export class CniConfiguration {
     await served.record();
     this.#isWritten = true;
     log.info('the node can run pods: the CNI configuration is in place', { folder });
-    this.#poll = setInterval(() => this.#missing().length > 0 && this.#due.raise(), POLL_MS).unref();
+    this.#poll = setInterval(() => this.#due.raise(), POLL_MS).unref();
+  }
+
+  /** Fits the list to the plugins that others have added or removed. A file that is no list stays, because somebody may be writing it. */
+  async #followChain(): Promise<void> {
+    const { folder, socket, onBandwidth } = this.#options;
+    const present = await readConflist(folder);
+    if (!present) return;
+    await writeConflist(folder, socket, present);
+    const isHonoured = honoursBandwidth(present);
+    if (isHonoured !== this.#honoursBandwidth) onBandwidth?.(isHonoured);
+    this.#honoursBandwidth = isHonoured;
   }
 
   #missing(): readonly string[] {

@@ -4,34 +4,70 @@
  */
 import { mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { isCniVersion } from '../../cni/spec.ts';
 
 /** Name of the file. Runtimes read the file whose name sorts first. */
 export const conflistName = '10-subnetes.conflist';
 
-/**
- * The text of the list for an agent that listens at `socket`.
- *
- * Runtimes with libcni 1.1 (containerd 1.6 and 1.7) know CNI 1.0.0 at most and read only `cniVersion`. Later ones choose the newest version
- * that they know from `cniVersions`, and from 1.1.0 on they use STATUS and GC.
- */
-export function conflist(socket: string): string {
-  const list = {
-    cniVersion: '1.0.0',
-    cniVersions: ['0.4.0', '1.0.0', '1.1.0'],
-    name: 'subnetes',
-    plugins: [{ type: 'subnetes', socket }],
-  };
-  return `${JSON.stringify(list, undefined, 2)}\n`;
-}
+type Fields = Readonly<Record<string, unknown>>;
+
+/** A list, with whatever fields other programs have added. */
+export type Conflist = Fields & { readonly plugins: readonly Fields[] };
+
+const isOwn = ({ type }: Fields): boolean => type === 'subnetes';
 
 /**
- * Writes the list unless the file has this text already, because runtimes reload a file that changes. The temporary file is in the same
- * folder: containerd does not notice a file that is moved in from elsewhere.
+ * The list for an agent that listens at `socket`. It keeps the plugins that others have chained to ours in the present one.
+ *
+ * Runtimes with libcni 1.1 (containerd 1.6 and 1.7) know CNI 1.0.0 at most and read only `cniVersion`. Later ones choose the newest version
+ * that they know from `cniVersions`, and from 1.1.0 on they send STATUS and GC to every plugin. A plugin of CNI 1.0 then makes the node NotReady,
+ * so a chain has only `cniVersion`, which its owner may change.
  */
-export async function writeConflist(folder: string, socket: string): Promise<void> {
+function listFor(socket: string, present?: Conflist): Conflist {
+  const own = { type: 'subnetes', socket };
+  if (!present || present.plugins.every(isOwn))
+    return { cniVersion: '1.0.0', cniVersions: ['0.4.0', '1.0.0', '1.1.0'], name: 'subnetes', plugins: [own] };
+  const { cniVersion, cniVersions: _, plugins, ...rest } = present;
+  return {
+    cniVersion: isCniVersion(cniVersion) ? cniVersion : '1.0.0',
+    ...rest,
+    name: 'subnetes',
+    plugins: plugins.some(isOwn) ? plugins.map((each) => (isOwn(each) ? { ...each, ...own } : each)) : [own, ...plugins],
+  };
+}
+
+/** The text of that list. */
+export const conflist = (socket: string, present?: Conflist): string =>
+  `${JSON.stringify(listFor(socket, present), undefined, 2)}\n`;
+
+/** The list in a folder; `undefined` if the file is missing or is no list. */
+export async function readConflist(folder: string): Promise<Conflist | undefined> {
+  try {
+    const list: Fields | null = JSON.parse(await readFile(join(folder, conflistName), 'utf8'));
+    const plugins = list?.plugins;
+    const isList = Array.isArray(plugins) && plugins.every((each) => typeof each?.type === 'string');
+    return isList ? { ...list, plugins } : undefined;
+  } catch (error) {
+    if (error instanceof SyntaxError || (error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
+    throw error;
+  }
+}
+
+/** Whether the runtime passes the bandwidth annotations of pods to a plugin of the list. */
+export const honoursBandwidth = ({ plugins }: Conflist): boolean =>
+  plugins.some((each) => !isOwn(each) && (each.capabilities as Fields | undefined)?.bandwidth === true);
+
+/**
+ * Writes the list unless the file has this content already, because runtimes reload a file that changes. The temporary file is in the same
+ * folder: containerd does not notice a file that is moved in from elsewhere.
+ * @param known what the caller has just read from the file
+ */
+export async function writeConflist(folder: string, socket: string, known?: Conflist): Promise<void> {
   const path = join(folder, conflistName);
-  const text = conflist(socket);
-  if ((await readFile(path, 'utf8').catch(() => undefined)) === text) return;
+  const present = known ?? (await readConflist(folder));
+  if (isDeepStrictEqual(present, listFor(socket, present))) return;
+  const text = conflist(socket, present);
   await mkdir(folder, { recursive: true });
   // Runtimes read .conf, .conflist and .json, so they ignore this name.
   const temporary = join(folder, `.${conflistName}.${process.pid}`);

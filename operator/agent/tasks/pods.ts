@@ -42,7 +42,8 @@ export function pods(core: Core): Task {
   const links = new LinkRepair(() => ports.list().filter((each) => !isMigrationTarget(store.world, each)), log);
   let server: CniServer | undefined;
   const listenAgain = async () => server?.listenAgain();
-  const configuration = new CniConfiguration({ folder, socket, plugin, served, listenAgain, log });
+  const onBandwidth = (honoursBandwidth: boolean) => core.facts('CniChain')(local, { honoursBandwidth });
+  const configuration = new CniConfiguration({ folder, socket, plugin, served, listenAgain, onBandwidth, log });
   const refit = refitting(core);
   const sandboxes = () =>
     new PodSandboxes({

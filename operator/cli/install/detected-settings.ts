@@ -1,9 +1,10 @@
 /** The settings that the installer finds in the cluster when nobody gives them. Pure. */
 
 import type { NetworkConfigSpecProps } from '../../../src/constructs/network-config.ts';
-import { isIPv6Text } from '../../../src/net/text.ts';
+import { asNetwork, isIPv6Text } from '../../../src/net/text.ts';
 import type { ClusterFacts } from '../cluster/cluster-facts.ts';
 import { type Distribution, distributionOf } from './distributions.ts';
+import { isWithin, overlaps, parseCidr } from '../../../src/net/cidr.ts';
 
 /** The defaults of the NetworkConfig. */
 export const defaultRanges = {
@@ -36,15 +37,18 @@ export function dnsServiceOf(facts: ClusterFacts): string {
 }
 
 /** The spec of the NetworkConfig of a new cluster. Later installations leave these fields as they are. */
-export function detectedNetwork(facts: ClusterFacts): NetworkConfigSpecProps {
+export function detectedNetwork(facts: ClusterFacts, given: NetworkConfigSpecProps = {}): NetworkConfigSpecProps {
   const distribution = distributionOf(facts);
-  const serviceCidrs = facts.serviceCidrs.length > 0 ? facts.serviceCidrs : (distribution?.serviceCidrs ?? []);
+  // ServiceCIDRs may overlap.
+  const found = [...new Set(facts.serviceCidrs)].filter((cidr, _, all) => !all.some((other) => other !== cidr && isWithin(cidr, other)));
+  const serviceCidrs = found.length > 0 ? found : (distribution?.serviceCidrs ?? []);
   const podCidrs =
     facts.podCidrs.length > 0 ? facts.podCidrs : (distribution?.podCidrs ?? defaultPodCidrs(facts, serviceCidrs));
   const service = { namespace: 'kube-system', name: dnsServiceOf(facts) };
   return {
     ...(podCidrs.length > 0 ? { podCidrs } : {}),
     ...(serviceCidrs.length > 0 ? { serviceCidrs } : {}),
+    joinCidrs: freeJoinCidrs(facts, [...(given.podCidrs ?? podCidrs), ...(given.serviceCidrs ?? serviceCidrs)]),
     // Pods of every Vpc expect cluster DNS.
     clusterServices: [service],
     ...(service.name === 'kube-dns' ? {} : { dns: { service } }),
@@ -56,4 +60,18 @@ function defaultPodCidrs({ nodes }: ClusterFacts, serviceCidrs: readonly string[
   const ofNodes = nodes.flatMap(({ status }) => status?.addresses?.filter(({ type }) => type === 'InternalIP') ?? []);
   const known = serviceCidrs.length > 0 ? serviceCidrs : ofNodes.map(({ address }) => address);
   return defaultRanges.podCidrs.filter((range) => known.some((one) => isIPv6Text(one) === isIPv6Text(range)));
+}
+
+/**
+ * Tailscale drops packets from 100.64.0.0/10, which has the schema's default. These are from the range for benchmarks (RFC 2544), which the Internet
+ * does not route. A private range would not do: a policy for "the Internet only" excepts it, and with it the clients that nodes hide.
+ */
+const joinCandidates = ['198.19.128.0/18', '198.18.128.0/18'];
+
+/** The first join network that overlaps neither these ranges nor an address of a node. */
+function freeJoinCidrs({ nodes }: ClusterFacts, ranges: readonly string[]): readonly string[] {
+  const ofNodes = nodes.flatMap(({ status }) => status?.addresses ?? []).map(({ address }) => asNetwork(address));
+  const taken = [...ranges, ...ofNodes].flatMap((text) => parseCidr(text) ?? []);
+  const [ipv4, ipv6] = defaultRanges.joinCidrs;
+  return [joinCandidates.find((text) => !taken.some((range) => overlaps(range, parseCidr(text)!))) ?? ipv4, ipv6];
 }

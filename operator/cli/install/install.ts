@@ -244,7 +244,7 @@ async function completed(
     return given.networkConfig === undefined
       ? rest
       : { ...rest, networkConfig: merged({ networkConfig: facts.networkConfig as never }, given).networkConfig! };
-  return merged({ networkConfig: detectedNetwork(facts) }, complete);
+  return merged({ networkConfig: detectedNetwork(facts, complete.networkConfig) }, complete);
 }
 
 function rangesOf(facts: ClusterFacts, { networkConfig }: InstallSettings) {

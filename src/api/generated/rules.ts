@@ -1351,9 +1351,10 @@ const tree131: RuleTree = {
     },
   ],
 };
-const tree132: RuleTree = { fields: { service: tree18 } };
-const tree133: RuleTree = { fields: { collectors: tree12, namespaceSelector: tree31 } };
-const tree134: RuleTree = {
+const tree132: RuleTree = { items: tree1 };
+const tree133: RuleTree = { fields: { service: tree18 } };
+const tree134: RuleTree = { fields: { collectors: tree12, namespaceSelector: tree31 } };
+const tree135: RuleTree = {
   rules: [
     {
       rule: "self.matches('^(ssl|tcp):([A-Za-z0-9._-]+|\\\\[[0-9a-fA-F:.]+\\\\]):[0-9]{1,5}$') || self.matches('^unix:/[^ ]+$')",
@@ -1368,9 +1369,9 @@ const tree134: RuleTree = {
     },
   ],
 };
-const tree135: RuleTree = { items: tree134 };
-const tree136: RuleTree = { nullHint: true, fields: { northbound: tree135, southbound: tree135, tlsSecret: tree24 } };
-const tree137: RuleTree = {
+const tree136: RuleTree = { items: tree135 };
+const tree137: RuleTree = { nullHint: true, fields: { northbound: tree136, southbound: tree136, tlsSecret: tree24 } };
+const tree138: RuleTree = {
   rules: [
     {
       rule: '!has(self.podCidrs) || !(self.podCidrs + self.joinCidrs).all(c, isCIDR(c)) || self.podCidrs.all(a, self.joinCidrs.all(b, !cidr(a).containsCIDR(b) && !cidr(b).containsCIDR(a)))',
@@ -1406,14 +1407,14 @@ const tree137: RuleTree = {
     podCidrs: tree2,
     joinCidrs: tree2,
     nodeLocalCidrs: tree12,
-    serviceCidrs: tree2,
+    serviceCidrs: tree132,
     clusterServices: tree19,
-    dns: tree132,
-    mirroring: tree133,
-    database: tree136,
+    dns: tree133,
+    mirroring: tree134,
+    database: tree137,
   },
 };
-const tree138: RuleTree = {
+const tree139: RuleTree = {
   rules: [
     { rule: 'has(self.pod) != has(self.from)', message: 'write exactly one of pod and from' },
     {
@@ -1424,13 +1425,13 @@ const tree138: RuleTree = {
   nullHint: true,
   fields: { pod: tree24, namespace: tree17, from: tree36, to: tree36 },
 };
-const tree139: RuleTree = {
+const tree140: RuleTree = {
   rules: [{ rule: 'has(self.sinceSeconds) || has(self.follow)', message: 'write follow: true, sinceSeconds, or both' }],
   nullHint: true,
   fields: { follow: tree9, namespace: tree17, pod: tree24, vpc: tree17 },
 };
-const tree140: RuleTree = { nullHint: true, fields: { namespace: tree17, name: tree24 } };
-const tree141: RuleTree = {
+const tree141: RuleTree = { nullHint: true, fields: { namespace: tree17, name: tree24 } };
+const tree142: RuleTree = {
   rules: [
     {
       rule: 'has(self.flows) ? !has(self.packet) && !has(self.object) : has(self.packet) != has(self.object)',
@@ -1438,7 +1439,7 @@ const tree141: RuleTree = {
     },
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another Inspection" }],
-  fields: { packet: tree138, flows: tree139, object: tree140 },
+  fields: { packet: tree139, flows: tree140, object: tree141 },
 };
 
 /** The CEL rules of each kind, at the place in the object where they are evaluated. */
@@ -1564,7 +1565,7 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
         message: 'the name of the only NetworkConfig is default: write metadata.name: default',
       },
     ],
-    fields: { spec: tree137 },
+    fields: { spec: tree138 },
   },
-  Inspection: { fields: { spec: tree141 } },
+  Inspection: { fields: { spec: tree142 } },
 };

@@ -2556,6 +2556,10 @@ export interface NodeNetworkStatus {
    */
   readonly serviceLink?: number;
   /**
+   * True if a chained CNI plugin on the node limits pods by their bandwidth annotations; absent otherwise.
+   */
+  readonly bandwidthPlugin?: boolean;
+  /**
    * Whether probes reach pods of Vpcs without nodeAttachment, or what the node lacks for that; absent while no such pod has probes.
    */
   readonly privateProbes?: 'Supported' | 'KubeletNotFound' | 'CgroupV1' | 'SocketMatchMissing';
@@ -3129,7 +3133,7 @@ export interface NetworkConfigSpec {
    */
   readonly nodeLocalCidrs?: readonly string[];
   /**
-   * The cluster's Service ranges, which no attached Subnet may overlap, at most one of each family.
+   * The ranges of all ServiceCIDRs of the cluster, which no attached Subnet may overlap.
    */
   readonly serviceCidrs?: readonly string[];
   /**

@@ -27646,7 +27646,7 @@ const schema30 = {
         podCidrs: { type: 'array', minItems: 1, maxItems: 2, items: { type: 'string', maxLength: 64 } },
         joinCidrs: { type: 'array', minItems: 1, maxItems: 2, items: { type: 'string', maxLength: 64 } },
         nodeLocalCidrs: { type: 'array', maxItems: 16, items: { type: 'string', maxLength: 64 } },
-        serviceCidrs: { type: 'array', minItems: 1, maxItems: 2, items: { type: 'string', maxLength: 64 } },
+        serviceCidrs: { type: 'array', minItems: 1, maxItems: 16, items: { type: 'string', maxLength: 64 } },
         quarantineSeconds: { type: 'integer', minimum: 0, maximum: 86400 },
         narrowWatches: { type: 'string', enum: ['Enabled', 'Disabled'] },
         connectionsPerPod: { type: 'integer', minimum: 0, maximum: 100000000 },
@@ -28965,13 +28965,13 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
         if (data3.serviceCidrs !== undefined) {
           const data27 = data3.serviceCidrs;
           if (Array.isArray(data27)) {
-            if (data27.length > 2) {
+            if (data27.length > 16) {
               const err72 = {
                 instancePath: instancePath + '/spec/serviceCidrs',
                 schemaPath: '#/properties/spec/properties/serviceCidrs/maxItems',
                 keyword: 'maxItems',
-                params: { limit: 2 },
-                message: 'must NOT have more than 2 items',
+                params: { limit: 16 },
+                message: 'must NOT have more than 16 items',
               };
               if (vErrors === null) {
                 vErrors = [err72];

@@ -31,6 +31,7 @@ import {
 import { type StatefulSetReference, statefulSetOf } from './stateful-sets.ts';
 import { type VirtualMachineReference, virtualMachineOf } from './virtual-machines.ts';
 import { type Workload, workloadOf } from './workload.ts';
+import { bandwidthAnnotationsOf } from './bandwidth.ts';
 
 export type { PolicyPeer, PolicyPort, Protocol } from './kubernetes-objects.ts';
 
@@ -65,6 +66,8 @@ export interface PodFacts {
   readonly probePorts?: readonly number[];
   /** Resources of device plugins that its containers request; absent: none. */
   readonly devices?: readonly string[];
+  /** Its bandwidth annotations, only for the event that says that nothing honours them. */
+  readonly bandwidth?: Readonly<Record<string, string>>;
   /** What made it. */
   readonly workload?: Workload;
   /** The StatefulSet that it is a member of. */
@@ -230,6 +233,7 @@ export function podFacts(pod: CoreObject): PodFacts {
   const workload = workloadOf(pod.metadata);
   const probePorts = probePortsOf(all);
   const ipv4 = podIPv4Of(pod);
+  const bandwidth = bandwidthAnnotationsOf(pod.metadata.annotations);
   const devices = devicesOf([...containers, ...(pod.spec?.initContainers ?? [])]);
   return {
     meta: metaOf(pod.metadata),
@@ -254,6 +258,7 @@ export function podFacts(pod: CoreObject): PodFacts {
     ),
     ...(probePorts.length > 0 ? { probePorts } : {}),
     ...(devices.length > 0 ? { devices } : {}),
+    ...(bandwidth ? { bandwidth } : {}),
     ...(workload ? { workload } : {}),
     ...(statefulSet ? { statefulSet } : {}),
     ...(virtualMachine ? { virtualMachine } : {}),

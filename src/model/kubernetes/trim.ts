@@ -3,6 +3,7 @@ import type { KubeObject } from '../../kube/resource.ts';
 import { hybridAnnotationsOf } from '../hybrid/hybrid-annotations.ts';
 import { type Container, type CoreObject, hugePagesOf, isDevice, podCidrOf, podIPv4Of } from './kubernetes-objects.ts';
 import { orphanFinalizer } from './stateful-sets.ts';
+import { bandwidthAnnotationsOf } from './bandwidth.ts';
 
 /** Owners of pods for which addresses are kept. */
 const keepers: ReadonlySet<string> = new Set(['StatefulSet', 'VirtualMachineInstance']);
@@ -47,6 +48,7 @@ function slight(metadata: KubeObject['metadata']): KubeObject['metadata'] {
   // For a static pod the runtime knows another uid than the API server; this mark of the kubelet's joins them.
   const mirror = metadata.annotations?.[mirrorMark];
   const annotations = mirror === undefined ? hybridAnnotationsOf(metadata.annotations) : { [mirrorMark]: mirror };
+  const bandwidth = bandwidthAnnotationsOf(metadata.annotations);
   const owners = metadata.ownerReferences?.filter(({ kind, controller }) => controller || keepers.has(kind)) ?? [];
   return {
     name,
@@ -57,7 +59,7 @@ function slight(metadata: KubeObject['metadata']): KubeObject['metadata'] {
     creationTimestamp,
     deletionTimestamp,
     labels,
-    ...(annotations ? { annotations } : {}),
+    ...(annotations || bandwidth ? { annotations: { ...annotations, ...bandwidth } } : {}),
     ...(owners.length === 0 ? {} : { ownerReferences: owners }),
     ...(metadata.finalizers?.includes(orphanFinalizer) ? { finalizers: [orphanFinalizer] } : {}),
   };

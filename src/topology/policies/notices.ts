@@ -1,13 +1,17 @@
 /** What the owners of Services and pods should know although nothing is refused. These kinds have no conditions of ours for it, so they get events. */
 import type { Inputs } from '../../model/facts.ts';
 import type { World } from '../../store/store.ts';
-import { hasNodePorts } from '../addressing/join-network.ts';
+import { configOf, hasNodePorts } from '../addressing/join-network.ts';
 import { hasStrictDoors } from '../addressing/enforcement.ts';
 import { limits, setsOfPod } from './pod-set-members.ts';
 import { servedExternalIPs } from '../services/external-ips.ts';
 import { isPastDoorLimit, MAX_NODE_DOORS, placeOfPod } from '../services/node-doors.ts';
 import { vpcsOfService } from '../services/service-vpcs.ts';
 import { endpointsOfService } from '../services/services.ts';
+import { bandwidthKeys, rateOf } from '../../model/kubernetes/bandwidth.ts';
+import { governingPolicies } from '../qos/qos.ts';
+import { apiVersion } from '../../api/index.ts';
+import { isInRanges, parseCidr } from '../../net/cidr.ts';
 
 /** The content of a warning event. */
 export interface Notice {
@@ -47,6 +51,13 @@ export function serviceNotices(world: World<Inputs>, key: string): readonly Noti
       reason: 'TooManyNodePorts',
       message: `Pods that use the node ports of this Service count as clients outside in policies, because the cluster has more than ${MAX_NODE_DOORS} pairs of a node's address and a node port. Let pods use the ClusterIP, or set allocateLoadBalancerNodePorts: false on Services that need no node ports.`,
     });
+  const ranges = (configOf(world)?.spec.serviceCidrs ?? []).flatMap((text) => parseCidr(text) ?? []);
+  const unlisted = service.clusterIPs.find((address) => ranges.length > 0 && !isInRanges(ranges, address));
+  if (unlisted !== undefined)
+    notices.push({
+      reason: 'ServiceCIDRNotListed',
+      message: `Pods on physical networks and nodes without a default route do not reach ${unlisted}. Ask the cluster's admin to add its ServiceCIDR to spec.serviceCidrs of NetworkConfig default.`,
+    });
   return notices;
 }
 
@@ -62,4 +73,32 @@ export function hostPortNotices(world: World<Inputs>, key: string): readonly Not
   const message =
     'The hostPorts of this pod do not answer, because its Vpc has no nodeAttachment. Use a floating address, or a Service on a Gateway.';
   return [{ reason: 'HostPortNotServed', message }];
+}
+
+/** The notice about bandwidth annotations of a pod for which neither a chained plugin nor a QoSPolicy sets a limit. */
+export function bandwidthNotices(world: World<Inputs>, key: string): readonly Notice[] {
+  const pod = world.get('Pod', key);
+  if (!pod?.bandwidth || !placeOfPod(world, pod)) return [];
+  const { bandwidth, labels, meta, workload } = pod;
+  const node = world.get('NodeNetwork', pod.node);
+  const policies = world.derive(governingPolicies, key).governing.map((name) => world.get('QoSPolicy', `${meta.namespace}/${name}`));
+  const rates = (['ingress', 'egress'] as const).flatMap((direction) => {
+    const rate = rateOf(bandwidth[bandwidthKeys[direction]] ?? '', 1);
+    // The userspace datapath takes what a pod sends before the plugin's filter sees it.
+    const byPlugin = node?.hasBandwidthPlugin && (direction === 'ingress' || !node.isUserspace);
+    const isLimited = byPlugin || policies.some((policy) => policy?.spec[direction]?.rate !== undefined);
+    return rate === undefined || isLimited ? [] : [[direction, { rate }] as const];
+  });
+  if (rates.length === 0) return [];
+  const lasting = Object.entries(labels).filter(([name]) => !/(hash|uid|index|generation|pod-name|version|chart)$/.test(name));
+  const matchLabels = lasting.length > 0 ? Object.fromEntries(lasting.slice(0, 4)) : { limited: 'true' };
+  const policy = {
+    apiVersion,
+    kind: 'QoSPolicy',
+    metadata: { name: workload?.name ?? meta.name, namespace: meta.namespace },
+    spec: { podSelector: { matchLabels }, ...Object.fromEntries(rates) },
+  };
+  const cure = lasting.length > 0 ? 'Apply' : 'Label the pod limited=true, and apply';
+  const names = rates.map(([direction]) => bandwidthKeys[direction]).join(' and ');
+  return [{ reason: 'BandwidthIgnored', message: `Nothing honours ${names}. ${cure} this instead: ${JSON.stringify(policy)}` }];
 }

@@ -8,7 +8,7 @@ import { Semaphore } from '../../../operator/process/semaphore.ts';
 import { type CommandOutput, type RunOptions, run } from '../../../tools/command.ts';
 import type { Runner } from '../packets/traffic.ts';
 import type { BedLedger } from './bed-ledger.ts';
-import { awaitNetwork, type CniAttachment, type CniNetwork, type CniResult, callCni } from './cni-call.ts';
+import { readNetwork, awaitNetwork, type CniAttachment, type CniNetwork, type CniResult, callCni } from './cni-call.ts';
 import { type KubeApi, KubeApiError, type KubeObject } from './kube-api.ts';
 
 /** Options of {@link SandboxRunner.start}. */
@@ -245,7 +245,9 @@ export class SandboxRunner {
     for (let pause = firstPause; !signal.aborted; pause = Math.min(pause * 2, longestPause)) {
       const sandbox = await this.#makeSandbox(work);
       try {
-        const network = await Promise.race([this.#network, rejection(signal)]);
+        const first = await Promise.race([this.#network, rejection(signal)]);
+        // A runtime reloads a list that has changed.
+        const network = readNetwork(this.#options.confDirectory) ?? first;
         // The ADD of a pod that can't start takes a minute, for which the end of the bed does not wait.
         const environment = { ...this.#environment, signal: this.#stopping.signal };
         const result = await this.#starts.run(() => callCni(environment, network, 'ADD', attachmentOf(sandbox)));

@@ -31,6 +31,19 @@ describe('the CNI configuration list', () => {
     assert.equal((await stat(join(folder, conflistName))).mtimeMs, 1000);
   });
 
+  it('keeps chained plugins and their fields, and offers them no CNI 1.1', async () => {
+    const file = join(folder, conflistName);
+    const chained = [{ type: 'bandwidth', capabilities: { bandwidth: true } }, { type: 'istio-cni' }];
+    const list = (socket: string) => ({ cniVersion: '1.0.0', name: 'subnetes', disableCheck: true, plugins: [{ type: 'subnetes', socket }, ...chained] });
+    await writeFile(file, JSON.stringify({ ...list('/old'), cniVersions: ['1.1.0'] }));
+    await writeConflist(folder, '/new');
+    assert.deepEqual(JSON.parse(await readFile(file, 'utf8')), list('/new'));
+    // Another program formats the file in its own way.
+    await writeFile(file, JSON.stringify(list('/new')));
+    await writeConflist(folder, '/new');
+    assert.equal(await readFile(file, 'utf8'), JSON.stringify(list('/new')));
+  });
+
   it('replaces the file of an earlier version', async () => {
     await writeFile(join(folder, conflistName), 'old');
     await writeConflist(folder, '/run/x/cni.sock');

@@ -67,6 +67,13 @@ describe('the installer on a distribution', () => {
     assert.equal(distributionOf(rancher('k3s'))?.cni, undefined);
   });
 
+  it("chooses a free join network outside of Tailscale's range, and takes all ServiceCIDRs", () => {
+    const facts = { ...rancher('k3s'), serviceCidrs: ['10.96.0.0/24', '10.96.0.0/16', '10.99.0.0/24', '10.99.0.0/24'] };
+    assert.deepEqual(detectedNetwork(facts).serviceCidrs, ['10.96.0.0/16', '10.99.0.0/24']);
+    assert.equal(detectedNetwork(facts).joinCidrs?.[0], '198.19.128.0/18');
+    assert.equal(detectedNetwork(facts, { podCidrs: ['198.19.0.0/16'] }).joinCidrs?.[0], '198.18.128.0/18');
+  });
+
   it('reads the ranges of k3s and RKE2 from their servers', () => {
     const { podCidrs, serviceCidrs } = detectedNetwork(rancher('k3s'));
     assert.deepEqual([podCidrs, serviceCidrs], [['10.42.0.0/16'], ['10.43.0.0/16']]);
