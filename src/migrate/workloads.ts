@@ -1,11 +1,11 @@
 /** Pods and the templates of pods, and selectors for them: annotations of other plugins become objects that select pods. */
 import type { LabelSelector } from '../api/index.ts';
+import { bandwidthKeys, rateOf } from '../model/kubernetes/bandwidth.ts';
 import { selects } from '../model/kubernetes/selector.ts';
 import { getOrCreate } from '../store/get-or-create.ts';
 import { type Field, type Fields, labelsIn, type Source } from './field.ts';
 import type { Migration } from './migration.ts';
 import { selectorFrom } from './values.ts';
-import { bandwidthKeys, rateOf } from '../model/kubernetes/bandwidth.ts';
 
 /** A pod, a virtual machine, or what creates them. */
 export interface Workload {
@@ -137,4 +137,3 @@ export function migrateLimits(
     done.add(id);
   }
 }
-

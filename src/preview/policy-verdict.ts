@@ -22,8 +22,8 @@ import { contains, isInRanges } from '../net/cidr.ts';
 import { parseLooseCidr } from '../net/loose.ts';
 import type { Direction, TrafficPort } from '../northbound/policy-view.ts';
 import type { Derivation, World } from '../store/store.ts';
-import { attachedVpcs, joinCidrsOf } from '../topology/addressing/join-network.ts';
 import { hasStrictDoors } from '../topology/addressing/enforcement.ts';
+import { attachedVpcs, joinCidrsOf } from '../topology/addressing/join-network.ts';
 import { blockOf, strictNetworks } from '../topology/policies/node-blocks.ts';
 import { attachedVpcOf } from '../topology/services/services.ts';
 

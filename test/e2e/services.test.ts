@@ -1,5 +1,6 @@
 // Services over both families, from pods and from nodes. This cluster has no kube-controller-manager, so the tests write the EndpointSlices.
 import assert from 'node:assert/strict';
+import { serviceCidrs } from '../support/bed/api-server.ts';
 import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
 import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
 import { endpointSlices, namespaceNamed, service, subnet, vpc } from '../support/expect/objects.ts';
@@ -15,7 +16,6 @@ import {
   serveUdp,
 } from '../support/packets/traffic.ts';
 import { UdpClient } from '../support/packets/udp-client.ts';
-import { serviceCidrs } from '../support/bed/api-server.ts';
 
 const http = { name: 'http', protocol: 'TCP', port: 80 };
 const served = { name: 'http', protocol: 'TCP', port: 8080 };
@@ -127,8 +127,19 @@ describe('Services', function () {
     const { a, d } = pods;
     const [range, address] = ['10.99.0.0/24', '10.99.0.9'];
     const list = (cidrs: readonly string[]) =>
-      cluster.kubectl('patch', 'networkconfig/default', '--type=merge', '-p', JSON.stringify({ spec: { serviceCidrs: cidrs } }));
-    await cluster.apply({ apiVersion: 'networking.k8s.io/v1', kind: 'ServiceCIDR', metadata: { name: 'more' }, spec: { cidrs: [range] } });
+      cluster.kubectl(
+        'patch',
+        'networkconfig/default',
+        '--type=merge',
+        '-p',
+        JSON.stringify({ spec: { serviceCidrs: cidrs } }),
+      );
+    await cluster.apply({
+      apiVersion: 'networking.k8s.io/v1',
+      kind: 'ServiceCIDR',
+      metadata: { name: 'more' },
+      spec: { cidrs: [range] },
+    });
     await eventually('the API server gives addresses of the range', 20, () =>
       serviceOf('more', [a], { clusterIP: address, ipFamilyPolicy: 'SingleStack' }).catch(() => undefined),
     );

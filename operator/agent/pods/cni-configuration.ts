@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Log } from '../../../src/log.ts';
 import { Retrigger } from '../host/retrigger.ts';
-import { honoursBandwidth, readConflist, conflistName, writeConflist } from './conflist.ts';
+import { conflistName, honoursBandwidth, readConflist, writeConflist } from './conflist.ts';
 import { installPlugin, missingPlugins } from './plugin.ts';
 import type { Served } from './served.ts';
 
@@ -31,9 +31,12 @@ export type CniConfigurationOptions = {
 /** The CNI configuration of the node. */
 export class CniConfiguration {
   readonly #options: CniConfigurationOptions;
-  readonly #due = new Retrigger(() => (this.#isWritten ? this.#restore() : this.#write()).then(() => this.#followChain()), {
-    onError: (error) => this.#options.log.warn('cannot write the CNI configuration; retrying', { error }),
-  });
+  readonly #due = new Retrigger(
+    () => (this.#isWritten ? this.#restore() : this.#write()).then(() => this.#followChain()),
+    {
+      onError: (error) => this.#options.log.warn('cannot write the CNI configuration; retrying', { error }),
+    },
+  );
   #isWritten = false;
   #honoursBandwidth: boolean | undefined;
   #poll: NodeJS.Timeout | undefined;

@@ -33,7 +33,9 @@ function listFor(socket: string, present?: Conflist): Conflist {
     cniVersion: isCniVersion(cniVersion) ? cniVersion : '1.0.0',
     ...rest,
     name: 'subnetes',
-    plugins: plugins.some(isOwn) ? plugins.map((each) => (isOwn(each) ? { ...each, ...own } : each)) : [own, ...plugins],
+    plugins: plugins.some(isOwn)
+      ? plugins.map((each) => (isOwn(each) ? { ...each, ...own } : each))
+      : [own, ...plugins],
   };
 }
 

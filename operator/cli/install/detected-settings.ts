@@ -1,10 +1,10 @@
 /** The settings that the installer finds in the cluster when nobody gives them. Pure. */
 
 import type { NetworkConfigSpecProps } from '../../../src/constructs/network-config.ts';
+import { isWithin, overlaps, parseCidr } from '../../../src/net/cidr.ts';
 import { asNetwork, isIPv6Text } from '../../../src/net/text.ts';
 import type { ClusterFacts } from '../cluster/cluster-facts.ts';
 import { type Distribution, distributionOf } from './distributions.ts';
-import { isWithin, overlaps, parseCidr } from '../../../src/net/cidr.ts';
 
 /** The defaults of the NetworkConfig. */
 export const defaultRanges = {
@@ -40,7 +40,9 @@ export function dnsServiceOf(facts: ClusterFacts): string {
 export function detectedNetwork(facts: ClusterFacts, given: NetworkConfigSpecProps = {}): NetworkConfigSpecProps {
   const distribution = distributionOf(facts);
   // ServiceCIDRs may overlap.
-  const found = [...new Set(facts.serviceCidrs)].filter((cidr, _, all) => !all.some((other) => other !== cidr && isWithin(cidr, other)));
+  const found = [...new Set(facts.serviceCidrs)].filter(
+    (cidr, _, all) => !all.some((other) => other !== cidr && isWithin(cidr, other)),
+  );
   const serviceCidrs = found.length > 0 ? found : (distribution?.serviceCidrs ?? []);
   const podCidrs =
     facts.podCidrs.length > 0 ? facts.podCidrs : (distribution?.podCidrs ?? defaultPodCidrs(facts, serviceCidrs));

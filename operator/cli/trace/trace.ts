@@ -99,7 +99,9 @@ export function question(
     );
   if (pod) return { asked: pod.namespace, packet: { pod: pod.name, namespace: pod.namespace, to, ...transport } };
   if (transport.protocol === 'ICMP' && !receiver.pod && !receiver.floatingIn && !receiver.nodeReach)
-    throw new UsageError('without a port, one end must be a pod or a floating address: add the port of a Service, a node port or a host port');
+    throw new UsageError(
+      'without a port, one end must be a pod or a floating address: add the port of a Service, a node port or a host port',
+    );
   const asked = (receiver.pod ?? receiver.service ?? receiver.nodeReach)?.namespace ?? receiver.floatingIn ?? otherwise;
   const from = sender.addresses.find((address) => familyOf(address) === familyOf(to))!;
   return { asked, packet: { from, to, ...transport } };

@@ -1,7 +1,12 @@
 /** Writes the warning events about Services and pods, each once for as long as its cause lasts. */
 import type { EventRecorder } from '../../../src/kube/index.ts';
 import type { Inputs } from '../../../src/model/facts.ts';
-import { bandwidthNotices, hostPortNotices, type Notice, serviceNotices } from '../../../src/topology/policies/notices.ts';
+import {
+  bandwidthNotices,
+  hostPortNotices,
+  type Notice,
+  serviceNotices,
+} from '../../../src/topology/policies/notices.ts';
 import { type Concern, Stage, type StageContext } from '../stage.ts';
 
 type Notices = readonly Notice[];
@@ -37,6 +42,9 @@ export function noticesStage(context: StageContext, events: EventRecorder): Stag
   });
   return new Stage('notices', context).add(concern('Service', serviceNotices)).add({
     ...concern('Pod', (now, key) => [...hostPortNotices(now, key), ...bandwidthNotices(now, key)]),
-    includes: (key) => (world.get('HostPorts', key) ?? world.get('Pod', key)?.bandwidth) !== undefined,
+    skips(facts) {
+      const { bandwidth, ports } = facts as Inputs['Pod'];
+      return bandwidth === undefined && !ports.some(({ hostPort }) => hostPort);
+    },
   });
 }

@@ -351,7 +351,7 @@ export const specFields: { readonly [K in KindName]: string } = {
   NodeKey: 'address generation keys publicKey',
   NodeFlows: 'intervalMilliseconds',
   NetworkConfig:
-    'address agent bfd cidrs clearTraffic clusterName clusterServices collectors connectionsPerPod database dns encapsulation encryption endpoints flowHistoryMinutes hybridOverlay joinCidrs key mac matchExpressions matchLabels minRxMilliseconds minTxMilliseconds mirroring mtu multiplier name namespace namespaceSelector narrowWatches nodeInterfaces nodeLocalCidrs northbound operator podCidrs port quarantineSeconds retentionSeconds service serviceCidrs sessionsPerNamespace southbound subnet tlsSecret values vni',
+    'address agent bfd cidrs clearTraffic clusterName clusterServices collectors connectionsPerPod database dns encapsulation encryption endpoints flowHistoryMinutes hybridOverlay joinCidrs key mac matchExpressions matchLabels minRxMilliseconds minTxMilliseconds mirroring mtu multiplier name namespace namespaceSelector narrowWatches nodeInterfaces nodeLocalCidrs northbound operator podCidrs policyEnforcement port quarantineSeconds retentionSeconds service serviceCidrs sessionsPerNamespace southbound subnet tlsSecret values vni',
   Inspection:
     'flows follow from kind name namespace object packet pod port protocol selector sinceSeconds to verdict vpc',
 };

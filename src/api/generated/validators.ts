@@ -27648,6 +27648,7 @@ const schema30 = {
         nodeLocalCidrs: { type: 'array', maxItems: 16, items: { type: 'string', maxLength: 64 } },
         serviceCidrs: { type: 'array', minItems: 1, maxItems: 16, items: { type: 'string', maxLength: 64 } },
         quarantineSeconds: { type: 'integer', minimum: 0, maximum: 86400 },
+        policyEnforcement: { type: 'string', enum: ['Strict', 'Legacy'] },
         narrowWatches: { type: 'string', enum: ['Enabled', 'Disabled'] },
         connectionsPerPod: { type: 'integer', minimum: 0, maximum: 100000000 },
         clusterServices: {
@@ -29096,12 +29097,12 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
             }
           }
         }
-        if (data3.narrowWatches !== undefined) {
-          const data30 = data3.narrowWatches;
+        if (data3.policyEnforcement !== undefined) {
+          const data30 = data3.policyEnforcement;
           if (typeof data30 !== 'string') {
             const err80 = {
-              instancePath: instancePath + '/spec/narrowWatches',
-              schemaPath: '#/properties/spec/properties/narrowWatches/type',
+              instancePath: instancePath + '/spec/policyEnforcement',
+              schemaPath: '#/properties/spec/properties/policyEnforcement/type',
               keyword: 'type',
               params: { type: 'string' },
               message: 'must be string',
@@ -29113,12 +29114,12 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
             }
             errors++;
           }
-          if (!(data30 === 'Enabled' || data30 === 'Disabled')) {
+          if (!(data30 === 'Strict' || data30 === 'Legacy')) {
             const err81 = {
-              instancePath: instancePath + '/spec/narrowWatches',
-              schemaPath: '#/properties/spec/properties/narrowWatches/enum',
+              instancePath: instancePath + '/spec/policyEnforcement',
+              schemaPath: '#/properties/spec/properties/policyEnforcement/enum',
               keyword: 'enum',
-              params: { allowedValues: schema30.properties.spec.properties.narrowWatches.enum },
+              params: { allowedValues: schema30.properties.spec.properties.policyEnforcement.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -29129,15 +29130,15 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
-        if (data3.connectionsPerPod !== undefined) {
-          const data31 = data3.connectionsPerPod;
-          if (!(typeof data31 == 'number' && !(data31 % 1) && !isNaN(data31) && isFinite(data31))) {
+        if (data3.narrowWatches !== undefined) {
+          const data31 = data3.narrowWatches;
+          if (typeof data31 !== 'string') {
             const err82 = {
-              instancePath: instancePath + '/spec/connectionsPerPod',
-              schemaPath: '#/properties/spec/properties/connectionsPerPod/type',
+              instancePath: instancePath + '/spec/narrowWatches',
+              schemaPath: '#/properties/spec/properties/narrowWatches/type',
               keyword: 'type',
-              params: { type: 'integer' },
-              message: 'must be integer',
+              params: { type: 'string' },
+              message: 'must be string',
             };
             if (vErrors === null) {
               vErrors = [err82];
@@ -29146,49 +29147,47 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
             }
             errors++;
           }
-          if (typeof data31 == 'number' && isFinite(data31)) {
-            if (data31 > 100000000 || isNaN(data31)) {
-              const err83 = {
+          if (!(data31 === 'Enabled' || data31 === 'Disabled')) {
+            const err83 = {
+              instancePath: instancePath + '/spec/narrowWatches',
+              schemaPath: '#/properties/spec/properties/narrowWatches/enum',
+              keyword: 'enum',
+              params: { allowedValues: schema30.properties.spec.properties.narrowWatches.enum },
+              message: 'must be equal to one of the allowed values',
+            };
+            if (vErrors === null) {
+              vErrors = [err83];
+            } else {
+              vErrors.push(err83);
+            }
+            errors++;
+          }
+        }
+        if (data3.connectionsPerPod !== undefined) {
+          const data32 = data3.connectionsPerPod;
+          if (!(typeof data32 == 'number' && !(data32 % 1) && !isNaN(data32) && isFinite(data32))) {
+            const err84 = {
+              instancePath: instancePath + '/spec/connectionsPerPod',
+              schemaPath: '#/properties/spec/properties/connectionsPerPod/type',
+              keyword: 'type',
+              params: { type: 'integer' },
+              message: 'must be integer',
+            };
+            if (vErrors === null) {
+              vErrors = [err84];
+            } else {
+              vErrors.push(err84);
+            }
+            errors++;
+          }
+          if (typeof data32 == 'number' && isFinite(data32)) {
+            if (data32 > 100000000 || isNaN(data32)) {
+              const err85 = {
                 instancePath: instancePath + '/spec/connectionsPerPod',
                 schemaPath: '#/properties/spec/properties/connectionsPerPod/maximum',
                 keyword: 'maximum',
                 params: { comparison: '<=', limit: 100000000 },
                 message: 'must be <= 100000000',
-              };
-              if (vErrors === null) {
-                vErrors = [err83];
-              } else {
-                vErrors.push(err83);
-              }
-              errors++;
-            }
-            if (data31 < 0 || isNaN(data31)) {
-              const err84 = {
-                instancePath: instancePath + '/spec/connectionsPerPod',
-                schemaPath: '#/properties/spec/properties/connectionsPerPod/minimum',
-                keyword: 'minimum',
-                params: { comparison: '>=', limit: 0 },
-                message: 'must be >= 0',
-              };
-              if (vErrors === null) {
-                vErrors = [err84];
-              } else {
-                vErrors.push(err84);
-              }
-              errors++;
-            }
-          }
-        }
-        if (data3.clusterServices !== undefined) {
-          const data32 = data3.clusterServices;
-          if (Array.isArray(data32)) {
-            if (data32.length > 16) {
-              const err85 = {
-                instancePath: instancePath + '/spec/clusterServices',
-                schemaPath: '#/properties/spec/properties/clusterServices/maxItems',
-                keyword: 'maxItems',
-                params: { limit: 16 },
-                message: 'must NOT have more than 16 items',
               };
               if (vErrors === null) {
                 vErrors = [err85];
@@ -29197,12 +29196,47 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            const len6 = data32.length;
+            if (data32 < 0 || isNaN(data32)) {
+              const err86 = {
+                instancePath: instancePath + '/spec/connectionsPerPod',
+                schemaPath: '#/properties/spec/properties/connectionsPerPod/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 0 },
+                message: 'must be >= 0',
+              };
+              if (vErrors === null) {
+                vErrors = [err86];
+              } else {
+                vErrors.push(err86);
+              }
+              errors++;
+            }
+          }
+        }
+        if (data3.clusterServices !== undefined) {
+          const data33 = data3.clusterServices;
+          if (Array.isArray(data33)) {
+            if (data33.length > 16) {
+              const err87 = {
+                instancePath: instancePath + '/spec/clusterServices',
+                schemaPath: '#/properties/spec/properties/clusterServices/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 16 },
+                message: 'must NOT have more than 16 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err87];
+              } else {
+                vErrors.push(err87);
+              }
+              errors++;
+            }
+            const len6 = data33.length;
             for (let i6 = 0; i6 < len6; i6++) {
-              const data33 = data32[i6];
-              if (data33 && typeof data33 == 'object' && !Array.isArray(data33)) {
-                if (data33.namespace === undefined) {
-                  const err86 = {
+              const data34 = data33[i6];
+              if (data34 && typeof data34 == 'object' && !Array.isArray(data34)) {
+                if (data34.namespace === undefined) {
+                  const err88 = {
                     instancePath: instancePath + '/spec/clusterServices/' + i6,
                     schemaPath: '#/properties/spec/properties/clusterServices/items/required',
                     keyword: 'required',
@@ -29210,14 +29244,14 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'namespace' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err86];
+                    vErrors = [err88];
                   } else {
-                    vErrors.push(err86);
+                    vErrors.push(err88);
                   }
                   errors++;
                 }
-                if (data33.name === undefined) {
-                  const err87 = {
+                if (data34.name === undefined) {
+                  const err89 = {
                     instancePath: instancePath + '/spec/clusterServices/' + i6,
                     schemaPath: '#/properties/spec/properties/clusterServices/items/required',
                     keyword: 'required',
@@ -29225,54 +29259,20 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'name' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err87];
+                    vErrors = [err89];
                   } else {
-                    vErrors.push(err87);
+                    vErrors.push(err89);
                   }
                   errors++;
                 }
-                for (const key4 in data33) {
+                for (const key4 in data34) {
                   if (!(key4 === 'namespace' || key4 === 'name')) {
-                    const err88 = {
+                    const err90 = {
                       instancePath: instancePath + '/spec/clusterServices/' + i6,
                       schemaPath: '#/properties/spec/properties/clusterServices/items/additionalProperties',
                       keyword: 'additionalProperties',
                       params: { additionalProperty: key4 },
                       message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err88];
-                    } else {
-                      vErrors.push(err88);
-                    }
-                    errors++;
-                  }
-                }
-                if (data33.namespace !== undefined) {
-                  const data34 = data33.namespace;
-                  if (typeof data34 === 'string') {
-                    if (data34.length > 63) {
-                      const err89 = {
-                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
-                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err89];
-                      } else {
-                        vErrors.push(err89);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err90 = {
-                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
-                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
                     };
                     if (vErrors === null) {
                       vErrors = [err90];
@@ -29282,13 +29282,13 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data33.name !== undefined) {
-                  const data35 = data33.name;
+                if (data34.namespace !== undefined) {
+                  const data35 = data34.namespace;
                   if (typeof data35 === 'string') {
                     if (data35.length > 63) {
                       const err91 = {
-                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
-                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/maxLength',
+                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
+                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/maxLength',
                         keyword: 'maxLength',
                         params: { limit: 63 },
                         message: 'must NOT have more than 63 characters',
@@ -29302,8 +29302,8 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     }
                   } else {
                     const err92 = {
-                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
-                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/type',
+                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
+                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
@@ -29316,8 +29316,42 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
+                if (data34.name !== undefined) {
+                  const data36 = data34.name;
+                  if (typeof data36 === 'string') {
+                    if (data36.length > 63) {
+                      const err93 = {
+                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
+                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err93];
+                      } else {
+                        vErrors.push(err93);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err94 = {
+                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
+                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err94];
+                    } else {
+                      vErrors.push(err94);
+                    }
+                    errors++;
+                  }
+                }
               } else {
-                const err93 = {
+                const err95 = {
                   instancePath: instancePath + '/spec/clusterServices/' + i6,
                   schemaPath: '#/properties/spec/properties/clusterServices/items/type',
                   keyword: 'type',
@@ -29325,15 +29359,15 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err93];
+                  vErrors = [err95];
                 } else {
-                  vErrors.push(err93);
+                  vErrors.push(err95);
                 }
                 errors++;
               }
             }
           } else {
-            const err94 = {
+            const err96 = {
               instancePath: instancePath + '/spec/clusterServices',
               schemaPath: '#/properties/spec/properties/clusterServices/type',
               keyword: 'type',
@@ -29341,18 +29375,18 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err94];
+              vErrors = [err96];
             } else {
-              vErrors.push(err94);
+              vErrors.push(err96);
             }
             errors++;
           }
         }
         if (data3.dns !== undefined) {
-          const data36 = data3.dns;
-          if (data36 && typeof data36 == 'object' && !Array.isArray(data36)) {
-            if (data36.service === undefined) {
-              const err95 = {
+          const data37 = data3.dns;
+          if (data37 && typeof data37 == 'object' && !Array.isArray(data37)) {
+            if (data37.service === undefined) {
+              const err97 = {
                 instancePath: instancePath + '/spec/dns',
                 schemaPath: '#/properties/spec/properties/dns/required',
                 keyword: 'required',
@@ -29360,14 +29394,14 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'service' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err95];
+                vErrors = [err97];
               } else {
-                vErrors.push(err95);
+                vErrors.push(err97);
               }
               errors++;
             }
-            if (data36.retentionSeconds === undefined) {
-              const err96 = {
+            if (data37.retentionSeconds === undefined) {
+              const err98 = {
                 instancePath: instancePath + '/spec/dns',
                 schemaPath: '#/properties/spec/properties/dns/required',
                 keyword: 'required',
@@ -29375,15 +29409,15 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'retentionSeconds' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err96];
+                vErrors = [err98];
               } else {
-                vErrors.push(err96);
+                vErrors.push(err98);
               }
               errors++;
             }
-            for (const key5 in data36) {
+            for (const key5 in data37) {
               if (!(key5 === 'service' || key5 === 'retentionSeconds')) {
-                const err97 = {
+                const err99 = {
                   instancePath: instancePath + '/spec/dns',
                   schemaPath: '#/properties/spec/properties/dns/additionalProperties',
                   keyword: 'additionalProperties',
@@ -29391,18 +29425,18 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err97];
+                  vErrors = [err99];
                 } else {
-                  vErrors.push(err97);
+                  vErrors.push(err99);
                 }
                 errors++;
               }
             }
-            if (data36.service !== undefined) {
-              const data37 = data36.service;
-              if (data37 && typeof data37 == 'object' && !Array.isArray(data37)) {
-                if (data37.namespace === undefined) {
-                  const err98 = {
+            if (data37.service !== undefined) {
+              const data38 = data37.service;
+              if (data38 && typeof data38 == 'object' && !Array.isArray(data38)) {
+                if (data38.namespace === undefined) {
+                  const err100 = {
                     instancePath: instancePath + '/spec/dns/service',
                     schemaPath: '#/properties/spec/properties/dns/properties/service/required',
                     keyword: 'required',
@@ -29410,14 +29444,14 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'namespace' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err98];
+                    vErrors = [err100];
                   } else {
-                    vErrors.push(err98);
+                    vErrors.push(err100);
                   }
                   errors++;
                 }
-                if (data37.name === undefined) {
-                  const err99 = {
+                if (data38.name === undefined) {
+                  const err101 = {
                     instancePath: instancePath + '/spec/dns/service',
                     schemaPath: '#/properties/spec/properties/dns/properties/service/required',
                     keyword: 'required',
@@ -29425,55 +29459,20 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'name' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err99];
+                    vErrors = [err101];
                   } else {
-                    vErrors.push(err99);
+                    vErrors.push(err101);
                   }
                   errors++;
                 }
-                for (const key6 in data37) {
+                for (const key6 in data38) {
                   if (!(key6 === 'namespace' || key6 === 'name')) {
-                    const err100 = {
+                    const err102 = {
                       instancePath: instancePath + '/spec/dns/service',
                       schemaPath: '#/properties/spec/properties/dns/properties/service/additionalProperties',
                       keyword: 'additionalProperties',
                       params: { additionalProperty: key6 },
                       message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err100];
-                    } else {
-                      vErrors.push(err100);
-                    }
-                    errors++;
-                  }
-                }
-                if (data37.namespace !== undefined) {
-                  const data38 = data37.namespace;
-                  if (typeof data38 === 'string') {
-                    if (data38.length > 63) {
-                      const err101 = {
-                        instancePath: instancePath + '/spec/dns/service/namespace',
-                        schemaPath:
-                          '#/properties/spec/properties/dns/properties/service/properties/namespace/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err101];
-                      } else {
-                        vErrors.push(err101);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err102 = {
-                      instancePath: instancePath + '/spec/dns/service/namespace',
-                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/namespace/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
                     };
                     if (vErrors === null) {
                       vErrors = [err102];
@@ -29483,13 +29482,14 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data37.name !== undefined) {
-                  const data39 = data37.name;
+                if (data38.namespace !== undefined) {
+                  const data39 = data38.namespace;
                   if (typeof data39 === 'string') {
                     if (data39.length > 63) {
                       const err103 = {
-                        instancePath: instancePath + '/spec/dns/service/name',
-                        schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/maxLength',
+                        instancePath: instancePath + '/spec/dns/service/namespace',
+                        schemaPath:
+                          '#/properties/spec/properties/dns/properties/service/properties/namespace/maxLength',
                         keyword: 'maxLength',
                         params: { limit: 63 },
                         message: 'must NOT have more than 63 characters',
@@ -29503,8 +29503,8 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     }
                   } else {
                     const err104 = {
-                      instancePath: instancePath + '/spec/dns/service/name',
-                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/type',
+                      instancePath: instancePath + '/spec/dns/service/namespace',
+                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/namespace/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
@@ -29517,8 +29517,42 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
+                if (data38.name !== undefined) {
+                  const data40 = data38.name;
+                  if (typeof data40 === 'string') {
+                    if (data40.length > 63) {
+                      const err105 = {
+                        instancePath: instancePath + '/spec/dns/service/name',
+                        schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err105];
+                      } else {
+                        vErrors.push(err105);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err106 = {
+                      instancePath: instancePath + '/spec/dns/service/name',
+                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err106];
+                    } else {
+                      vErrors.push(err106);
+                    }
+                    errors++;
+                  }
+                }
               } else {
-                const err105 = {
+                const err107 = {
                   instancePath: instancePath + '/spec/dns/service',
                   schemaPath: '#/properties/spec/properties/dns/properties/service/type',
                   keyword: 'type',
@@ -29526,17 +29560,17 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err105];
+                  vErrors = [err107];
                 } else {
-                  vErrors.push(err105);
+                  vErrors.push(err107);
                 }
                 errors++;
               }
             }
-            if (data36.retentionSeconds !== undefined) {
-              const data40 = data36.retentionSeconds;
-              if (!(typeof data40 == 'number' && !(data40 % 1) && !isNaN(data40) && isFinite(data40))) {
-                const err106 = {
+            if (data37.retentionSeconds !== undefined) {
+              const data41 = data37.retentionSeconds;
+              if (!(typeof data41 == 'number' && !(data41 % 1) && !isNaN(data41) && isFinite(data41))) {
+                const err108 = {
                   instancePath: instancePath + '/spec/dns/retentionSeconds',
                   schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/type',
                   keyword: 'type',
@@ -29544,15 +29578,15 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err106];
+                  vErrors = [err108];
                 } else {
-                  vErrors.push(err106);
+                  vErrors.push(err108);
                 }
                 errors++;
               }
-              if (typeof data40 == 'number' && isFinite(data40)) {
-                if (data40 > 604800 || isNaN(data40)) {
-                  const err107 = {
+              if (typeof data41 == 'number' && isFinite(data41)) {
+                if (data41 > 604800 || isNaN(data41)) {
+                  const err109 = {
                     instancePath: instancePath + '/spec/dns/retentionSeconds',
                     schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/maximum',
                     keyword: 'maximum',
@@ -29560,14 +29594,14 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 604800',
                   };
                   if (vErrors === null) {
-                    vErrors = [err107];
+                    vErrors = [err109];
                   } else {
-                    vErrors.push(err107);
+                    vErrors.push(err109);
                   }
                   errors++;
                 }
-                if (data40 < 60 || isNaN(data40)) {
-                  const err108 = {
+                if (data41 < 60 || isNaN(data41)) {
+                  const err110 = {
                     instancePath: instancePath + '/spec/dns/retentionSeconds',
                     schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/minimum',
                     keyword: 'minimum',
@@ -29575,16 +29609,16 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 60',
                   };
                   if (vErrors === null) {
-                    vErrors = [err108];
+                    vErrors = [err110];
                   } else {
-                    vErrors.push(err108);
+                    vErrors.push(err110);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err109 = {
+            const err111 = {
               instancePath: instancePath + '/spec/dns',
               schemaPath: '#/properties/spec/properties/dns/type',
               keyword: 'type',
@@ -29592,17 +29626,17 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err109];
+              vErrors = [err111];
             } else {
-              vErrors.push(err109);
+              vErrors.push(err111);
             }
             errors++;
           }
         }
         if (data3.flowHistoryMinutes !== undefined) {
-          const data41 = data3.flowHistoryMinutes;
-          if (!(typeof data41 == 'number' && !(data41 % 1) && !isNaN(data41) && isFinite(data41))) {
-            const err110 = {
+          const data42 = data3.flowHistoryMinutes;
+          if (!(typeof data42 == 'number' && !(data42 % 1) && !isNaN(data42) && isFinite(data42))) {
+            const err112 = {
               instancePath: instancePath + '/spec/flowHistoryMinutes',
               schemaPath: '#/properties/spec/properties/flowHistoryMinutes/type',
               keyword: 'type',
@@ -29610,55 +29644,20 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be integer',
             };
             if (vErrors === null) {
-              vErrors = [err110];
+              vErrors = [err112];
             } else {
-              vErrors.push(err110);
+              vErrors.push(err112);
             }
             errors++;
           }
-          if (typeof data41 == 'number' && isFinite(data41)) {
-            if (data41 > 60 || isNaN(data41)) {
-              const err111 = {
+          if (typeof data42 == 'number' && isFinite(data42)) {
+            if (data42 > 60 || isNaN(data42)) {
+              const err113 = {
                 instancePath: instancePath + '/spec/flowHistoryMinutes',
                 schemaPath: '#/properties/spec/properties/flowHistoryMinutes/maximum',
                 keyword: 'maximum',
                 params: { comparison: '<=', limit: 60 },
                 message: 'must be <= 60',
-              };
-              if (vErrors === null) {
-                vErrors = [err111];
-              } else {
-                vErrors.push(err111);
-              }
-              errors++;
-            }
-            if (data41 < 1 || isNaN(data41)) {
-              const err112 = {
-                instancePath: instancePath + '/spec/flowHistoryMinutes',
-                schemaPath: '#/properties/spec/properties/flowHistoryMinutes/minimum',
-                keyword: 'minimum',
-                params: { comparison: '>=', limit: 1 },
-                message: 'must be >= 1',
-              };
-              if (vErrors === null) {
-                vErrors = [err112];
-              } else {
-                vErrors.push(err112);
-              }
-              errors++;
-            }
-          }
-        }
-        if (data3.bfd !== undefined) {
-          const data42 = data3.bfd;
-          if (data42 && typeof data42 == 'object' && !Array.isArray(data42)) {
-            if (data42.minRxMilliseconds === undefined) {
-              const err113 = {
-                instancePath: instancePath + '/spec/bfd',
-                schemaPath: '#/properties/spec/properties/bfd/required',
-                keyword: 'required',
-                params: { missingProperty: 'minRxMilliseconds' },
-                message: "must have required property '" + 'minRxMilliseconds' + "'",
               };
               if (vErrors === null) {
                 vErrors = [err113];
@@ -29667,13 +29666,13 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data42.minTxMilliseconds === undefined) {
+            if (data42 < 1 || isNaN(data42)) {
               const err114 = {
-                instancePath: instancePath + '/spec/bfd',
-                schemaPath: '#/properties/spec/properties/bfd/required',
-                keyword: 'required',
-                params: { missingProperty: 'minTxMilliseconds' },
-                message: "must have required property '" + 'minTxMilliseconds' + "'",
+                instancePath: instancePath + '/spec/flowHistoryMinutes',
+                schemaPath: '#/properties/spec/properties/flowHistoryMinutes/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 1 },
+                message: 'must be >= 1',
               };
               if (vErrors === null) {
                 vErrors = [err114];
@@ -29682,13 +29681,18 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data42.multiplier === undefined) {
+          }
+        }
+        if (data3.bfd !== undefined) {
+          const data43 = data3.bfd;
+          if (data43 && typeof data43 == 'object' && !Array.isArray(data43)) {
+            if (data43.minRxMilliseconds === undefined) {
               const err115 = {
                 instancePath: instancePath + '/spec/bfd',
                 schemaPath: '#/properties/spec/properties/bfd/required',
                 keyword: 'required',
-                params: { missingProperty: 'multiplier' },
-                message: "must have required property '" + 'multiplier' + "'",
+                params: { missingProperty: 'minRxMilliseconds' },
+                message: "must have required property '" + 'minRxMilliseconds' + "'",
               };
               if (vErrors === null) {
                 vErrors = [err115];
@@ -29697,9 +29701,39 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            for (const key7 in data42) {
+            if (data43.minTxMilliseconds === undefined) {
+              const err116 = {
+                instancePath: instancePath + '/spec/bfd',
+                schemaPath: '#/properties/spec/properties/bfd/required',
+                keyword: 'required',
+                params: { missingProperty: 'minTxMilliseconds' },
+                message: "must have required property '" + 'minTxMilliseconds' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err116];
+              } else {
+                vErrors.push(err116);
+              }
+              errors++;
+            }
+            if (data43.multiplier === undefined) {
+              const err117 = {
+                instancePath: instancePath + '/spec/bfd',
+                schemaPath: '#/properties/spec/properties/bfd/required',
+                keyword: 'required',
+                params: { missingProperty: 'multiplier' },
+                message: "must have required property '" + 'multiplier' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err117];
+              } else {
+                vErrors.push(err117);
+              }
+              errors++;
+            }
+            for (const key7 in data43) {
               if (!(key7 === 'minRxMilliseconds' || key7 === 'minTxMilliseconds' || key7 === 'multiplier')) {
-                const err116 = {
+                const err118 = {
                   instancePath: instancePath + '/spec/bfd',
                   schemaPath: '#/properties/spec/properties/bfd/additionalProperties',
                   keyword: 'additionalProperties',
@@ -29707,17 +29741,17 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err116];
+                  vErrors = [err118];
                 } else {
-                  vErrors.push(err116);
+                  vErrors.push(err118);
                 }
                 errors++;
               }
             }
-            if (data42.minRxMilliseconds !== undefined) {
-              const data43 = data42.minRxMilliseconds;
-              if (!(typeof data43 == 'number' && !(data43 % 1) && !isNaN(data43) && isFinite(data43))) {
-                const err117 = {
+            if (data43.minRxMilliseconds !== undefined) {
+              const data44 = data43.minRxMilliseconds;
+              if (!(typeof data44 == 'number' && !(data44 % 1) && !isNaN(data44) && isFinite(data44))) {
+                const err119 = {
                   instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
                   schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/type',
                   keyword: 'type',
@@ -29725,15 +29759,15 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err117];
+                  vErrors = [err119];
                 } else {
-                  vErrors.push(err117);
+                  vErrors.push(err119);
                 }
                 errors++;
               }
-              if (typeof data43 == 'number' && isFinite(data43)) {
-                if (data43 > 60000 || isNaN(data43)) {
-                  const err118 = {
+              if (typeof data44 == 'number' && isFinite(data44)) {
+                if (data44 > 60000 || isNaN(data44)) {
+                  const err120 = {
                     instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
                     schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/maximum',
                     keyword: 'maximum',
@@ -29741,54 +29775,19 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 60000',
                   };
                   if (vErrors === null) {
-                    vErrors = [err118];
+                    vErrors = [err120];
                   } else {
-                    vErrors.push(err118);
+                    vErrors.push(err120);
                   }
                   errors++;
                 }
-                if (data43 < 100 || isNaN(data43)) {
-                  const err119 = {
+                if (data44 < 100 || isNaN(data44)) {
+                  const err121 = {
                     instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
                     schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/minimum',
                     keyword: 'minimum',
                     params: { comparison: '>=', limit: 100 },
                     message: 'must be >= 100',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err119];
-                  } else {
-                    vErrors.push(err119);
-                  }
-                  errors++;
-                }
-              }
-            }
-            if (data42.minTxMilliseconds !== undefined) {
-              const data44 = data42.minTxMilliseconds;
-              if (!(typeof data44 == 'number' && !(data44 % 1) && !isNaN(data44) && isFinite(data44))) {
-                const err120 = {
-                  instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                  schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/type',
-                  keyword: 'type',
-                  params: { type: 'integer' },
-                  message: 'must be integer',
-                };
-                if (vErrors === null) {
-                  vErrors = [err120];
-                } else {
-                  vErrors.push(err120);
-                }
-                errors++;
-              }
-              if (typeof data44 == 'number' && isFinite(data44)) {
-                if (data44 > 60000 || isNaN(data44)) {
-                  const err121 = {
-                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/maximum',
-                    keyword: 'maximum',
-                    params: { comparison: '<=', limit: 60000 },
-                    message: 'must be <= 60000',
                   };
                   if (vErrors === null) {
                     vErrors = [err121];
@@ -29797,48 +29796,48 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data44 < 100 || isNaN(data44)) {
-                  const err122 = {
-                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/minimum',
-                    keyword: 'minimum',
-                    params: { comparison: '>=', limit: 100 },
-                    message: 'must be >= 100',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err122];
-                  } else {
-                    vErrors.push(err122);
-                  }
-                  errors++;
-                }
               }
             }
-            if (data42.multiplier !== undefined) {
-              const data45 = data42.multiplier;
+            if (data43.minTxMilliseconds !== undefined) {
+              const data45 = data43.minTxMilliseconds;
               if (!(typeof data45 == 'number' && !(data45 % 1) && !isNaN(data45) && isFinite(data45))) {
-                const err123 = {
-                  instancePath: instancePath + '/spec/bfd/multiplier',
-                  schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/type',
+                const err122 = {
+                  instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                  schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/type',
                   keyword: 'type',
                   params: { type: 'integer' },
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err123];
+                  vErrors = [err122];
                 } else {
-                  vErrors.push(err123);
+                  vErrors.push(err122);
                 }
                 errors++;
               }
               if (typeof data45 == 'number' && isFinite(data45)) {
-                if (data45 > 20 || isNaN(data45)) {
-                  const err124 = {
-                    instancePath: instancePath + '/spec/bfd/multiplier',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/maximum',
+                if (data45 > 60000 || isNaN(data45)) {
+                  const err123 = {
+                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/maximum',
                     keyword: 'maximum',
-                    params: { comparison: '<=', limit: 20 },
-                    message: 'must be <= 20',
+                    params: { comparison: '<=', limit: 60000 },
+                    message: 'must be <= 60000',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err123];
+                  } else {
+                    vErrors.push(err123);
+                  }
+                  errors++;
+                }
+                if (data45 < 100 || isNaN(data45)) {
+                  const err124 = {
+                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 100 },
+                    message: 'must be >= 100',
                   };
                   if (vErrors === null) {
                     vErrors = [err124];
@@ -29847,8 +29846,43 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data45 < 2 || isNaN(data45)) {
-                  const err125 = {
+              }
+            }
+            if (data43.multiplier !== undefined) {
+              const data46 = data43.multiplier;
+              if (!(typeof data46 == 'number' && !(data46 % 1) && !isNaN(data46) && isFinite(data46))) {
+                const err125 = {
+                  instancePath: instancePath + '/spec/bfd/multiplier',
+                  schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err125];
+                } else {
+                  vErrors.push(err125);
+                }
+                errors++;
+              }
+              if (typeof data46 == 'number' && isFinite(data46)) {
+                if (data46 > 20 || isNaN(data46)) {
+                  const err126 = {
+                    instancePath: instancePath + '/spec/bfd/multiplier',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 20 },
+                    message: 'must be <= 20',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err126];
+                  } else {
+                    vErrors.push(err126);
+                  }
+                  errors++;
+                }
+                if (data46 < 2 || isNaN(data46)) {
+                  const err127 = {
                     instancePath: instancePath + '/spec/bfd/multiplier',
                     schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/minimum',
                     keyword: 'minimum',
@@ -29856,16 +29890,16 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 2',
                   };
                   if (vErrors === null) {
-                    vErrors = [err125];
+                    vErrors = [err127];
                   } else {
-                    vErrors.push(err125);
+                    vErrors.push(err127);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err126 = {
+            const err128 = {
               instancePath: instancePath + '/spec/bfd',
               schemaPath: '#/properties/spec/properties/bfd/type',
               keyword: 'type',
@@ -29873,18 +29907,18 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err126];
+              vErrors = [err128];
             } else {
-              vErrors.push(err126);
+              vErrors.push(err128);
             }
             errors++;
           }
         }
         if (data3.mirroring !== undefined) {
-          const data46 = data3.mirroring;
-          if (data46 && typeof data46 == 'object' && !Array.isArray(data46)) {
-            if (data46.nodeInterfaces === undefined) {
-              const err127 = {
+          const data47 = data3.mirroring;
+          if (data47 && typeof data47 == 'object' && !Array.isArray(data47)) {
+            if (data47.nodeInterfaces === undefined) {
+              const err129 = {
                 instancePath: instancePath + '/spec/mirroring',
                 schemaPath: '#/properties/spec/properties/mirroring/required',
                 keyword: 'required',
@@ -29892,13 +29926,13 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'nodeInterfaces' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err127];
+                vErrors = [err129];
               } else {
-                vErrors.push(err127);
+                vErrors.push(err129);
               }
               errors++;
             }
-            for (const key8 in data46) {
+            for (const key8 in data47) {
               if (
                 !(
                   key8 === 'nodeInterfaces' ||
@@ -29907,47 +29941,12 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                   key8 === 'sessionsPerNamespace'
                 )
               ) {
-                const err128 = {
+                const err130 = {
                   instancePath: instancePath + '/spec/mirroring',
                   schemaPath: '#/properties/spec/properties/mirroring/additionalProperties',
                   keyword: 'additionalProperties',
                   params: { additionalProperty: key8 },
                   message: 'must NOT have additional properties',
-                };
-                if (vErrors === null) {
-                  vErrors = [err128];
-                } else {
-                  vErrors.push(err128);
-                }
-                errors++;
-              }
-            }
-            if (data46.nodeInterfaces !== undefined) {
-              const data47 = data46.nodeInterfaces;
-              if (typeof data47 !== 'string') {
-                const err129 = {
-                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
-                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
-                };
-                if (vErrors === null) {
-                  vErrors = [err129];
-                } else {
-                  vErrors.push(err129);
-                }
-                errors++;
-              }
-              if (!(data47 === 'Allowed' || data47 === 'Denied')) {
-                const err130 = {
-                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
-                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/enum',
-                  keyword: 'enum',
-                  params: {
-                    allowedValues: schema30.properties.spec.properties.mirroring.properties.nodeInterfaces.enum,
-                  },
-                  message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
                   vErrors = [err130];
@@ -29957,11 +29956,46 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data46.collectors !== undefined) {
-              const data48 = data46.collectors;
-              if (Array.isArray(data48)) {
-                if (data48.length > 32) {
-                  const err131 = {
+            if (data47.nodeInterfaces !== undefined) {
+              const data48 = data47.nodeInterfaces;
+              if (typeof data48 !== 'string') {
+                const err131 = {
+                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
+                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err131];
+                } else {
+                  vErrors.push(err131);
+                }
+                errors++;
+              }
+              if (!(data48 === 'Allowed' || data48 === 'Denied')) {
+                const err132 = {
+                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
+                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/enum',
+                  keyword: 'enum',
+                  params: {
+                    allowedValues: schema30.properties.spec.properties.mirroring.properties.nodeInterfaces.enum,
+                  },
+                  message: 'must be equal to one of the allowed values',
+                };
+                if (vErrors === null) {
+                  vErrors = [err132];
+                } else {
+                  vErrors.push(err132);
+                }
+                errors++;
+              }
+            }
+            if (data47.collectors !== undefined) {
+              const data49 = data47.collectors;
+              if (Array.isArray(data49)) {
+                if (data49.length > 32) {
+                  const err133 = {
                     instancePath: instancePath + '/spec/mirroring/collectors',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/maxItems',
                     keyword: 'maxItems',
@@ -29969,18 +30003,18 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 32 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err131];
+                    vErrors = [err133];
                   } else {
-                    vErrors.push(err131);
+                    vErrors.push(err133);
                   }
                   errors++;
                 }
-                const len7 = data48.length;
+                const len7 = data49.length;
                 for (let i7 = 0; i7 < len7; i7++) {
-                  const data49 = data48[i7];
-                  if (typeof data49 === 'string') {
-                    if (data49.length > 64) {
-                      const err132 = {
+                  const data50 = data49[i7];
+                  if (typeof data50 === 'string') {
+                    if (data50.length > 64) {
+                      const err134 = {
                         instancePath: instancePath + '/spec/mirroring/collectors/' + i7,
                         schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/items/maxLength',
                         keyword: 'maxLength',
@@ -29988,14 +30022,14 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 64 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err132];
+                        vErrors = [err134];
                       } else {
-                        vErrors.push(err132);
+                        vErrors.push(err134);
                       }
                       errors++;
                     }
                   } else {
-                    const err133 = {
+                    const err135 = {
                       instancePath: instancePath + '/spec/mirroring/collectors/' + i7,
                       schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/items/type',
                       keyword: 'type',
@@ -30003,25 +30037,25 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err133];
+                      vErrors = [err135];
                     } else {
-                      vErrors.push(err133);
+                      vErrors.push(err135);
                     }
                     errors++;
                   }
                 }
-                let i8 = data48.length;
+                let i8 = data49.length;
                 let j0;
                 if (i8 > 1) {
                   const indices0 = {};
                   for (; i8--; ) {
-                    const item0 = data48[i8];
+                    const item0 = data49[i8];
                     if (typeof item0 !== 'string') {
                       continue;
                     }
                     if (typeof indices0[item0] == 'number') {
                       j0 = indices0[item0];
-                      const err134 = {
+                      const err136 = {
                         instancePath: instancePath + '/spec/mirroring/collectors',
                         schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/uniqueItems',
                         keyword: 'uniqueItems',
@@ -30029,9 +30063,9 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have duplicate items (items ## ' + j0 + ' and ' + i8 + ' are identical)',
                       };
                       if (vErrors === null) {
-                        vErrors = [err134];
+                        vErrors = [err136];
                       } else {
-                        vErrors.push(err134);
+                        vErrors.push(err136);
                       }
                       errors++;
                       break;
@@ -30040,7 +30074,7 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                 }
               } else {
-                const err135 = {
+                const err137 = {
                   instancePath: instancePath + '/spec/mirroring/collectors',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/type',
                   keyword: 'type',
@@ -30048,19 +30082,19 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err135];
+                  vErrors = [err137];
                 } else {
-                  vErrors.push(err135);
+                  vErrors.push(err137);
                 }
                 errors++;
               }
             }
-            if (data46.namespaceSelector !== undefined) {
-              const data50 = data46.namespaceSelector;
-              if (data50 && typeof data50 == 'object' && !Array.isArray(data50)) {
-                for (const key9 in data50) {
+            if (data47.namespaceSelector !== undefined) {
+              const data51 = data47.namespaceSelector;
+              if (data51 && typeof data51 == 'object' && !Array.isArray(data51)) {
+                for (const key9 in data51) {
                   if (!(key9 === 'matchLabels' || key9 === 'matchExpressions')) {
-                    const err136 = {
+                    const err138 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/additionalProperties',
@@ -30069,18 +30103,18 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
-                      vErrors = [err136];
+                      vErrors = [err138];
                     } else {
-                      vErrors.push(err136);
+                      vErrors.push(err138);
                     }
                     errors++;
                   }
                 }
-                if (data50.matchLabels !== undefined) {
-                  const data51 = data50.matchLabels;
-                  if (data51 && typeof data51 == 'object' && !Array.isArray(data51)) {
-                    if (Object.keys(data51).length > 32) {
-                      const err137 = {
+                if (data51.matchLabels !== undefined) {
+                  const data52 = data51.matchLabels;
+                  if (data52 && typeof data52 == 'object' && !Array.isArray(data52)) {
+                    if (Object.keys(data52).length > 32) {
+                      const err139 = {
                         instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchLabels',
                         schemaPath:
                           '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/maxProperties',
@@ -30089,17 +30123,17 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 32 properties',
                       };
                       if (vErrors === null) {
-                        vErrors = [err137];
+                        vErrors = [err139];
                       } else {
-                        vErrors.push(err137);
+                        vErrors.push(err139);
                       }
                       errors++;
                     }
-                    for (const key10 in data51) {
-                      const data52 = data51[key10];
-                      if (typeof data52 === 'string') {
-                        if (data52.length > 63) {
-                          const err138 = {
+                    for (const key10 in data52) {
+                      const data53 = data52[key10];
+                      if (typeof data53 === 'string') {
+                        if (data53.length > 63) {
+                          const err140 = {
                             instancePath:
                               instancePath +
                               '/spec/mirroring/namespaceSelector/matchLabels/' +
@@ -30111,14 +30145,14 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 63 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err138];
+                            vErrors = [err140];
                           } else {
-                            vErrors.push(err138);
+                            vErrors.push(err140);
                           }
                           errors++;
                         }
                       } else {
-                        const err139 = {
+                        const err141 = {
                           instancePath:
                             instancePath +
                             '/spec/mirroring/namespaceSelector/matchLabels/' +
@@ -30130,15 +30164,15 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be string',
                         };
                         if (vErrors === null) {
-                          vErrors = [err139];
+                          vErrors = [err141];
                         } else {
-                          vErrors.push(err139);
+                          vErrors.push(err141);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err140 = {
+                    const err142 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchLabels',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/type',
@@ -30147,18 +30181,18 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err140];
+                      vErrors = [err142];
                     } else {
-                      vErrors.push(err140);
+                      vErrors.push(err142);
                     }
                     errors++;
                   }
                 }
-                if (data50.matchExpressions !== undefined) {
-                  const data53 = data50.matchExpressions;
-                  if (Array.isArray(data53)) {
-                    if (data53.length > 16) {
-                      const err141 = {
+                if (data51.matchExpressions !== undefined) {
+                  const data54 = data51.matchExpressions;
+                  if (Array.isArray(data54)) {
+                    if (data54.length > 16) {
+                      const err143 = {
                         instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions',
                         schemaPath:
                           '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/maxItems',
@@ -30167,18 +30201,18 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 16 items',
                       };
                       if (vErrors === null) {
-                        vErrors = [err141];
+                        vErrors = [err143];
                       } else {
-                        vErrors.push(err141);
+                        vErrors.push(err143);
                       }
                       errors++;
                     }
-                    const len8 = data53.length;
+                    const len8 = data54.length;
                     for (let i9 = 0; i9 < len8; i9++) {
-                      const data54 = data53[i9];
-                      if (data54 && typeof data54 == 'object' && !Array.isArray(data54)) {
-                        if (data54.key === undefined) {
-                          const err142 = {
+                      const data55 = data54[i9];
+                      if (data55 && typeof data55 == 'object' && !Array.isArray(data55)) {
+                        if (data55.key === undefined) {
+                          const err144 = {
                             instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                             schemaPath:
                               '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/required',
@@ -30187,14 +30221,14 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                             message: "must have required property '" + 'key' + "'",
                           };
                           if (vErrors === null) {
-                            vErrors = [err142];
+                            vErrors = [err144];
                           } else {
-                            vErrors.push(err142);
+                            vErrors.push(err144);
                           }
                           errors++;
                         }
-                        if (data54.operator === undefined) {
-                          const err143 = {
+                        if (data55.operator === undefined) {
+                          const err145 = {
                             instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                             schemaPath:
                               '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/required',
@@ -30203,59 +30237,21 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                             message: "must have required property '" + 'operator' + "'",
                           };
                           if (vErrors === null) {
-                            vErrors = [err143];
+                            vErrors = [err145];
                           } else {
-                            vErrors.push(err143);
+                            vErrors.push(err145);
                           }
                           errors++;
                         }
-                        for (const key11 in data54) {
+                        for (const key11 in data55) {
                           if (!(key11 === 'key' || key11 === 'operator' || key11 === 'values')) {
-                            const err144 = {
+                            const err146 = {
                               instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                               schemaPath:
                                 '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/additionalProperties',
                               keyword: 'additionalProperties',
                               params: { additionalProperty: key11 },
                               message: 'must NOT have additional properties',
-                            };
-                            if (vErrors === null) {
-                              vErrors = [err144];
-                            } else {
-                              vErrors.push(err144);
-                            }
-                            errors++;
-                          }
-                        }
-                        if (data54.key !== undefined) {
-                          const data55 = data54.key;
-                          if (typeof data55 === 'string') {
-                            if (data55.length > 317) {
-                              const err145 = {
-                                instancePath:
-                                  instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
-                                schemaPath:
-                                  '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/maxLength',
-                                keyword: 'maxLength',
-                                params: { limit: 317 },
-                                message: 'must NOT have more than 317 characters',
-                              };
-                              if (vErrors === null) {
-                                vErrors = [err145];
-                              } else {
-                                vErrors.push(err145);
-                              }
-                              errors++;
-                            }
-                          } else {
-                            const err146 = {
-                              instancePath:
-                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
-                              schemaPath:
-                                '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/type',
-                              keyword: 'type',
-                              params: { type: 'string' },
-                              message: 'must be string',
                             };
                             if (vErrors === null) {
                               vErrors = [err146];
@@ -30265,10 +30261,48 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                             errors++;
                           }
                         }
-                        if (data54.operator !== undefined) {
-                          const data56 = data54.operator;
-                          if (typeof data56 !== 'string') {
-                            const err147 = {
+                        if (data55.key !== undefined) {
+                          const data56 = data55.key;
+                          if (typeof data56 === 'string') {
+                            if (data56.length > 317) {
+                              const err147 = {
+                                instancePath:
+                                  instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
+                                schemaPath:
+                                  '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/maxLength',
+                                keyword: 'maxLength',
+                                params: { limit: 317 },
+                                message: 'must NOT have more than 317 characters',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err147];
+                              } else {
+                                vErrors.push(err147);
+                              }
+                              errors++;
+                            }
+                          } else {
+                            const err148 = {
+                              instancePath:
+                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
+                              schemaPath:
+                                '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err148];
+                            } else {
+                              vErrors.push(err148);
+                            }
+                            errors++;
+                          }
+                        }
+                        if (data55.operator !== undefined) {
+                          const data57 = data55.operator;
+                          if (typeof data57 !== 'string') {
+                            const err149 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/operator',
                               schemaPath:
@@ -30278,16 +30312,16 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err147];
+                              vErrors = [err149];
                             } else {
-                              vErrors.push(err147);
+                              vErrors.push(err149);
                             }
                             errors++;
                           }
                           if (
-                            !(data56 === 'In' || data56 === 'NotIn' || data56 === 'Exists' || data56 === 'DoesNotExist')
+                            !(data57 === 'In' || data57 === 'NotIn' || data57 === 'Exists' || data57 === 'DoesNotExist')
                           ) {
-                            const err148 = {
+                            const err150 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/operator',
                               schemaPath:
@@ -30301,18 +30335,18 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be equal to one of the allowed values',
                             };
                             if (vErrors === null) {
-                              vErrors = [err148];
+                              vErrors = [err150];
                             } else {
-                              vErrors.push(err148);
+                              vErrors.push(err150);
                             }
                             errors++;
                           }
                         }
-                        if (data54.values !== undefined) {
-                          const data57 = data54.values;
-                          if (Array.isArray(data57)) {
-                            if (data57.length > 32) {
-                              const err149 = {
+                        if (data55.values !== undefined) {
+                          const data58 = data55.values;
+                          if (Array.isArray(data58)) {
+                            if (data58.length > 32) {
+                              const err151 = {
                                 instancePath:
                                   instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/values',
                                 schemaPath:
@@ -30322,18 +30356,18 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 32 items',
                               };
                               if (vErrors === null) {
-                                vErrors = [err149];
+                                vErrors = [err151];
                               } else {
-                                vErrors.push(err149);
+                                vErrors.push(err151);
                               }
                               errors++;
                             }
-                            const len9 = data57.length;
+                            const len9 = data58.length;
                             for (let i10 = 0; i10 < len9; i10++) {
-                              const data58 = data57[i10];
-                              if (typeof data58 === 'string') {
-                                if (data58.length > 63) {
-                                  const err150 = {
+                              const data59 = data58[i10];
+                              if (typeof data59 === 'string') {
+                                if (data59.length > 63) {
+                                  const err152 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/mirroring/namespaceSelector/matchExpressions/' +
@@ -30347,14 +30381,14 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 63 characters',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err150];
+                                    vErrors = [err152];
                                   } else {
-                                    vErrors.push(err150);
+                                    vErrors.push(err152);
                                   }
                                   errors++;
                                 }
                               } else {
-                                const err151 = {
+                                const err153 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/mirroring/namespaceSelector/matchExpressions/' +
@@ -30368,15 +30402,15 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err151];
+                                  vErrors = [err153];
                                 } else {
-                                  vErrors.push(err151);
+                                  vErrors.push(err153);
                                 }
                                 errors++;
                               }
                             }
                           } else {
-                            const err152 = {
+                            const err154 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/values',
                               schemaPath:
@@ -30386,15 +30420,15 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be array',
                             };
                             if (vErrors === null) {
-                              vErrors = [err152];
+                              vErrors = [err154];
                             } else {
-                              vErrors.push(err152);
+                              vErrors.push(err154);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err153 = {
+                        const err155 = {
                           instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                           schemaPath:
                             '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/type',
@@ -30403,15 +30437,15 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be object',
                         };
                         if (vErrors === null) {
-                          vErrors = [err153];
+                          vErrors = [err155];
                         } else {
-                          vErrors.push(err153);
+                          vErrors.push(err155);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err154 = {
+                    const err156 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/type',
@@ -30420,15 +30454,15 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be array',
                     };
                     if (vErrors === null) {
-                      vErrors = [err154];
+                      vErrors = [err156];
                     } else {
-                      vErrors.push(err154);
+                      vErrors.push(err156);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err155 = {
+                const err157 = {
                   instancePath: instancePath + '/spec/mirroring/namespaceSelector',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/namespaceSelector/type',
                   keyword: 'type',
@@ -30436,17 +30470,17 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err155];
+                  vErrors = [err157];
                 } else {
-                  vErrors.push(err155);
+                  vErrors.push(err157);
                 }
                 errors++;
               }
             }
-            if (data46.sessionsPerNamespace !== undefined) {
-              const data59 = data46.sessionsPerNamespace;
-              if (!(typeof data59 == 'number' && !(data59 % 1) && !isNaN(data59) && isFinite(data59))) {
-                const err156 = {
+            if (data47.sessionsPerNamespace !== undefined) {
+              const data60 = data47.sessionsPerNamespace;
+              if (!(typeof data60 == 'number' && !(data60 % 1) && !isNaN(data60) && isFinite(data60))) {
+                const err158 = {
                   instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/type',
                   keyword: 'type',
@@ -30454,15 +30488,15 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err156];
+                  vErrors = [err158];
                 } else {
-                  vErrors.push(err156);
+                  vErrors.push(err158);
                 }
                 errors++;
               }
-              if (typeof data59 == 'number' && isFinite(data59)) {
-                if (data59 > 1000 || isNaN(data59)) {
-                  const err157 = {
+              if (typeof data60 == 'number' && isFinite(data60)) {
+                if (data60 > 1000 || isNaN(data60)) {
+                  const err159 = {
                     instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/maximum',
                     keyword: 'maximum',
@@ -30470,14 +30504,14 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 1000',
                   };
                   if (vErrors === null) {
-                    vErrors = [err157];
+                    vErrors = [err159];
                   } else {
-                    vErrors.push(err157);
+                    vErrors.push(err159);
                   }
                   errors++;
                 }
-                if (data59 < 0 || isNaN(data59)) {
-                  const err158 = {
+                if (data60 < 0 || isNaN(data60)) {
+                  const err160 = {
                     instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/minimum',
                     keyword: 'minimum',
@@ -30485,16 +30519,16 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 0',
                   };
                   if (vErrors === null) {
-                    vErrors = [err158];
+                    vErrors = [err160];
                   } else {
-                    vErrors.push(err158);
+                    vErrors.push(err160);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err159 = {
+            const err161 = {
               instancePath: instancePath + '/spec/mirroring',
               schemaPath: '#/properties/spec/properties/mirroring/type',
               keyword: 'type',
@@ -30502,19 +30536,19 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err159];
+              vErrors = [err161];
             } else {
-              vErrors.push(err159);
+              vErrors.push(err161);
             }
             errors++;
           }
         }
         if (data3.database !== undefined) {
-          const data60 = data3.database;
-          if (data60 && typeof data60 == 'object' && !Array.isArray(data60)) {
-            for (const key12 in data60) {
+          const data61 = data3.database;
+          if (data61 && typeof data61 == 'object' && !Array.isArray(data61)) {
+            for (const key12 in data61) {
               if (!(key12 === 'northbound' || key12 === 'southbound' || key12 === 'tlsSecret')) {
-                const err160 = {
+                const err162 = {
                   instancePath: instancePath + '/spec/database',
                   schemaPath: '#/properties/spec/properties/database/additionalProperties',
                   keyword: 'additionalProperties',
@@ -30522,18 +30556,18 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err160];
+                  vErrors = [err162];
                 } else {
-                  vErrors.push(err160);
+                  vErrors.push(err162);
                 }
                 errors++;
               }
             }
-            if (data60.northbound !== undefined) {
-              const data61 = data60.northbound;
-              if (Array.isArray(data61)) {
-                if (data61.length > 5) {
-                  const err161 = {
+            if (data61.northbound !== undefined) {
+              const data62 = data61.northbound;
+              if (Array.isArray(data62)) {
+                if (data62.length > 5) {
+                  const err163 = {
                     instancePath: instancePath + '/spec/database/northbound',
                     schemaPath: '#/properties/spec/properties/database/properties/northbound/maxItems',
                     keyword: 'maxItems',
@@ -30541,14 +30575,14 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 5 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err161];
+                    vErrors = [err163];
                   } else {
-                    vErrors.push(err161);
+                    vErrors.push(err163);
                   }
                   errors++;
                 }
-                if (data61.length < 1) {
-                  const err162 = {
+                if (data62.length < 1) {
+                  const err164 = {
                     instancePath: instancePath + '/spec/database/northbound',
                     schemaPath: '#/properties/spec/properties/database/properties/northbound/minItems',
                     keyword: 'minItems',
@@ -30556,18 +30590,18 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err162];
+                    vErrors = [err164];
                   } else {
-                    vErrors.push(err162);
+                    vErrors.push(err164);
                   }
                   errors++;
                 }
-                const len10 = data61.length;
+                const len10 = data62.length;
                 for (let i11 = 0; i11 < len10; i11++) {
-                  const data62 = data61[i11];
-                  if (typeof data62 === 'string') {
-                    if (data62.length > 253) {
-                      const err163 = {
+                  const data63 = data62[i11];
+                  if (typeof data63 === 'string') {
+                    if (data63.length > 253) {
+                      const err165 = {
                         instancePath: instancePath + '/spec/database/northbound/' + i11,
                         schemaPath: '#/properties/spec/properties/database/properties/northbound/items/maxLength',
                         keyword: 'maxLength',
@@ -30575,14 +30609,14 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 253 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err163];
+                        vErrors = [err165];
                       } else {
-                        vErrors.push(err163);
+                        vErrors.push(err165);
                       }
                       errors++;
                     }
                   } else {
-                    const err164 = {
+                    const err166 = {
                       instancePath: instancePath + '/spec/database/northbound/' + i11,
                       schemaPath: '#/properties/spec/properties/database/properties/northbound/items/type',
                       keyword: 'type',
@@ -30590,15 +30624,15 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err164];
+                      vErrors = [err166];
                     } else {
-                      vErrors.push(err164);
+                      vErrors.push(err166);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err165 = {
+                const err167 = {
                   instancePath: instancePath + '/spec/database/northbound',
                   schemaPath: '#/properties/spec/properties/database/properties/northbound/type',
                   keyword: 'type',
@@ -30606,18 +30640,18 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err165];
+                  vErrors = [err167];
                 } else {
-                  vErrors.push(err165);
+                  vErrors.push(err167);
                 }
                 errors++;
               }
             }
-            if (data60.southbound !== undefined) {
-              const data63 = data60.southbound;
-              if (Array.isArray(data63)) {
-                if (data63.length > 5) {
-                  const err166 = {
+            if (data61.southbound !== undefined) {
+              const data64 = data61.southbound;
+              if (Array.isArray(data64)) {
+                if (data64.length > 5) {
+                  const err168 = {
                     instancePath: instancePath + '/spec/database/southbound',
                     schemaPath: '#/properties/spec/properties/database/properties/southbound/maxItems',
                     keyword: 'maxItems',
@@ -30625,14 +30659,14 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 5 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err166];
+                    vErrors = [err168];
                   } else {
-                    vErrors.push(err166);
+                    vErrors.push(err168);
                   }
                   errors++;
                 }
-                if (data63.length < 1) {
-                  const err167 = {
+                if (data64.length < 1) {
+                  const err169 = {
                     instancePath: instancePath + '/spec/database/southbound',
                     schemaPath: '#/properties/spec/properties/database/properties/southbound/minItems',
                     keyword: 'minItems',
@@ -30640,18 +30674,18 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err167];
+                    vErrors = [err169];
                   } else {
-                    vErrors.push(err167);
+                    vErrors.push(err169);
                   }
                   errors++;
                 }
-                const len11 = data63.length;
+                const len11 = data64.length;
                 for (let i12 = 0; i12 < len11; i12++) {
-                  const data64 = data63[i12];
-                  if (typeof data64 === 'string') {
-                    if (data64.length > 253) {
-                      const err168 = {
+                  const data65 = data64[i12];
+                  if (typeof data65 === 'string') {
+                    if (data65.length > 253) {
+                      const err170 = {
                         instancePath: instancePath + '/spec/database/southbound/' + i12,
                         schemaPath: '#/properties/spec/properties/database/properties/southbound/items/maxLength',
                         keyword: 'maxLength',
@@ -30659,14 +30693,14 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 253 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err168];
+                        vErrors = [err170];
                       } else {
-                        vErrors.push(err168);
+                        vErrors.push(err170);
                       }
                       errors++;
                     }
                   } else {
-                    const err169 = {
+                    const err171 = {
                       instancePath: instancePath + '/spec/database/southbound/' + i12,
                       schemaPath: '#/properties/spec/properties/database/properties/southbound/items/type',
                       keyword: 'type',
@@ -30674,54 +30708,20 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err169];
+                      vErrors = [err171];
                     } else {
-                      vErrors.push(err169);
+                      vErrors.push(err171);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err170 = {
+                const err172 = {
                   instancePath: instancePath + '/spec/database/southbound',
                   schemaPath: '#/properties/spec/properties/database/properties/southbound/type',
                   keyword: 'type',
                   params: { type: 'array' },
                   message: 'must be array',
-                };
-                if (vErrors === null) {
-                  vErrors = [err170];
-                } else {
-                  vErrors.push(err170);
-                }
-                errors++;
-              }
-            }
-            if (data60.tlsSecret !== undefined) {
-              const data65 = data60.tlsSecret;
-              if (typeof data65 === 'string') {
-                if (data65.length > 253) {
-                  const err171 = {
-                    instancePath: instancePath + '/spec/database/tlsSecret',
-                    schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/maxLength',
-                    keyword: 'maxLength',
-                    params: { limit: 253 },
-                    message: 'must NOT have more than 253 characters',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err171];
-                  } else {
-                    vErrors.push(err171);
-                  }
-                  errors++;
-                }
-              } else {
-                const err172 = {
-                  instancePath: instancePath + '/spec/database/tlsSecret',
-                  schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
                 };
                 if (vErrors === null) {
                   vErrors = [err172];
@@ -30731,8 +30731,42 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
+            if (data61.tlsSecret !== undefined) {
+              const data66 = data61.tlsSecret;
+              if (typeof data66 === 'string') {
+                if (data66.length > 253) {
+                  const err173 = {
+                    instancePath: instancePath + '/spec/database/tlsSecret',
+                    schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 253 },
+                    message: 'must NOT have more than 253 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err173];
+                  } else {
+                    vErrors.push(err173);
+                  }
+                  errors++;
+                }
+              } else {
+                const err174 = {
+                  instancePath: instancePath + '/spec/database/tlsSecret',
+                  schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err174];
+                } else {
+                  vErrors.push(err174);
+                }
+                errors++;
+              }
+            }
           } else {
-            const err173 = {
+            const err175 = {
               instancePath: instancePath + '/spec/database',
               schemaPath: '#/properties/spec/properties/database/type',
               keyword: 'type',
@@ -30740,15 +30774,15 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err173];
+              vErrors = [err175];
             } else {
-              vErrors.push(err173);
+              vErrors.push(err175);
             }
             errors++;
           }
         }
       } else {
-        const err174 = {
+        const err176 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -30756,17 +30790,17 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err174];
+          vErrors = [err176];
         } else {
-          vErrors.push(err174);
+          vErrors.push(err176);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data66 = data.status;
-      if (!(data66 && typeof data66 == 'object' && !Array.isArray(data66))) {
-        const err175 = {
+      const data67 = data.status;
+      if (!(data67 && typeof data67 == 'object' && !Array.isArray(data67))) {
+        const err177 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -30774,15 +30808,15 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err175];
+          vErrors = [err177];
         } else {
-          vErrors.push(err175);
+          vErrors.push(err177);
         }
         errors++;
       }
     }
   } else {
-    const err176 = {
+    const err178 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -30790,9 +30824,9 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err176];
+      vErrors = [err178];
     } else {
-      vErrors.push(err176);
+      vErrors.push(err178);
     }
     errors++;
   }

@@ -14,8 +14,8 @@ import { nothing, type Translation } from '../../reconcile/output.ts';
 import { stampName } from '../../reconcile/ownership.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { configOf, hasNodePorts } from '../../topology/addressing/join-network.ts';
 import { hasStrictDoors } from '../../topology/addressing/enforcement.ts';
+import { configOf, hasNodePorts } from '../../topology/addressing/join-network.ts';
 
 /** So many nodes share an ACL on average, at most. All nodes read an ACL again when one of its nodes changes. */
 const NODES_OF_ACL = 128;

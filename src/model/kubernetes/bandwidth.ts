@@ -10,7 +10,8 @@ type Annotations = Readonly<Record<string, string>>;
 
 /** Those of some annotations; `undefined` if there are none. */
 export function bandwidthAnnotationsOf(annotations: Annotations | undefined): Annotations | undefined {
-  if (annotations?.[bandwidthKeys.ingress] === undefined && annotations?.[bandwidthKeys.egress] === undefined) return undefined;
+  if (annotations?.[bandwidthKeys.ingress] === undefined && annotations?.[bandwidthKeys.egress] === undefined)
+    return undefined;
   return Object.fromEntries(Object.values(bandwidthKeys).map((key) => [key, annotations[key] ?? '']));
 }
 

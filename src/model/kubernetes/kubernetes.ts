@@ -12,6 +12,7 @@ import { importLabel, importsManager } from '../clusters/service-exports.ts';
 import { type Annotations, hybridAnnotationsOf } from '../hybrid/hybrid-annotations.ts';
 import { type Meta, metaOf } from '../meta.ts';
 import { MAX_POLICY_ENTRIES, policyEntries } from '../policies/policy-size.ts';
+import { bandwidthAnnotationsOf } from './bandwidth.ts';
 import {
   type Container,
   type CoreObject,
@@ -31,7 +32,6 @@ import {
 import { type StatefulSetReference, statefulSetOf } from './stateful-sets.ts';
 import { type VirtualMachineReference, virtualMachineOf } from './virtual-machines.ts';
 import { type Workload, workloadOf } from './workload.ts';
-import { bandwidthAnnotationsOf } from './bandwidth.ts';
 
 export type { PolicyPeer, PolicyPort, Protocol } from './kubernetes-objects.ts';
 

@@ -1,9 +1,9 @@
 /** Removes the unused fields of pods, namespaces, nodes and StatefulSets as they arrive, to save memory. */
 import type { KubeObject } from '../../kube/resource.ts';
 import { hybridAnnotationsOf } from '../hybrid/hybrid-annotations.ts';
+import { bandwidthAnnotationsOf } from './bandwidth.ts';
 import { type Container, type CoreObject, hugePagesOf, isDevice, podCidrOf, podIPv4Of } from './kubernetes-objects.ts';
 import { orphanFinalizer } from './stateful-sets.ts';
-import { bandwidthAnnotationsOf } from './bandwidth.ts';
 
 /** Owners of pods for which addresses are kept. */
 const keepers: ReadonlySet<string> = new Set(['StatefulSet', 'VirtualMachineInstance']);

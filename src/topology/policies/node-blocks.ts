@@ -17,10 +17,10 @@ import {
 } from '../../net/cidr.ts';
 import { parseLooseCidr } from '../../net/loose.ts';
 import type { Derivation, World } from '../../store/store.ts';
+import { forwardedRanges } from '../addressing/enforcement.ts';
 import { hasNodePorts } from '../addressing/join-network.ts';
 import { nodePortsIn } from '../addressing/physical-nodes.ts';
 import { serviceLinkPorts } from '../addressing/service-links.ts';
-import { forwardedRanges } from '../addressing/enforcement.ts';
 
 /** Networks of any family that a rule names. */
 export interface Block {

@@ -1,17 +1,18 @@
 /** What the owners of Services and pods should know although nothing is refused. These kinds have no conditions of ours for it, so they get events. */
+
+import { apiVersion } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
+import { bandwidthKeys, rateOf } from '../../model/kubernetes/bandwidth.ts';
+import { isInRanges, parseCidr } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
-import { configOf, hasNodePorts } from '../addressing/join-network.ts';
 import { hasStrictDoors } from '../addressing/enforcement.ts';
-import { limits, setsOfPod } from './pod-set-members.ts';
+import { configOf, hasNodePorts } from '../addressing/join-network.ts';
+import { governingPolicies } from '../qos/qos.ts';
 import { servedExternalIPs } from '../services/external-ips.ts';
 import { isPastDoorLimit, MAX_NODE_DOORS, placeOfPod } from '../services/node-doors.ts';
 import { vpcsOfService } from '../services/service-vpcs.ts';
 import { endpointsOfService } from '../services/services.ts';
-import { bandwidthKeys, rateOf } from '../../model/kubernetes/bandwidth.ts';
-import { governingPolicies } from '../qos/qos.ts';
-import { apiVersion } from '../../api/index.ts';
-import { isInRanges, parseCidr } from '../../net/cidr.ts';
+import { limits, setsOfPod } from './pod-set-members.ts';
 
 /** The content of a warning event. */
 export interface Notice {
@@ -81,7 +82,9 @@ export function bandwidthNotices(world: World<Inputs>, key: string): readonly No
   if (!pod?.bandwidth || !placeOfPod(world, pod)) return [];
   const { bandwidth, labels, meta, workload } = pod;
   const node = world.get('NodeNetwork', pod.node);
-  const policies = world.derive(governingPolicies, key).governing.map((name) => world.get('QoSPolicy', `${meta.namespace}/${name}`));
+  const policies = world
+    .derive(governingPolicies, key)
+    .governing.map((name) => world.get('QoSPolicy', `${meta.namespace}/${name}`));
   const rates = (['ingress', 'egress'] as const).flatMap((direction) => {
     const rate = rateOf(bandwidth[bandwidthKeys[direction]] ?? '', 1);
     // The userspace datapath takes what a pod sends before the plugin's filter sees it.
@@ -90,7 +93,9 @@ export function bandwidthNotices(world: World<Inputs>, key: string): readonly No
     return rate === undefined || isLimited ? [] : [[direction, { rate }] as const];
   });
   if (rates.length === 0) return [];
-  const lasting = Object.entries(labels).filter(([name]) => !/(hash|uid|index|generation|pod-name|version|chart)$/.test(name));
+  const lasting = Object.entries(labels).filter(
+    ([name]) => !/(hash|uid|index|generation|pod-name|version|chart)$/.test(name),
+  );
   const matchLabels = lasting.length > 0 ? Object.fromEntries(lasting.slice(0, 4)) : { limited: 'true' };
   const policy = {
     apiVersion,
@@ -100,5 +105,10 @@ export function bandwidthNotices(world: World<Inputs>, key: string): readonly No
   };
   const cure = lasting.length > 0 ? 'Apply' : 'Label the pod limited=true, and apply';
   const names = rates.map(([direction]) => bandwidthKeys[direction]).join(' and ');
-  return [{ reason: 'BandwidthIgnored', message: `Nothing honours ${names}. ${cure} this instead: ${JSON.stringify(policy)}` }];
+  return [
+    {
+      reason: 'BandwidthIgnored',
+      message: `Nothing honours ${names}. ${cure} this instead: ${JSON.stringify(policy)}`,
+    },
+  ];
 }

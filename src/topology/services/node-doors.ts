@@ -9,8 +9,8 @@ import type { Protocol } from '../../model/kubernetes/kubernetes.ts';
 import { byAge } from '../../model/precedence.ts';
 import { type Family, familyOf, parseAddress } from '../../net/address.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { nodePortsIn } from '../addressing/physical-nodes.ts';
 import { hasStrictDoors } from '../addressing/enforcement.ts';
+import { nodePortsIn } from '../addressing/physical-nodes.ts';
 import type { ServiceInVpc } from './service-vpcs.ts';
 import { type Backend, isForwarded } from './services.ts';
 

@@ -58,7 +58,11 @@ describe('chained CNI plugins', function () {
     await cluster.runPod('plain', { node: 'n2', labels: { app: 'plain', 'pod-template-hash': 'x' } });
     await cluster.kubectl('annotate', 'pod/chained', 'pod/plain', 'kubernetes.io/ingress-bandwidth=8M');
     const query = ['--field-selector=reason=BandwidthIgnored', '-o', 'jsonpath={.items[*].message}'];
-    const message = await eventually('the event', 20, async () => (await cluster.kubectl('get', 'events', ...query)) || undefined);
+    const message = await eventually(
+      'the event',
+      20,
+      async () => (await cluster.kubectl('get', 'events', ...query)) || undefined,
+    );
     const policy = JSON.parse(message.slice(message.indexOf('{')));
     assert.deepEqual(policy.spec, { podSelector: { matchLabels: { app: 'plain' } }, ingress: { rate: '8M' } });
     await cluster.apply(policy);

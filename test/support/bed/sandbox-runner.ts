@@ -8,7 +8,7 @@ import { Semaphore } from '../../../operator/process/semaphore.ts';
 import { type CommandOutput, type RunOptions, run } from '../../../tools/command.ts';
 import type { Runner } from '../packets/traffic.ts';
 import type { BedLedger } from './bed-ledger.ts';
-import { readNetwork, awaitNetwork, type CniAttachment, type CniNetwork, type CniResult, callCni } from './cni-call.ts';
+import { awaitNetwork, type CniAttachment, type CniNetwork, type CniResult, callCni, readNetwork } from './cni-call.ts';
 import { type KubeApi, KubeApiError, type KubeObject } from './kube-api.ts';
 
 /** Options of {@link SandboxRunner.start}. */

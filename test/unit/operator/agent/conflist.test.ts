@@ -34,7 +34,12 @@ describe('the CNI configuration list', () => {
   it('keeps chained plugins and their fields, and offers them no CNI 1.1', async () => {
     const file = join(folder, conflistName);
     const chained = [{ type: 'bandwidth', capabilities: { bandwidth: true } }, { type: 'istio-cni' }];
-    const list = (socket: string) => ({ cniVersion: '1.0.0', name: 'subnetes', disableCheck: true, plugins: [{ type: 'subnetes', socket }, ...chained] });
+    const list = (socket: string) => ({
+      cniVersion: '1.0.0',
+      name: 'subnetes',
+      disableCheck: true,
+      plugins: [{ type: 'subnetes', socket }, ...chained],
+    });
     await writeFile(file, JSON.stringify({ ...list('/old'), cniVersions: ['1.1.0'] }));
     await writeConflist(folder, '/new');
     assert.deepEqual(JSON.parse(await readFile(file, 'utf8')), list('/new'));
