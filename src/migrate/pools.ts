@@ -156,4 +156,4 @@ export function listClasses(migration: Migration, classes: RegExp): void {
 export const askForAddress = 'Write the address into spec.loadBalancerIP, which takes one.';
 /** The advice for an annotation that lets Services share an address. */
 export const shareAddress =
-  'Only Services of a Gateway share an address: use a pool with subnet, and the same spec.loadBalancerIP.';
+  'Services of one namespace share an address if they have the same spec.loadBalancerIP, different ports and externalTrafficPolicy: Cluster.';

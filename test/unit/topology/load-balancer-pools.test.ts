@@ -77,6 +77,30 @@ describe('addresses of Services of type LoadBalancer', () => {
     assert.deepEqual(decisions(two, moved), { a: ['203.0.113.2'] });
   });
 
+  it('are shared by Services of a namespace that ask for the same one and have different ports', () => {
+    const ingress = ['203.0.113.1'];
+    const dns = (name: string, protocol: string, more: Wish = {}) =>
+      balanced(name, { ...more, spec: { loadBalancerIP: ingress[0], ports: [{ port: 53, protocol }], ...more.spec } });
+    for (const status of [{}, { ingress, pooled: true }]) {
+      const stranger = dns('e', 'SCTP', status);
+      const all = [
+        dns('a', 'TCP', status),
+        dns('b', 'UDP', status),
+        dns('c', 'UDP', status),
+        dns('d', 'SCTP', { ...status, spec: { externalTrafficPolicy: 'Local' } }),
+        { ...stranger, metadata: { ...stranger.metadata, namespace: 'u' } },
+      ];
+      assert.deepEqual(decisions(two, namespace('u'), ...all, balanced('f')), {
+        a: ingress,
+        b: ingress,
+        c: 'AddressTaken',
+        d: 'AddressTaken',
+        e: 'AddressTaken',
+        f: ['203.0.113.2'],
+      });
+    }
+  });
+
   it('come from pools whose selectors match the Service', () => {
     const some = pool('p', { cidrs: ['203.0.113.0/30'], serviceSelector: { matchLabels: { public: 'yes' } } });
     const others = pool('q', { cidrs: ['203.0.113.8/30'], namespaceSelector: { matchLabels: { team: 'b' } } });
