@@ -31,6 +31,16 @@ generate: node_modules/.package-lock.json ## write everything that is generated:
 	@$(RUN) src/generate/main.ts
 	@$(RUN) operator/install/main.ts
 	@$(RUN) examples/synthesize.ts
+	@$(RUN) tools/reference/main.ts
+
+docs: node_modules/.package-lock.json tools/site/node_modules/.package-lock.json ## build the manual as a site with search, into dist/site; SITE_BASE=/path/ if it is not served at the root
+	@$(RUN) tools/site/stage.ts
+	@tools/site/node_modules/.bin/vitepress build tools/site
+	@echo 'To read it: tools/site/node_modules/.bin/vitepress preview tools/site'
+
+tools/site/node_modules/.package-lock.json: tools/site/package-lock.json
+	@cd tools/site && npm ci --ignore-scripts --loglevel=error
+	@touch $@
 
 golden: node_modules/.package-lock.json ## write the golden outputs of test/unit/kinds anew; read the difference before you commit it
 	@GOLDEN=write node_modules/.bin/mocha test/unit/kinds/golden.test.ts
@@ -43,10 +53,12 @@ lint: node_modules/.package-lock.json ## check format, style and types
 format: node_modules/.package-lock.json ## put every file into the house format
 	@node_modules/.bin/biome check --write .
 
-verify: node_modules/.package-lock.json ## fail when anything generated is stale, a type is wrong or a file is not in the house style
+verify: node_modules/.package-lock.json ## fail when anything generated is stale, a link is dead, a type is wrong or a file is not in the house style
 	@$(RUN) src/generate/main.ts --check
 	@$(RUN) operator/install/main.ts --check
 	@$(RUN) examples/synthesize.ts --check
+	@$(RUN) tools/reference/main.ts --check
+	@node_modules/.bin/mocha --reporter dot test/unit/pages.test.ts
 	@$(MAKE) --no-print-directory lint
 
 test: verify setup build ## check types and style, then run the gate: all tiers without the folders "extended"; FILES='qos reach' runs all files with one of these words in their path, LANES=4 side by side
@@ -107,4 +119,4 @@ sweep: node_modules/.package-lock.json ## remove test beds that crashed runs or 
 clean: ## remove what make built in this folder (the cache outside stays)
 	@rm -rf dist
 
-.PHONY: help kind lock release endurance image setup build generate golden lint format verify test test-all test-unit test-e2e test-kernel test-lifecycle conformance demo demo-down bench sweep clean
+.PHONY: help kind lock release endurance image setup build generate docs golden lint format verify test test-all test-unit test-e2e test-kernel test-lifecycle conformance demo demo-down bench sweep clean

@@ -1,7 +1,6 @@
 /** The agent program: flags, parts, start, stop. One per node. */
 
 import { dirname, join } from 'node:path';
-import { Gauge } from 'prom-client';
 import packageFile from '../../package.json' with { type: 'json' };
 import { loadConnection } from '../../src/kube/index.ts';
 import { createLog, createMetrics, HealthServer, onShutdown, readFlags } from '../process/index.ts';
@@ -16,6 +15,7 @@ import {
   lineMetrics,
   neighbourMetrics,
   probeMetrics,
+  sandboxMetrics,
 } from './metrics.ts';
 import { claimStoredState } from './stored-state.ts';
 
@@ -89,14 +89,7 @@ const agent: Agent = new Agent({
     shutdown.end('a bug', 1);
   },
 });
-new Gauge({
-  name: 'subnetes_agent_sandboxes',
-  help: 'Pod interfaces that are attached on this node',
-  registers: [metrics.registry],
-  collect() {
-    this.set(agent.sandboxes);
-  },
-});
+sandboxMetrics(metrics.registry, () => agent.sandboxes);
 conntrackMetrics(metrics.registry);
 const [host, port] = splitAddress(values['health-address']);
 const health = new HealthServer({

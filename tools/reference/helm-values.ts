@@ -1,0 +1,15 @@
+/** The reference of the chart's values: a section for each key of values.yaml, with its comment and its defaults. */
+import { readFile } from 'node:fs/promises';
+import { parse } from 'yaml';
+import { fenced } from './markdown.ts';
+
+export async function helmValuesPage(): Promise<readonly string[]> {
+  const text = await readFile(new URL('../../charts/subnetes/values.yaml', import.meta.url), 'utf8');
+  const blocks = text.replace(/^# Generated .*\n/, '').split('\n\n');
+  return [
+    '# Helm values',
+    'These are the defaults of [the chart](../install/install.md#helm-kustomize-plain-yaml). `subnetes install -f` takes the same values. ' +
+      'The fields of `networkConfig` are those of [the NetworkConfig](../../crds/README.md#networkconfig).',
+    ...blocks.flatMap((block) => [`## ${Object.keys(parse(block)).join(', ')}`, fenced('yaml', block)]),
+  ];
+}

@@ -1,0 +1,61 @@
+/** The reference of metrics, from what the programs register. test/unit/manual.test.ts notices a metric that is missing here. */
+import { Registry } from 'prom-client';
+import * as agent from '../../operator/agent/metrics.ts';
+import { encryptionMetrics } from '../../operator/controller/encryption/encryption-metrics.ts';
+import { lineMetrics } from '../../operator/controller/line-metrics.ts';
+import { OvnMetrics } from '../../operator/controller/ovn-metrics.ts';
+import { createMetrics } from '../../operator/process/metrics.ts';
+import { code, plain, table } from './markdown.ts';
+
+/** Adds metrics to a registry. It reads its source only for a scrape or an event, and neither happens here. */
+type Register = (registry: Registry, source: never) => unknown;
+
+const ofController: readonly Register[] = [
+  lineMetrics,
+  encryptionMetrics,
+  (registry, source) => new OvnMetrics(registry, source),
+];
+
+const ofAgent: readonly Register[] = [
+  agent.addMetrics,
+  agent.bgpMetrics,
+  agent.conntrackMetrics,
+  agent.dropMetrics,
+  agent.kernelMetrics,
+  agent.lineMetrics,
+  agent.neighbourMetrics,
+  agent.probeMetrics,
+  agent.sandboxMetrics,
+];
+
+function registryOf(parts: readonly Register[]): Registry {
+  const registry = new Registry();
+  for (const register of parts) register(registry, undefined as never);
+  return registry;
+}
+
+function tableOf(registry: Registry): string {
+  const rows = registry
+    .getMetricsAsArray()
+    .filter(({ name }) => name.startsWith('subnetes_'))
+    .toSorted((one, other) => (one.name < other.name ? -1 : 1))
+    .map((metric) => {
+      const labels = 'labelNames' in metric ? (metric.labelNames as readonly string[]) : [];
+      return [code(metric.name), String(metric.type), labels.map(code).join(', '), plain(metric.help)];
+    });
+  return table(['metric', 'type', 'labels', 'meaning'], rows);
+}
+
+export function metricsPage(): readonly string[] {
+  return [
+    '# Metrics',
+    'The programs serve `/metrics` on loopback, until you [open it for Prometheus](../install/install.md#monitoring). Each series has the label `program`. ' +
+      'The usual `process_*` and `nodejs_*` metrics are there too. See also [the alerts](../../operator/monitoring/README.md).',
+    '## Both programs',
+    tableOf(createMetrics('reference').registry),
+    '## Controller',
+    tableOf(registryOf(ofController)),
+    '## Agent',
+    tableOf(registryOf(ofAgent)),
+  ];
+}

@@ -1,0 +1,59 @@
+/** The reference of ports. Those that Subnetes chooses for traffic between hosts come from the constants that the programs use. */
+import { keeperHealthPort } from '../../operator/install/ovn-keeper.ts';
+import { healthPorts } from '../../operator/install/programs.ts';
+import { listeners } from '../../operator/ovn/databases/listeners.ts';
+import { certificatesHealthPort } from '../../operator/ovn/identities.ts';
+import { linkPorts } from '../../src/net/cluster-link.ts';
+import { evpnPort } from '../../src/net/evpn.ts';
+import { relayUdpPort, tunnelPorts } from '../../src/net/tunnel.ts';
+import { wireGuardPorts } from '../../src/net/wireguard.ts';
+import { probePort } from '../../src/node/attachments/tunnel-probes.ts';
+import { table } from './markdown.ts';
+
+type Row = readonly [port: string, on: string, from: string, purpose: string];
+
+const { northbound, southbound } = listeners;
+const nodes = 'every node';
+const databases = 'database nodes';
+
+const always: readonly Row[] = [
+  [`UDP ${tunnelPorts.Geneve}`, nodes, nodes, `Geneve tunnels; UDP ${tunnelPorts.VXLAN} with VXLAN`],
+  [`TCP ${northbound.publicPort}`, databases, `nodes that run a controller, ${databases}`, 'OVN_Northbound'],
+  [`TCP ${southbound.publicPort}`, databases, nodes, 'OVN_Southbound'],
+  [`TCP ${northbound.raftPort}, ${southbound.raftPort}`, databases, databases, 'Raft of the bundled databases'],
+  [`TCP ${southbound.port}`, databases, databases, 'the members of the bundled OVN_Southbound. Without it, ovn-northd takes longer to follow a new leader'],
+];
+
+const byFeature: readonly Row[] = [
+  [`UDP ${wireGuardPorts.join(', ')}`, nodes, nodes, '[encryption](../guides/encryption.md)'],
+  [`UDP ${linkPorts.clear} or ${linkPorts.encrypted}`, 'border nodes', 'those of the other cluster', '[links between clusters](../guides/clusters.md), clear or encrypted'],
+  [`UDP ${tunnelPorts.VXLAN}, or \`hybridOverlay.port\``, 'our nodes and foreign ones', 'each other', '[the hybrid overlay](../guides/hybrid-overlay.md)'],
+  [`UDP ${evpnPort}`, 'nodes with a VNI', "the fabric's VTEPs", '[EVPN](../guides/fabric.md#evpn)'],
+  [`UDP ${relayUdpPort}`, 'the node of a sink pod', nodes, '[mirrors](../guides/traffic-mirroring.md)'],
+  ['TCP 179', 'routers', 'nodes with BGP', '[BGP](../guides/bgp.md)'],
+  ['UDP 3784, or 4784 with `maxHops`', 'nodes with BGP', 'their routers', 'BFD'],
+  ['TCP 10256, and each `healthCheckNodePort`', nodes, 'load balancers of a cloud', 'health checks'],
+  [`TCP ${healthPorts.controller}, ${healthPorts.agent}`, nodes, 'Prometheus', '[metrics](metrics.md) of controller and agent, only with `--metrics-address`'],
+];
+
+const local: readonly Row[] = [
+  [`TCP ${healthPorts.uninstall}`, nodes, 'loopback', 'the uninstallation'],
+  ['TCP and UDP 9463', nodes, 'node links', 'DNS for [domain names in policies](../guides/domain-names.md)'],
+  [`TCP ${keeperHealthPort}, ${certificatesHealthPort}`, databases, 'loopback', '`ovn-keeper`, `ovn-certificates`'],
+  [`UDP ${probePort}`, nodes, 'the join network', '[tunnel probes](../operate/tunnel-probes.md)'],
+];
+
+export function portsPage(): readonly string[] {
+  const head = ['port', 'on', 'from', 'for'];
+  return [
+    '# Ports',
+    '[Requirements](../install/requirements.md#ports) has the commands for ufw and firewalld. Database nodes are all that may hold the databases.',
+    '## Open in every cluster',
+    table(head, always),
+    '## Open for a feature',
+    table(head, byFeature),
+    '## Keep free',
+    'These need no rule in a firewall, but no other program may listen there.',
+    table(head, local),
+  ];
+}
