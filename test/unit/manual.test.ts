@@ -11,7 +11,9 @@ const filesIn = (folder: string, ending: string): readonly string[] =>
     .filter((name) => name.endsWith(ending))
     .map((name) => `${folder}/${name}`);
 
-const pages = ['start', 'concepts', 'install', 'guides', 'operate', 'reference'].flatMap((folder) => filesIn(`docs/${folder}`, '.md'));
+const pages = ['start', 'concepts', 'install', 'guides', 'operate', 'reference'].flatMap((folder) =>
+  filesIn(`docs/${folder}`, '.md'),
+);
 
 describe('the manual', () => {
   it('shows only valid manifests of our kinds', () => {
@@ -22,13 +24,18 @@ describe('the manual', () => {
         .filter(({ object }) => object?.apiVersion?.startsWith('subnetes.io/')),
     );
     assert.ok(shown.length > 30);
-    const wrong = shown.flatMap(({ page, object }) => violations(object.kind, object).map(({ path, message }) => `${page}: ${path} ${message}`));
+    const wrong = shown.flatMap(({ page, object }) =>
+      violations(object.kind, object).map(({ path, message }) => `${page}: ${path} ${message}`),
+    );
     assert.deepEqual(wrong, []);
   });
 
   it("lists every page in docs/README.md, which is the site's sidebar", () => {
     const index = read('docs/README.md');
-    assert.deepEqual(pages.filter((page) => !index.includes(`](${page.slice('docs/'.length)})`)), []);
+    assert.deepEqual(
+      pages.filter((page) => !index.includes(`](${page.slice('docs/'.length)})`)),
+      [],
+    );
   });
 
   it('has every metric in its reference', () => {
@@ -38,6 +45,10 @@ describe('the manual', () => {
       .filter((source) => source.includes("from 'prom-client'"))
       .flatMap((source) => source.match(/(?<=')subnetes_\w+(?=')/g) ?? []);
     assert.ok(names.length > 30);
-    assert.deepEqual(names.filter((name) => !reference.includes(`\`${name}\``)), [], 'register them in tools/reference/metrics.ts');
+    assert.deepEqual(
+      names.filter((name) => !reference.includes(`\`${name}\``)),
+      [],
+      'register them in tools/reference/metrics.ts',
+    );
   });
 });

@@ -26,7 +26,9 @@ function examplesOf(command: Command): string {
 function rowsOf(command: Command): readonly (readonly [string, string])[] {
   const help = command.createHelp();
   return [
-    ...help.visibleArguments(command).map((each) => [code(each.name()), plain(help.argumentDescription(each))] as const),
+    ...help
+      .visibleArguments(command)
+      .map((each) => [code(each.name()), plain(help.argumentDescription(each))] as const),
     ...command.options
       .filter(({ hidden }) => !hidden)
       .map((each) => [code(each.flags), plain(help.optionDescription(each))] as const),

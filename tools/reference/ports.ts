@@ -21,19 +21,39 @@ const always: readonly Row[] = [
   [`TCP ${northbound.publicPort}`, databases, `nodes that run a controller, ${databases}`, 'OVN_Northbound'],
   [`TCP ${southbound.publicPort}`, databases, nodes, 'OVN_Southbound'],
   [`TCP ${northbound.raftPort}, ${southbound.raftPort}`, databases, databases, 'Raft of the bundled databases'],
-  [`TCP ${southbound.port}`, databases, databases, 'the members of the bundled OVN_Southbound. Without it, ovn-northd takes longer to follow a new leader'],
+  [
+    `TCP ${southbound.port}`,
+    databases,
+    databases,
+    'the members of the bundled OVN_Southbound. Without it, ovn-northd takes longer to follow a new leader',
+  ],
 ];
 
 const byFeature: readonly Row[] = [
   [`UDP ${wireGuardPorts.join(', ')}`, nodes, nodes, '[encryption](../guides/encryption.md)'],
-  [`UDP ${linkPorts.clear} or ${linkPorts.encrypted}`, 'border nodes', 'those of the other cluster', '[links between clusters](../guides/clusters.md), clear or encrypted'],
-  [`UDP ${tunnelPorts.VXLAN}, or \`hybridOverlay.port\``, 'our nodes and foreign ones', 'each other', '[the hybrid overlay](../guides/hybrid-overlay.md)'],
+  [
+    `UDP ${linkPorts.clear} or ${linkPorts.encrypted}`,
+    'border nodes',
+    'those of the other cluster',
+    '[links between clusters](../guides/clusters.md), clear or encrypted',
+  ],
+  [
+    `UDP ${tunnelPorts.VXLAN}, or \`hybridOverlay.port\``,
+    'our nodes and foreign ones',
+    'each other',
+    '[the hybrid overlay](../guides/hybrid-overlay.md)',
+  ],
   [`UDP ${evpnPort}`, 'nodes with a VNI', "the fabric's VTEPs", '[EVPN](../guides/fabric.md#evpn)'],
   [`UDP ${relayUdpPort}`, 'the node of a sink pod', nodes, '[mirrors](../guides/traffic-mirroring.md)'],
   ['TCP 179', 'routers', 'nodes with BGP', '[BGP](../guides/bgp.md)'],
   ['UDP 3784, or 4784 with `maxHops`', 'nodes with BGP', 'their routers', 'BFD'],
   ['TCP 10256, and each `healthCheckNodePort`', nodes, 'load balancers of a cloud', 'health checks'],
-  [`TCP ${healthPorts.controller}, ${healthPorts.agent}`, nodes, 'Prometheus', '[metrics](metrics.md) of controller and agent, only with `--metrics-address`'],
+  [
+    `TCP ${healthPorts.controller}, ${healthPorts.agent}`,
+    nodes,
+    'Prometheus',
+    '[metrics](metrics.md) of controller and agent, only with `--metrics-address`',
+  ],
 ];
 
 const local: readonly Row[] = [
