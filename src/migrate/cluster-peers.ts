@@ -45,7 +45,7 @@ export function nodePeers(use: PeerUse, field: Field, selector: LabelSelector = 
 function joinNetwork({ migration, allows }: PeerUse, field: Field): readonly Peer[] {
   const stored = migration.named('NetworkConfig', defaultName, /^subnetes\.io$/)?.spec.at('joinCidrs').peekAll ?? [];
   const known = migration.options.joinCidrs ?? stored.filter((cidr) => parseCidr(cidr));
-  const cidrs = known.length > 0 ? known : usualJoinCidrs;
+  const cidrs = known.length > 0 ? known : (migration.options.usualJoinCidrs ?? defaultJoinCidrs);
   const assumed = known.length > 0 ? '' : ' If your installation has another, give --join-cidrs.';
   field.note(
     `Nodes become the join network, ${cidrs.join(' and ')}. It also has the clients that nodes forward from node ports.${assumed}`,
@@ -54,7 +54,7 @@ function joinNetwork({ migration, allows }: PeerUse, field: Field): readonly Pee
   return hosts(cidrs);
 }
 
-const usualJoinCidrs = specDefaults.NetworkConfig.fields?.joinCidrs?.value as readonly string[];
+const defaultJoinCidrs = specDefaults.NetworkConfig.fields?.joinCidrs?.value as readonly string[];
 
 const controlPlane: LabelSelector = {
   matchExpressions: [{ key: 'node-role.kubernetes.io/control-plane', operator: 'Exists' }],

@@ -7,7 +7,7 @@ import { isInSet, type Mention, mentionsIn } from '../preview/plan/reach-probes.
 import { type Attempt, type Party, type PolicyVerdict, policyVerdict } from '../preview/policy-verdict.ts';
 import type { World } from '../store/store.ts';
 import type { Port } from './cluster-policies.ts';
-import type { Peer, PodSet, Rule, Tier } from './rules.ts';
+import type { Peer, PodSet, Policy, Rule, Tier } from './rules.ts';
 import { isIn, selectorFrom } from './values.ts';
 
 const converted = new WeakMap<PodSet, PodSetFacts>();
@@ -34,15 +34,17 @@ export function formerJudge(tiers: readonly Tier[], world: World<Inputs>): Judge
       .map((name) => [`ClusterNetworkPolicy ${name}`, world.get('ClusterNetworkPolicy', name)!.tier]),
   );
   return (pod, direction) => {
+    const isNear = ({ namespace = pod.namespace }: Policy): boolean => namespace === pod.namespace;
     const has = (sets: readonly PodSet[]): boolean => sets.some((set) => isInSet(world, factsOf(set), pod));
     const own = (rules: readonly Rule[]): readonly Rule[] =>
-      rules.filter((rule) => rule.direction === direction && has(rule.subjects));
+      rules.filter((rule) => rule.direction === direction && isNear(rule.policy) && has(rule.subjects));
     const applying = tiers.map(
       ({ policies, rules, passesRest, kubernetesAt }): Applying => ({
         first: own(rules.slice(0, kubernetesAt)),
         last: kubernetesAt === undefined ? undefined : own(rules.slice(kubernetesAt)),
         dropsRest:
-          !passesRest && policies.some(({ isolates, subjects }) => isolates.includes(direction) && has(subjects)),
+          !passesRest &&
+          policies.filter(isNear).some(({ isolates, subjects }) => isolates.includes(direction) && has(subjects)),
       }),
     );
     const rules = applying.flatMap(({ first, last = [] }) => [...first, ...last]);

@@ -56,6 +56,8 @@ export interface MigrationOptions {
   readonly apiServers?: readonly string[] | undefined;
   readonly podCidrs?: readonly string[] | undefined;
   readonly joinCidrs?: readonly string[] | undefined;
+  /** The join network of a new installation, which is assumed if nobody names one. */
+  readonly usualJoinCidrs?: readonly string[] | undefined;
   readonly clusterName?: string | undefined;
 }
 

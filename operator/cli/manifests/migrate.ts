@@ -14,6 +14,7 @@ import { parseCidr } from '../../../src/net/cidr.ts';
 import { counted, some } from '../../../src/preview/words.ts';
 import { getOrCreate } from '../../../src/store/get-or-create.ts';
 import { UsageError } from '../errors.ts';
+import { usualNetwork } from '../install/usual-network.ts';
 import { tellReach } from '../reach.ts';
 import { doing, type Format, print, progress, result } from '../report.ts';
 import { readObjects } from './manifest-files.ts';
@@ -29,6 +30,7 @@ export interface MigrateFlags extends MigrationOptions {
 /** Prints the objects on standard output, and what has no counterpart on standard error. Exits with 1 if `lint` finds an error in them. */
 export async function migrate(plugin: PluginName, paths: readonly string[], flags: MigrateFlags): Promise<number> {
   const options = {
+    usualJoinCidrs: usualNetwork().joinCidrs,
     clusterName: flags.clusterName,
     apiServers: networks('--api-servers', flags.apiServers),
     podCidrs: networks('--pod-cidrs', flags.podCidrs),

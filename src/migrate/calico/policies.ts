@@ -2,7 +2,7 @@
 import { selects } from '../../model/kubernetes/selector.ts';
 import { parseCidr } from '../../net/cidr.ts';
 import { isIPv6Text } from '../../net/text.ts';
-import { noService, type PeerUse, serviceBackends } from '../cluster-peers.ts';
+import { nodePeers, noService, type PeerUse, serviceBackends } from '../cluster-peers.ts';
 import { type Direction, directions, isPortName, leaveRule, type Port } from '../cluster-policies.ts';
 import type { Field, Source } from '../field.ts';
 import type { Migration } from '../migration.ts';
@@ -18,7 +18,7 @@ import {
   type Rule,
   wider,
 } from '../rules.ts';
-import { everywhere, nameLabel, networkOf, selectorFrom } from '../values.ts';
+import { anyOverlap, everywhere, nameLabel, networkOf, peekCidrs, selectorFrom } from '../values.ts';
 import { parseSelector, podsInNamespaces, podsSelected } from './selectors.ts';
 import { type Ordered, writeTiers } from './tiers.ts';
 
@@ -133,7 +133,7 @@ function ruleOf(migration: Migration, policy: Policy, field: Field, direction: D
     policy.namespace === undefined || own?.every(({ namespaces }) => namespaces.every(({ key }) => key === nameLabel));
   const { peers, ports } = far!.at('services').exists
     ? ofService(use, field, far!.at('services'), policy.namespace)
-    : { peers: peersOf(migration, field, far!, policy.namespace, use.allows), ports: portsOf(field) };
+    : { peers: peersOf(use, field, far!, policy.namespace), ports: portsOf(field) };
   if (
     action === undefined ||
     !own ||
@@ -173,13 +173,8 @@ function ofService(
 }
 
 /** The peers of a rule, or why there are none. */
-function peersOf(
-  migration: Migration,
-  rule: Field,
-  end: Field,
-  namespace: string | undefined,
-  allows: boolean | undefined,
-): readonly Peer[] | string {
+function peersOf(use: PeerUse, rule: Field, end: Field, namespace: string | undefined): readonly Peer[] | string {
+  const { migration, direction, allows } = use;
   const [nets, notNets] = ['nets', 'notNets'].map((key) => end.at(key).texts().map(networkOf));
   const wrong = [...nets!, ...notNets!].find((cidr) => !parseCidr(cidr));
   if (wrong !== undefined) return `${wrong} is no network.`;
@@ -190,6 +185,20 @@ function peersOf(
   if (!hasSelector(end)) {
     if (nets!.length + notNets!.length === 0 && !version.exists) return [{ type: 'anybody' }];
     version.oneOf(4, 6);
+    const pools = migration.of('IPPool').flatMap(({ spec }) => peekCidrs(spec.at('cidr')));
+    if (
+      direction === 'ingress' &&
+      anyOverlap(
+        nets!.filter((cidr) => !everywhere.includes(cidr)),
+        pools,
+      )
+    )
+      end
+        .at('nets')
+        .note(
+          'Nodes had tunnel addresses in this pool, and now come from the join network. Add that if it means them.',
+          narrower(allows),
+        );
     // A rule with notNets is about their family only.
     const all = everywhere.filter(
       (cidr) => notNets!.length === 0 || notNets!.some((each) => isIPv6Text(each) === isIPv6Text(cidr)),
@@ -205,12 +214,26 @@ function peersOf(
   if (namespace === undefined && !end.at('selector').isSet && !end.at('namespaceSelector').isSet)
     return 'notSelector alone also means all addresses outside: add a selector.';
   const networks = networkSets(migration, end, namespace, isGlobal).flatMap((set) => networksOf(set, isMeant));
-  if (isGlobal && networks.length === 0)
+  const seesNodes = isGlobal || (namespace === undefined && !end.at('namespaceSelector').isSet);
+  const nodes = seesNodes && !end.at('notSelector').isSet ? nodesOf(use, end.at('selector')) : [];
+  if (isGlobal && networks.length + nodes.length === 0)
     return 'It selects HostEndpoints, or GlobalNetworkSets that these files do not have.';
   if (isGlobal) for (const key of ['selector', 'notSelector', 'namespaceSelector']) end.at(key).text();
   if (allows === false && networks.length === 0 && end.at('selector').isSet)
     end.at('selector').note('It now denies pods only. If it also selects NetworkSets, add them to these files.');
-  return [...sets.map((set): Peer => ({ type: 'pods', set })), ...networks];
+  return [...sets.map((set): Peer => ({ type: 'pods', set })), ...networks, ...nodes];
+}
+
+const nodeLabel = /^(node-role\.kubernetes\.io\/|kubernetes\.io\/(hostname|os|arch)$)/;
+
+/** Calico's automatic HostEndpoints have the labels of their Nodes. */
+function nodesOf(use: PeerUse, selector: Field): readonly Peer[] {
+  const alternatives = (parseSelector(selector.peek) ?? []).filter((all) =>
+    all.some(({ key, operator }) => nodeLabel.test(key) && (operator === 'In' || operator === 'Exists')),
+  );
+  if (alternatives.length > 0)
+    selector.note('It now selects Nodes, also those that had no HostEndpoint.', wider(use.allows));
+  return alternatives.flatMap((all) => nodePeers(use, selector, selectorFrom(all)));
 }
 
 /** The sets of networks that a selector selects as if they were endpoints. */

@@ -267,6 +267,11 @@ function outside(reading: Reading, field: Field, texts: readonly string[], excep
   if (peers.length === 0)
     field.note('It has only addresses of pods, which a network never matches in Cilium. It is left out.');
 
+  if (allows && reading.direction === 'ingress' && peers.length > 0 && !cidrs.some((cidr) => everywhere.includes(cidr)))
+    field.note(
+      'Through a NodePort or a load balancer on the nodes, these clients now come from the join network. Give the Service externalTrafficPolicy: Local.',
+      'less',
+    );
   const whom = podCidrs.length > 0 ? 'nodes' : 'pods and nodes';
   if (isInside(cidrs, holes) && peers.length > 0 && (allows || reading.direction === 'egress'))
     field.note(

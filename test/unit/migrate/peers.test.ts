@@ -38,6 +38,15 @@ describe('a migration beside objects that stay', () => {
     assert.deepEqual(migrate('cilium', [...input, ...outcome.objects]).objects, outcome.objects);
   });
 
+  it('marks rules whose clients will come from the join network', () => {
+    const pool = object('projectcalico.org/v3', 'IPPool', 'a', 'spec: {cidr: 10.1.0.0/16}');
+    for (const { remainders } of [
+      migrate('calico', objects(pool, calico('ingress: [{action: Allow, source: {nets: [10.1.0.0/16]}}]'))),
+      migrate('cilium', objects(cilium('ingress: [{fromCIDR: [192.0.2.0/24]}]'))),
+    ])
+      assert.match(remainders.find(({ closes }) => closes)?.reason ?? '', /come from the join network/);
+  });
+
   it('finds a conflict with one of them', () => {
     const input = objects(
       object('subnetes.io/v1alpha1', 'LoadBalancerIPPool', 'z', 'spec: {cidrs: [192.0.2.0/28]}'),
@@ -176,6 +185,13 @@ describe("a migration of Calico's", () => {
     );
     assert.equal(spec(outcome, 'ClusterNetworkPolicy', 'shop-web-block')?.priority, 500);
     assert.deepEqual(left(outcome), ['NetworkPolicy/shop/web-block spec.egress[0]']);
+  });
+
+  it('labels of HostEndpoints selects Nodes', () => {
+    const rule =
+      '{action: Allow, destination: {namespaceSelector: global(), selector: has(node-role.kubernetes.io/edge)}}';
+    const outcome = migrate('calico', objects(calico(`egress: [${rule}]`)));
+    assert.match(JSON.stringify(spec(outcome, 'ClusterNetworkPolicy', 'shop-web')), /Accept.*nodes.*edge/);
   });
 
   it('Services allows their endpoints at their own ports', () => {

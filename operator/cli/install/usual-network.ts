@@ -1,0 +1,17 @@
+/** What `subnetes install` chooses for a plain cluster, for those who need that before the cluster exists. */
+import type { NetworkConfigSpecProps } from '../../../src/constructs/network-config.ts';
+import { detectedNetwork } from './detected-settings.ts';
+
+export const usualNetwork = (serviceCidrs: readonly string[] = []): NetworkConfigSpecProps =>
+  detectedNetwork({
+    version: '',
+    nodes: [],
+    daemonSets: [],
+    apiServers: [],
+    dnsServices: [],
+    kubeadm: false,
+    controlPlaneEndpoint: undefined,
+    podCidrs: [],
+    serviceCidrs,
+    networkConfig: undefined,
+  });
