@@ -1,7 +1,9 @@
 /** Workloads, which stand for their pods on the command line, as they do for `kubectl exec`. */
 import type { LabelSelector } from '../../../src/api/index.ts';
 import type { ResourceType } from '../../../src/kube/index.ts';
+import type { PodFacts } from '../../../src/model/kubernetes/kubernetes.ts';
 import { selects } from '../../../src/model/kubernetes/selector.ts';
+import { cronJobOf } from '../../../src/model/kubernetes/workload.ts';
 import { sources } from '../../../src/model/sources.ts';
 import { UsageError } from '../errors.ts';
 import type { Api } from './api.ts';
@@ -21,6 +23,7 @@ export const workloadTypes: readonly (ResourceType & { readonly shortNames: read
   type('apps', 'DaemonSet', 'ds'),
   type('apps', 'ReplicaSet', 'rs'),
   type('batch', 'Job'),
+  type('batch', 'CronJob', 'cj'),
 ];
 
 export const isWorkload = (kind: string): boolean => workloadTypes.some((each) => each.kind === kind);
@@ -36,9 +39,11 @@ export async function podsOfWorkload(
   const word = kind.toLowerCase();
   if (!workload) throw new UsageError(`there is no ${kind} ${namespace}/${name}: kubectl get ${word}s -A`);
   const { selector } = workload.spec as { readonly selector?: LabelSelector };
+  const isOwn = ({ labels, workload: owner }: PodFacts): boolean =>
+    kind === 'CronJob' ? owner?.kind === 'Job' && cronJobOf(owner.name) === name : selects(selector, labels);
   const pods = (await api.listAll<never>(sources.Pod.type, { namespace }))
     .map((pod) => sources.Pod.facts(pod))
-    .filter(({ labels, terminal, meta }) => !terminal && !meta.deleting && selects(selector, labels))
+    .filter((pod) => !pod.terminal && !pod.meta.deleting && isOwn(pod))
     .sort((a, b) => Number(b.ready) - Number(a.ready));
   if (pods.length === 0)
     throw new UsageError(`${kind} ${namespace}/${name} has no pods: kubectl -n ${namespace} describe ${word} ${name}`);

@@ -21,3 +21,6 @@ export function workloadOf({
     ? { kind: 'Deployment', name: name.slice(0, -suffix.length) }
     : { kind, name };
 }
+
+/** The name of the CronJob that may have made a Job: it adds the time of the run to its own. */
+export const cronJobOf = (job: string): string | undefined => /^(.+)-\d+$/.exec(job)?.[1];

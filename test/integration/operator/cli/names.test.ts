@@ -29,6 +29,14 @@ items:
   metadata: {name: all, namespace: shop, labels: {kubernetes.io/service-name: all}}
   addressType: IPv4
   endpoints: [{addresses: [10.2.0.2], hostname: first, targetRef: {kind: Pod, name: db-0}}]
+- apiVersion: batch/v1
+  kind: CronJob
+  metadata: {name: sync, namespace: shop}
+  spec: {schedule: "@daily", jobTemplate: {spec: {template: {spec: {restartPolicy: Never, ${containers}}}}}}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: sync-29-x, namespace: shop, ownerReferences: [{apiVersion: batch/v1, kind: Job, name: sync-29, uid: a, controller: true}]}
+  spec: {${containers}}
 - apiVersion: apps/v1
   kind: Deployment
   metadata: {name: store, namespace: shop}
@@ -67,6 +75,7 @@ describe('names on the command line', function () {
       'first.all': 'pod shop/db-0',
       'deploy/shop/store': 'pod shop/db-0',
       'deployment.apps/shop/store:5432': 'pod shop/db-0 5432',
+      'cronjob/shop/sync': 'pod shop/sync-29-x',
       '10.2.0.2:80': '10.2.0.2 80',
       '[fd00::2]:80': 'fd00::2 80',
       'fd00::2': 'fd00::2',
