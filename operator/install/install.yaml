@@ -8713,6 +8713,10 @@ spec:
                   description: The least time between two reports, in milliseconds.
                   minimum: 100
                   maximum: 10000000
+                newestReader:
+                  type: string
+                  description: The uid of the Inspection that began to watch last; at each change, the agent reports the connections that its pods have open.
+                  maxLength: 64
               required:
                 - intervalMilliseconds
             status:

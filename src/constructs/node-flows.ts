@@ -13,6 +13,10 @@ export interface NodeFlowsSpecProps {
    * The least time between two reports, in milliseconds.
    */
   readonly intervalMilliseconds: number;
+  /**
+   * The uid of the Inspection that began to watch last; at each change, the agent reports the connections that its pods have open.
+   */
+  readonly newestReader?: string;
 }
 
 /** What a {@link NodeFlows} is made of. */

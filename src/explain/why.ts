@@ -6,6 +6,7 @@ import { importOfService } from '../model/clusters/service-exports.ts';
 import { isForeign } from '../model/hybrid/own-nodes.ts';
 import { ipsByTarget, podsOfNamespace, targetKey } from '../model/indexes.ts';
 import { announcersOf, type PeerEntry } from '../preview/bgp.ts';
+import { closedDoors, closedDoorText } from '../preview/doors.ts';
 import { disconnection } from '../preview/hybrid.ts';
 import { type PodNetwork, podNetwork } from '../preview/pod-network.ts';
 import type { Simulation } from '../preview/simulation.ts';
@@ -34,7 +35,7 @@ export interface Explanation {
   readonly bgp?: readonly PeerEntry[];
   /** The other cluster of a RemoteCluster or VpcPeering. */
   readonly cluster?: ClusterEntry;
-  /** What the condition of an object that is Ready says. */
+  /** What the condition of an object that is Ready says, or which doors of a Service are closed. */
   readonly note?: string;
   /** The foreign node of a pod. */
   readonly foreignNode?: string;
@@ -77,7 +78,17 @@ export function why(
     ...(network ? { network } : {}),
     ...(bgp.length > 0 ? { bgp } : {}),
     ...(other ? { cluster: other } : {}),
+    ...(id.startsWith('Service/') ? doorNote(cluster, id.slice('Service/'.length)) : {}),
   };
+}
+
+function doorNote(cluster: Cluster, key: string): Pick<Explanation, 'note'> {
+  const doors = cluster.world
+    .derive(endpointsOfService, key)
+    .flatMap(({ pod }) => (pod ? closedDoors(cluster, `${pod.namespace}/${pod.name}`) : []))
+    .filter(({ service }) => service === key);
+  const sentences = new Set(doors.map((door) => `The policies of its pods ${closedDoorText(door)}.`));
+  return sentences.size > 0 ? { note: [...sentences].join(' ') } : {};
 }
 
 function causeAt(cluster: Cluster, id: string): Cause | undefined {

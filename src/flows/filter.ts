@@ -51,6 +51,7 @@ export function viewOf(world: World<Inputs>, asking: string, filter: FlowFilter)
     if (verdict !== undefined && flow.verdict !== verdict) return undefined;
     if (port !== undefined && flow.port !== port && flow.service?.port !== port) return undefined;
     if (!isWanted(flow.from) && !isWanted(flow.to)) return undefined;
+    if (flow.socketOf && !isWanted(flow[flow.socketOf])) return undefined;
     if (isAdmin) return flow;
     const shown = masked(flow, names);
     return isWanted(shown.from) || isWanted(shown.to) ? shown : undefined;

@@ -99,6 +99,13 @@ export class Naming {
       ...(mark.outcome === 'Allowed' ? {} : { cause: mark.outcome }),
     };
     const key = [from.ip, from.end.address, sourcePort, to.ip, destination, port, sighting.protocol].join(' ');
+    if (sighting.wasOpen)
+      return {
+        key,
+        side: mark.direction,
+        flow: { ...flow, decidedBy: [], wasOpen: true, socketOf: mark.direction === 'egress' ? 'from' : 'to' },
+        hasOther: false,
+      };
     const endsHere = mark.direction === 'egress' && mark.outcome !== 'Allowed';
     return { key, side: mark.direction, flow, hasOther: other.ip !== undefined && !endsHere };
   }

@@ -177,7 +177,7 @@ describe('policies from observed traffic', function () {
   it('allow what was observed, also for new pods, and nothing else', async () => {
     const { code, stdout, stderr } = await watching(admin, 'suggest', '-n', 'shop', '--default-deny');
     assert.equal(code, 0, stderr);
-    assert.match(stderr, /No policy for shop\/idle/);
+    assert.match(stderr, /No connection of shop\/idle/);
     assert.doesNotMatch(stdout, /ipBlock|aaa/);
     const file = join(folder, 'policies.yaml');
     await writeFile(file, stdout);

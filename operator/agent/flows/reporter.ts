@@ -5,16 +5,19 @@ import { meters, metersRequest } from '../../../src/kernel/flow-statistics.ts';
 import { readLoggedPacket, subscription } from '../../../src/kernel/packet-ins.ts';
 import { type KubeClient, KubeError } from '../../../src/kube/index.ts';
 import type { Log } from '../../../src/log.ts';
-import { pack, sightingMeters } from '../../../src/model/flows/sightings.ts';
+import { mostInBatch, pack, type Sighting, sightingMeters } from '../../../src/model/flows/sightings.ts';
 import { integrationBridge } from '../../../src/model/port-names.ts';
 import { connectBridge, exchange } from '../host/bridge-socket.ts';
 import { CommandError } from '../host/command.ts';
 import { FirstPackets } from './first-packets.ts';
+import { openConnections, type PodPort } from './open-connections.ts';
 
 /** Milliseconds between two checks of the meters and of the connection. */
 const CHECK_MS = 1000;
 /** Milliseconds for which a first packet waits for others, on a node that has not reported lately. */
 const GATHER_MS = 50;
+/** Open connections that wait at most. */
+const MAX_WAITING = 20_000;
 
 /** Reports into one NodeFlows. */
 export class FlowReporter {
@@ -36,6 +39,10 @@ export class FlowReporter {
   /** Set from the first news until the report is written. */
   #report: NodeJS.Timeout | undefined;
   #hasNews = false;
+  /** Open connections that wait for room in a report. */
+  readonly #open = new Map<string, Sighting>();
+  #newestReader: string | undefined;
+  #isListing = false;
   #reportedAt = Number.NEGATIVE_INFINITY;
 
   constructor(client: KubeClient, { metadata, spec, status }: NodeFlows, log: Log) {
@@ -55,6 +62,31 @@ export class FlowReporter {
     clearInterval(this.#checks);
     clearTimeout(this.#report);
     this.#socket?.destroy();
+  }
+
+  /** Reports the open connections of these ports, once for each new reader. Readers that come meanwhile share one more list. */
+  async listFor(reader: string | undefined, ports: () => readonly PodPort[]): Promise<void> {
+    let served = this.#newestReader;
+    this.#newestReader = reader;
+    if (this.#isListing) return;
+    this.#isListing = true;
+    while (served !== this.#newestReader && !this.#stopped.signal.aborted) {
+      served = this.#newestReader;
+      try {
+        const { sightings, leftOut } = await openConnections(ports());
+        for (const each of sightings) {
+          const key = JSON.stringify({ ...each, time: 0 });
+          if (this.#open.size < MAX_WAITING) this.#open.set(key, each);
+          else this.#packets.missed(1);
+        }
+        this.#packets.missed(leftOut);
+      } catch (error) {
+        this.#log.warn('cannot list the open connections of pods', { error });
+        this.#interruptions++;
+      }
+      this.#news();
+    }
+    this.#isListing = false;
   }
 
   #connect(): void {
@@ -111,14 +143,16 @@ export class FlowReporter {
   async #write(): Promise<void> {
     const { sightings, count } = this.#packets.take();
     const { signal } = this.#stopped;
-    this.#hasNews = false;
-    this.#total += count;
+    const open = [...this.#open].slice(0, mostInBatch - sightings.length);
+    for (const [key] of open) this.#open.delete(key);
+    this.#hasNews = this.#open.size > 0;
+    this.#total += count + open.length;
     this.#reportedAt = performance.now();
     const status = {
       listening: this.#listening,
       interruptions: this.#interruptions,
       total: this.#total,
-      batch: pack(sightings),
+      batch: pack([...sightings, ...open.map(([, each]) => each)]),
     };
     try {
       const patch = { metadata: { uid: this.uid }, status };

@@ -5,9 +5,11 @@ import { integrationBridge } from '../../../src/model/port-names.ts';
 import { ipBehindSandbox } from '../../../src/node/pods/sandbox-ip.ts';
 import { DropCounters } from '../flows/drop-counters.ts';
 import { IsolatingPolicies } from '../flows/isolating-policies.ts';
+import type { PodPort } from '../flows/open-connections.ts';
 import { FlowReporter } from '../flows/reporter.ts';
 import { exchange } from '../host/bridge-socket.ts';
 import { CommandError } from '../host/command.ts';
+import { reachable } from '../host/pod-netns.ts';
 import type { Core, Task } from '../task.ts';
 
 /** Milliseconds between two readings of the counters. */
@@ -30,6 +32,7 @@ export function flowReports({ node, client, store, followed, log }: Core): Task 
         const object = store.raw('NodeFlows', node) as NodeFlows | undefined;
         reporter = object && !isStopped ? new FlowReporter(client, object, log) : undefined;
       }
+      void reporter?.listFor(spec?.newestReader, () => podPorts(store.world));
     },
   );
   return {
@@ -39,6 +42,15 @@ export function flowReports({ node, client, store, followed, log }: Core): Task 
     },
   };
 }
+
+const podPorts = (world: Core['store']['world']): readonly PodPort[] =>
+  world.all('Sandbox').flatMap((key) => {
+    const { netns, addresses } = world.get('Sandbox', key)!;
+    const vpc = world.get('Subnet', ipBehindSandbox(world, key)?.spec.subnet ?? '')?.spec.vpc;
+    return vpc === undefined
+      ? []
+      : [{ netns: reachable(netns), addresses: addresses.map(({ cidr }) => cidr.split('/')[0]!), vpc }];
+  });
 
 /** The task that counts. */
 export function dropCounts({ options, client, store: { world }, database, log }: Core): Task {

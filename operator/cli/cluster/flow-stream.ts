@@ -108,7 +108,7 @@ export function statusReader(): (status: InspectionStatus) => readonly FlowEvent
     const count = total - counted - news.length;
     counted = total;
     if (count > 0) events.push({ type: 'leftOut', count });
-    return [...events, ...news.map((flow) => ({ type: 'flow' as const, flow }))];
+    return [...events, ...news.map((flow): FlowEvent => ({ type: flow.wasOpen ? 'open' : 'flow', flow }))];
   };
 }
 

@@ -114,7 +114,7 @@ class Output {
     if (event.type === 'watching') this.#begin(event.since, event.silent);
     else if (event.type === 'leftOut') this.#miss(event.count);
     else if (event.type === 'interrupted') this.#interrupt();
-    else {
+    else if (event.type === 'flow') {
       this.#flows++;
       if (this.#summary?.add(event.flow) === false) this.#miss(1);
       if (!this.#summary && !isLines) print('stdout', `${clock(event.flow.time)} ${flowLine(event.flow)}`);

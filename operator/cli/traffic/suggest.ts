@@ -1,17 +1,18 @@
 /** `subnetes suggest`: NetworkPolicies that allow what was observed. Exits with 1 if there is none to write. */
 
+import { flowChangeText } from '../../../src/flows/traffic/flow-changes.ts';
 import { counted, coverageText, type Observation } from '../../../src/flows/traffic/observation.ts';
 import { suggest } from '../../../src/flows/traffic/suggest.ts';
-import type { ManifestObject } from '../../../src/manifests/documents.ts';
+import { planSuggestion, type SuggestionPlan } from '../../../src/flows/traffic/suggestion-plan.ts';
 import { checkOutput, manifestOf } from '../../../src/migrate/index.ts';
-import type { SourceKind } from '../../../src/model/sources.ts';
 import { observe } from '../../../src/preview/simulation.ts';
 import { Api } from '../cluster/api.ts';
 import { type ClusterFlags, connectionOf, NoKubeconfig, namespaceOf } from '../cluster/kubeconfig.ts';
-import { readableObjects } from '../cluster/readable-objects.ts';
 import { UsageError } from '../errors.ts';
-import { type Format, print, progress, result } from '../report.ts';
+import { tellReach, tellSome } from '../reach.ts';
+import { doing, type Format, print, progress, result } from '../report.ts';
 import { type ObservationFlags, readFlows, watchFor } from './observe.ts';
+import { createOnly, type SuggestInput, suggestInput } from './suggest-input.ts';
 
 /** Flags of the command. */
 export interface SuggestFlags extends ClusterFlags, ObservationFlags {
@@ -22,30 +23,30 @@ export interface SuggestFlags extends ClusterFlags, ObservationFlags {
   readonly defaultDeny?: boolean;
 }
 
-const kindsToRead: readonly SourceKind[] = ['Pod', 'Service', 'EndpointSlice', 'IP', 'Subnet', 'NetworkConfig'];
-
 /** Prints the policies on standard output, and what they miss on standard error. */
 export async function suggestPolicies(flags: SuggestFlags, signal: AbortSignal): Promise<number> {
   const recorded = flags.flows && (await readFlows(flags.flows));
   const api = await clusterOf(flags);
   const namespace = api ? namespaceOf(flags) : (flags.namespace ?? 'default');
   let observation: Observation;
-  let objects: readonly ManifestObject[];
+  let input: SuggestInput;
   try {
     observation = recorded ?? (await watchFor(api!, { namespace }, flags.watch, signal));
-    objects = api ? (await readableObjects(api, namespace, kindsToRead)).objects : [];
+    input = api ? await suggestInput(api, namespace) : { objects: [], others: [] };
   } finally {
     api?.close();
   }
-  const suggestion = suggest(observation, observe(objects), { ...flags, namespace });
+  const known = observe(input.objects);
+  const options = { ...flags, namespace, others: input.others };
+  const suggestion = suggest(observation, known, options);
   const { policies, watched, notes } = suggestion;
   const manifest = manifestOf(policies);
   const error = checkOutput(manifest).find(({ severity }) => severity === 'error');
   if (error) throw new UsageError(`the flows have a name or a label that Kubernetes refuses: ${error.message}`);
-  const isEmpty = policies.length === (flags.defaultDeny ? 1 : 0);
+  const isEmpty = policies.length === 0;
+  const connections = planSuggestion(policies, observation, known, options, () => doing('planning'));
   const source = `${coverageText(watched)}${watched.since === undefined ? '' : `, from ${watched.since}`}`;
-  // A default deny alone would cut everything.
-  if (flags.output === 'json') result('json', isEmpty ? { ...suggestion, policies: [] } : suggestion, '');
+  if (flags.output === 'json') result('json', { ...suggestion, connections }, '');
   else if (!isEmpty) print('stdout', `# Written by subnetes suggest after ${source}.\n${manifest.trimEnd()}`);
   for (const note of notes) progress('warning', note);
   if (isEmpty)
@@ -55,7 +56,15 @@ export async function suggestPolicies(flags: SuggestFlags, signal: AbortSignal):
       'ok',
       `${counted(policies.length, 'policy', 'policies')} for namespace ${namespace}, after ${coverageText(watched)}`,
     );
+  if (!isEmpty) tellPlan(connections);
   return isEmpty ? 1 : 0;
+}
+
+function tellPlan({ observed, ...reach }: SuggestionPlan): void {
+  const cuts = observed.filter(({ effect }) => effect !== 'opened');
+  tellReach(reach);
+  tellSome('error', cuts.map(flowChangeText));
+  if (cuts.length === 0) progress('ok', 'cuts none of the observed connections');
 }
 
 /** Files need no cluster. */
@@ -64,7 +73,10 @@ async function clusterOf(flags: SuggestFlags): Promise<Api | undefined> {
     return new Api(await connectionOf(flags));
   } catch (error) {
     if (!(error instanceof NoKubeconfig) || !flags.flows) throw error;
-    progress('warning', 'no kubeconfig found, so only the pods and endpoints in the flows are known');
+    progress(
+      'warning',
+      `no kubeconfig found, so only what is in the flows is known: node ports get no rule. Also, ${createOnly}`,
+    );
     return undefined;
   }
 }

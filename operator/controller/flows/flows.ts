@@ -5,15 +5,16 @@
  *                                   └─▶ history
  */
 import { setTimeout as delay } from 'node:timers/promises';
-import { type Inspection, type NodeFlows, systemNamespace } from '../../../src/api/index.ts';
+import { type Inspection, kinds, type NodeFlows, systemNamespace } from '../../../src/api/index.ts';
 import { readSelector, selectorAdvice } from '../../../src/flows/filter.ts';
 import { Joining } from '../../../src/flows/joining.ts';
 import { Naming } from '../../../src/flows/naming.ts';
 import type { Flow } from '../../../src/model/flows/flow.ts';
 import { isSighting, unpack } from '../../../src/model/flows/sightings.ts';
+import { podsOfNamespace } from '../../../src/model/indexes.ts';
 import type { Finding } from '../../../src/model/verdict.ts';
 import { configOf } from '../../../src/topology/addressing/join-network.ts';
-import { historyMinutes, reporting } from '../../../src/topology/flows/observation.ts';
+import { historyMinutes, reporting, watchedNamespace } from '../../../src/topology/flows/observation.ts';
 import type { Databases } from '../inspections/inspections.ts';
 import { nodesBehind } from '../inspections/node-lag.ts';
 import type { Stage, StageContext } from '../stage.ts';
@@ -111,7 +112,11 @@ export class Flows {
   }
 
   #publish(flows: readonly Flow[], leftOut: number): void {
-    this.#history?.add(flows, leftOut, Date.now());
+    this.#history?.add(
+      flows.filter(({ wasOpen }) => !wasOpen),
+      leftOut,
+      Date.now(),
+    );
     for (const reader of this.#readers.values()) if (reader.follows) reader.add(flows, leftOut);
   }
 
@@ -152,6 +157,7 @@ export class Flows {
         past.since,
         this.#allNodes().filter((node) => !this.#listens(node)),
       );
+      void this.#askForOpen(key, reader);
     } else void this.#begin(key, reader);
   }
 
@@ -219,5 +225,31 @@ export class Flows {
       });
     } while (silent().length > 0 && performance.now() < deadline);
     reader.begin(Date.now(), silent());
+    await this.#askForOpen(key, reader);
+  }
+
+  /** Asks the nodes of the watched pods for open connections. The ACLs log by now, so no connection falls between the two. */
+  async #askForOpen(key: string, reader: Reader): Promise<void> {
+    const {
+      client,
+      log,
+      store: { world },
+    } = this.#context;
+    const { metadata, spec } = reader.question;
+    const namespace = watchedNamespace(metadata.namespace ?? '', spec.flows ?? {});
+    const nodes =
+      namespace === undefined
+        ? this.#allNodes()
+        : world.list(podsOfNamespace, namespace).map((pod) => world.get('Pod', pod)!.node);
+    for (const name of new Set(nodes)) {
+      if (!reader.follows || this.#readers.get(key) !== reader) return;
+      if (!world.get('NodeFlows', name)) continue;
+      await client
+        .patch(kinds.NodeFlows, { name }, { spec: { newestReader: metadata.uid } })
+        .catch((error: unknown) => {
+          log.debug('cannot ask for open connections', { node: name, error });
+          reader.interrupt();
+        });
+    }
   }
 }

@@ -349,7 +349,7 @@ export const specFields: { readonly [K in KindName]: string } = {
     'address bgp cores dpdk encapsulation externalAddress gateway hardwareOffload interface localASN maxSleepMicroseconds memoryGiB mtu name nic pciAddress prefixLength providerNetworks queues shared tunnel',
   NodeNames: 'expired names',
   NodeKey: 'address generation keys publicKey',
-  NodeFlows: 'intervalMilliseconds',
+  NodeFlows: 'intervalMilliseconds newestReader',
   NetworkConfig:
     'address agent bfd cidrs clearTraffic clusterName clusterServices collectors connectionsPerPod database dns encapsulation encryption endpoints flowHistoryMinutes hybridOverlay joinCidrs key mac matchExpressions matchLabels minRxMilliseconds minTxMilliseconds mirroring mtu multiplier name namespace namespaceSelector narrowWatches nodeInterfaces nodeLocalCidrs northbound operator podCidrs policyEnforcement port quarantineSeconds retentionSeconds service serviceCidrs sessionsPerNamespace southbound subnet tlsSecret values vni',
   Inspection:

@@ -3064,6 +3064,10 @@ export interface NodeFlowsSpec {
    * The least time between two reports, in milliseconds.
    */
   readonly intervalMilliseconds: number;
+  /**
+   * The uid of the Inspection that began to watch last; at each change, the agent reports the connections that its pods have open.
+   */
+  readonly newestReader?: string;
 }
 
 /**

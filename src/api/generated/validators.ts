@@ -27363,7 +27363,10 @@ const schema29 = {
     metadata: { type: 'object' },
     spec: {
       type: 'object',
-      properties: { intervalMilliseconds: { type: 'integer', minimum: 100, maximum: 10000000 } },
+      properties: {
+        intervalMilliseconds: { type: 'integer', minimum: 100, maximum: 10000000 },
+        newestReader: { type: 'string', maxLength: 64 },
+      },
       required: ['intervalMilliseconds'],
       additionalProperties: false,
     },
@@ -27480,7 +27483,7 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
           errors++;
         }
         for (const key1 in data3) {
-          if (!(key1 === 'intervalMilliseconds')) {
+          if (!(key1 === 'intervalMilliseconds' || key1 === 'newestReader')) {
             const err6 = {
               instancePath: instancePath + '/spec',
               schemaPath: '#/properties/spec/additionalProperties',
@@ -27546,8 +27549,42 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
             }
           }
         }
+        if (data3.newestReader !== undefined) {
+          const data5 = data3.newestReader;
+          if (typeof data5 === 'string') {
+            if (data5.length > 64) {
+              const err10 = {
+                instancePath: instancePath + '/spec/newestReader',
+                schemaPath: '#/properties/spec/properties/newestReader/maxLength',
+                keyword: 'maxLength',
+                params: { limit: 64 },
+                message: 'must NOT have more than 64 characters',
+              };
+              if (vErrors === null) {
+                vErrors = [err10];
+              } else {
+                vErrors.push(err10);
+              }
+              errors++;
+            }
+          } else {
+            const err11 = {
+              instancePath: instancePath + '/spec/newestReader',
+              schemaPath: '#/properties/spec/properties/newestReader/type',
+              keyword: 'type',
+              params: { type: 'string' },
+              message: 'must be string',
+            };
+            if (vErrors === null) {
+              vErrors = [err11];
+            } else {
+              vErrors.push(err11);
+            }
+            errors++;
+          }
+        }
       } else {
-        const err10 = {
+        const err12 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -27555,17 +27592,17 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err10];
+          vErrors = [err12];
         } else {
-          vErrors.push(err10);
+          vErrors.push(err12);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data5 = data.status;
-      if (!(data5 && typeof data5 == 'object' && !Array.isArray(data5))) {
-        const err11 = {
+      const data6 = data.status;
+      if (!(data6 && typeof data6 == 'object' && !Array.isArray(data6))) {
+        const err13 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -27573,15 +27610,15 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err11];
+          vErrors = [err13];
         } else {
-          vErrors.push(err11);
+          vErrors.push(err13);
         }
         errors++;
       }
     }
   } else {
-    const err12 = {
+    const err14 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -27589,9 +27626,9 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err12];
+      vErrors = [err14];
     } else {
-      vErrors.push(err12);
+      vErrors.push(err14);
     }
     errors++;
   }

@@ -20,6 +20,8 @@ export interface TalkPort {
   readonly decidedBy: readonly string[];
   /** Why it was dropped; the names follow it. */
   readonly cause?: string;
+  /** They were open before the watch, so nobody knows which policy allowed them. */
+  readonly wasOpen?: true;
   /** The ends of the latest one. */
   readonly example: string;
   /** The command that follows such a packet; absent if `trace` can't. */

@@ -63,11 +63,13 @@ const flow: Shape = {
   verdict: oneOf('Allowed', 'Dropped'),
   decidedBy: listOf(shaped({ ...names, kind: text, direction: oneOf('ingress', 'egress') })),
   cause: optional(text),
+  socketOf: optional(oneOf('from', 'to')),
 };
 
 const otherLines: ReadonlyMap<unknown, Shape> = new Map<unknown, Shape>([
   ['watching', { since: time, silent: listOf(text) }],
   ['watched', { until: time }],
+  ['open', { flow: shaped(flow) }],
   ['interrupted', {}],
   ['leftOut', { count: upTo(Number.MAX_SAFE_INTEGER) }],
 ]);

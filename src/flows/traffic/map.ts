@@ -61,7 +61,7 @@ export function trafficMap(observation: Observation, objects: readonly ManifestO
     const { ports } = getOrCreate(talks, key, () => ({ from: from.key, to: to.key, isDropped, ports: new Map() }));
     const decidedBy = [...new Set(flow.decidedBy.map(deciderName))];
     for (const name of decidedBy) deciders.add(name);
-    const id = JSON.stringify([portText(flow), decidedBy]);
+    const id = JSON.stringify([portText(flow), decidedBy, flow.wasOpen]);
     const earlier = ports.get(id);
     const latest = earlier && earlier.last > flow.time ? earlier : talkPort(flow, decidedBy);
     ports.set(id, { ...latest, count: count + (earlier?.count ?? 0) });
@@ -97,6 +97,7 @@ function talkPort(flow: Flow, decidedBy: readonly string[]): TalkPort {
     last: flow.time,
     decidedBy,
     example: `${endText(flow.from)} → ${endText(flow.to)}${service}`,
+    ...(flow.wasOpen ? { wasOpen: true } : {}),
     ...(cause === undefined ? {} : { cause }),
     ...(trace === undefined ? {} : { trace }),
   };

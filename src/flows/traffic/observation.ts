@@ -21,6 +21,10 @@ export interface Coverage {
   readonly leftOut: number;
   /** Nodes that reported nothing. */
   readonly silent: readonly string[];
+  /** Nodes that began to report after the start. */
+  readonly late?: readonly string[];
+  /** How many of the flows were open already. */
+  readonly open?: number;
   /** A restart interrupted the watch. */
   readonly interrupted?: true;
 }
@@ -38,6 +42,8 @@ export class Observation {
   readonly #silent = new Set<string>();
   #since = Number.POSITIVE_INFINITY;
   #until = Number.NEGATIVE_INFINITY;
+  readonly #heard = new Set<string | undefined>();
+  #open = 0;
   #flows = 0;
   #leftOut = 0;
   #wasInterrupted = false;
@@ -49,7 +55,7 @@ export class Observation {
     else if (event.type === 'watching') {
       this.#include(event.since);
       for (const node of event.silent) this.#silent.add(node);
-    } else if (event.type === 'flow') this.#addFlow(withService(event.flow));
+    } else if (event.type === 'flow' || event.type === 'open') this.#addFlow(withService(event.flow));
   }
 
   get connections(): readonly Connection[] {
@@ -60,18 +66,24 @@ export class Observation {
     const [since, until] = [this.#since, this.#until];
     const times = since <= until ? { since: new Date(since).toISOString(), until: new Date(until).toISOString() } : {};
     const restarts = this.#wasInterrupted ? ({ interrupted: true } as const) : {};
-    return { ...times, ...restarts, flows: this.#flows, leftOut: this.#leftOut, silent: [...this.#silent].sort() };
+    const silent = [...this.#silent].filter((node) => !this.#heard.has(node)).sort();
+    const late = [...this.#silent].filter((node) => this.#heard.has(node)).sort();
+    const more = { ...(late.length > 0 && { late }), ...(this.#open > 0 && { open: this.#open }) };
+    return { ...times, ...restarts, ...more, flows: this.#flows, leftOut: this.#leftOut, silent };
   }
 
   #addFlow(flow: Flow): void {
-    const { time, from, to, protocol, port, service, verdict, decidedBy } = flow;
+    const { time, from, to, protocol, port, service, verdict, decidedBy, wasOpen } = flow;
+    if (!wasOpen) for (const node of reportersOf(flow)) this.#heard.add(node);
     this.#include(time);
     const kept = from.kind === 'Address' || to.kind === 'Address' ? this.#unnamed : this.#named;
     const ends = [from, to].map(({ namespace, name, address, vpc }) => [namespace, name, address, vpc]);
-    const key = JSON.stringify([ends, protocol, port, service, verdict, decidedBy]);
+    const witness = flow.socketOf && flow[flow.socketOf].namespace;
+    const key = JSON.stringify([ends, protocol, port, service, verdict, decidedBy, wasOpen, witness]);
     const count = kept.get(key)?.count ?? 0;
     if (count === 0 && kept.size >= mostConnections) this.#leftOut++;
-    else {
+    else if (count === 0 || !wasOpen) {
+      if (wasOpen) this.#open++;
       this.#flows++;
       kept.set(key, { flow, count: count + 1 });
     }
@@ -81,6 +93,13 @@ export class Observation {
     this.#since = Math.min(this.#since, Date.parse(time));
     this.#until = Math.max(this.#until, Date.parse(time));
   }
+}
+
+/** The nodes that must have reported a flow. */
+function reportersOf({ from, to, service, decidedBy, verdict, unconfirmed }: Flow): readonly (string | undefined)[] {
+  const isJudged = decidedBy.some(({ direction }) => direction === 'egress');
+  if (unconfirmed || to.kind !== 'Pod' || (isJudged && verdict === 'Dropped')) return [from.node];
+  return isJudged || service ? [from.node, to.node] : [to.node];
 }
 
 /** A flow that ends at a Service has called it, too. */
@@ -99,8 +118,11 @@ export function coverageText({ since = '', until = '', flows }: Coverage): strin
 }
 
 /** What a watch may have missed, as sentences. */
-export const gapsOf = ({ leftOut, silent, interrupted }: Coverage): readonly string[] => [
-  'Only connections that began during the watch were seen: not those of a pool that was open already, nor those of a nightly job.',
+export const gapsOf = ({ leftOut, silent, late, open, interrupted }: Coverage): readonly string[] => [
+  open === undefined
+    ? 'Only connections that began during the watch were seen: not those of a nightly job. No node reported one that was open already.'
+    : 'Only connections that were open or began during the watch were seen: not those of a nightly job, nor those that a pod makes at its start.',
+  ...(late ? [`The first flows of ${late.length === 1 ? 'node' : 'nodes'} ${some(late)} may be missing.`] : []),
   ...(leftOut > 0 ? [`Limits left out up to ${counted(leftOut, 'more connection')}.`] : []),
   ...(interrupted ? ['A restart interrupted the watch, so connections of that time may be missing. Watch again.'] : []),
   ...(silent.length > 0 ? [`No flows came from ${silent.length === 1 ? 'node' : 'nodes'} ${some(silent)}.`] : []),

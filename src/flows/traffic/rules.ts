@@ -64,7 +64,7 @@ interface Place {
 export class Rules {
   readonly #places = new Map<string, Place>();
 
-  /** @param peer pods, or one address */
+  /** @param peer pods, a block, or one address */
   allow(peer: PolicyPeer | string, protocol: Protocol, port: number): void {
     const empty = (): Place => ({ protocol, port, pods: new Set(), addresses: new Set() });
     const { pods, addresses } = getOrCreate(this.#places, `${protocol} ${port}`, empty);

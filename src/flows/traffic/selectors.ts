@@ -3,7 +3,7 @@ import type { LabelSelector } from '../../api/index.ts';
 import type { FlowEnd } from '../../model/flows/flow.ts';
 import { labelOf, selects } from '../../model/kubernetes/selector.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
-import { type Labels, lastingLabels, partyName, workloadKey } from './workloads.ts';
+import { jobLabel, type Labels, lastingLabels, partyName, workloadKey } from './workloads.ts';
 
 /** Labels that say what a pod is. A selector has all of them, so it stays right beside pods that come later. */
 const identities = [
@@ -59,16 +59,18 @@ export class Selectors {
     const shared = Object.entries(lasting(pod)).filter(([label, value]) =>
       own.every((each) => labelOf(lasting(each), label) === value),
     );
-    if (shared.length === 0) return undefined;
+    // Many CronJobs give their pods no label. That they are pods of a Job is then all that lasts.
+    const isAnyJob = shared.length === 0 && pod.workload?.kind === 'CronJob';
+    if (shared.length === 0 && !isAnyJob) return undefined;
     const telling = shared.filter(([label]) => identities.includes(label));
     const chosen = new Map(telling.length > 0 ? telling : shared);
     const absent = new Set<string>();
-    const selector = (): LabelSelector => ({
-      matchLabels: Object.fromEntries(shared.filter(([label]) => chosen.has(label))),
-      ...(absent.size > 0
-        ? { matchExpressions: [...absent].sort().map((label) => ({ key: label, operator: 'DoesNotExist' as const })) }
-        : {}),
-    });
+    const selector = (): LabelSelector => {
+      const matchExpressions = [...absent].sort().map((label) => ({ key: label, operator: 'DoesNotExist' as const }));
+      if (isAnyJob) return { matchExpressions: [{ key: jobLabel, operator: 'Exists' }, ...matchExpressions] };
+      const matchLabels = Object.fromEntries(shared.filter(([label]) => chosen.has(label)));
+      return absent.size > 0 ? { matchLabels, matchExpressions } : { matchLabels };
+    };
     const twins = new Set<string>();
     for (const other of [...workloads].flatMap(([each, pods]) => (each === key ? [] : [...pods.values()]))) {
       const { labels = {} } = other;

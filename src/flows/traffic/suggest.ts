@@ -3,16 +3,21 @@ import type { LabelSelector } from '../../api/index.ts';
 import type { ManifestObject } from '../../manifests/documents.ts';
 import { isPhysical } from '../../model/addressing/physical.ts';
 import type { Flow, FlowEnd } from '../../model/flows/flow.ts';
-import type { PolicyPeer, Protocol } from '../../model/kubernetes/kubernetes.ts';
+import type { PolicyPeer, PolicyRule, Protocol } from '../../model/kubernetes/kubernetes.ts';
+import { selects } from '../../model/kubernetes/selector.ts';
 import { compare } from '../../model/precedence.ts';
 import { isInRanges, parseCidr, type Range } from '../../net/cidr.ts';
 import type { Direction } from '../../northbound/policy-view.ts';
-import { namespaceLabel } from '../../preview/policy-verdict.ts';
+import { calledByApiServer, doorsOf, joinBlocks, servedBy } from '../../preview/doors.ts';
+import { addressIn, type Block, mentionsIn } from '../../preview/plan/reach-probes.ts';
+import { namespaceLabel, policyVerdict } from '../../preview/policy-verdict.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import { dnsService } from '../../topology/services/dns-service.ts';
 import { serviceRoutes } from '../../topology/services/services.ts';
+import { merged, type Wanted } from './merging.ts';
 import { type Coverage, gapsOf, isItself, isOwnNode, type Observation, portText, some } from './observation.ts';
-import { backendsOf } from './obstacles.ts';
+import { backendsOf, Obstacles } from './obstacles.ts';
+import { type Resident, Residents } from './residents.ts';
 import { mostPublicAddresses, Rules } from './rules.ts';
 import { type Selected, Selectors } from './selectors.ts';
 import { type Known, type Labels, partyName, podEnd } from './workloads.ts';
@@ -24,6 +29,8 @@ export interface SuggestOptions {
   readonly includeDropped?: boolean | undefined;
   /** Add a policy that isolates all pods of the namespace. */
   readonly defaultDeny?: boolean | undefined;
+  /** The namespace's workloads, and the objects that make the API server call a Service. */
+  readonly others?: readonly ManifestObject[];
 }
 
 /** The outcome of {@link suggest}. */
@@ -45,7 +52,19 @@ const notes = {
   dropped: (all: string) =>
     `Not allowed: ${all}, which was dropped during the watch. Add --include-dropped to allow it.`,
   denied: (all: string) => `Not allowed: ${all}. No NetworkPolicy can allow what dropped it.`,
-  idle: (all: string) => `No policy for ${all}: no connection to allow was seen. Default deny cuts these pods off.`,
+  idle: (all: string) =>
+    `No connection of ${all} was seen. Default deny cuts these pods off, apart from ports that are kept open: run them during another watch.`,
+  quiet: (all: string) =>
+    `No connection of ${all} was seen. Under default deny, these pods have only the rules that exist.`,
+  door: (all: string) => `Keeps open ${all}, through all nodes.`,
+  wideDoor: (all: string) => `Keeps open ${all}, for every address: you may not read the ranges of nodes and pods.`,
+  closedDoor: (all: string) => `Today's policies limit or close ${all}. Only observed clients get a rule.`,
+  allNodes: (all: string) =>
+    `Allows all nodes, and the clients that they forward, to ${all}: a connection came from one.`,
+  probed: (all: string) =>
+    `Connections to ${all} from the pod's own node count as probes. If a pod with hostNetwork or the API server uses that Service, allow the join network.`,
+  anyJob: (all: string) =>
+    `Allows more: the pods of ${all} have no label, so their rules also apply to other Jobs. Give them one.`,
   ownNode: (all: string) =>
     `No rule for connections to ${all} from the pod's own node, which always pass. They are no probes: if they can come through other nodes, as to a NodePort, add these.`,
   twins: (all: string) => `Allows more: no label tells apart ${all}.`,
@@ -60,8 +79,6 @@ const notes = {
 export const suggest = (observation: Observation, known: Known, options: SuggestOptions): Suggestion =>
   new Draft(observation, known, options).result();
 
-const denyName = 'suggested-default-deny';
-
 type Policy = Selected & Readonly<Record<Direction, Rules>>;
 
 class Draft {
@@ -72,9 +89,11 @@ class Draft {
   /** By selector. */
   readonly #policies = new Map<string, Policy>();
   readonly #notes = new Map<keyof typeof notes, Set<string>>();
-  /** The keys of the namespace's workloads that have a policy or a note. */
+  /** The keys of the namespace's workloads that had a connection to allow. */
   readonly #seen = new Set<string>();
-  readonly #pods: readonly FlowEnd[];
+  readonly #residents: Residents;
+  readonly #obstacles: Obstacles;
+  readonly #called: ReadonlySet<string>;
   readonly #podRanges: readonly Range[];
 
   constructor(observation: Observation, known: Known, options: SuggestOptions) {
@@ -82,14 +101,24 @@ class Draft {
     this.#known = known;
     this.#options = options;
     this.#watched = observation.coverage;
-    this.#pods = world.all('Pod').flatMap((key) => podEnd(known, key) ?? []);
+    this.#residents = new Residents(known, options.namespace, options.others ?? []);
+    this.#obstacles = new Obstacles(known);
+    this.#called = calledByApiServer(options.others ?? []);
+    const strangers = world
+      .all('Pod')
+      .flatMap((key) => podEnd(known, key) ?? [])
+      .filter((end) => !this.#isOwn(end));
     this.#podRanges = world
       .all('Subnet')
       .map((name) => world.get('Subnet', name)!)
       .flatMap((subnet) => (isPhysical(subnet) || !this.#isUsed(subnet.meta.name) ? [] : subnet.spec.cidrs))
       .flatMap((text) => parseCidr(text) ?? []);
-    const flows = observation.connections.map(({ flow }) => flow);
-    for (const end of [...flows.flatMap(({ from, to }) => [from, to]), ...this.#pods])
+    const flows = observation.connections.map(({ flow }) => this.#judged(flow));
+    for (const end of [
+      ...flows.flatMap(({ from, to }) => [from, to]),
+      ...this.#residents.all.map((each) => each.end),
+      ...strangers,
+    ])
       if (end.kind === 'Pod') this.#selectors.add(end);
     const widened = new Set<string>();
     for (const flow of flows.filter((each) => this.#isWanted(each)))
@@ -98,31 +127,101 @@ class Draft {
 
   result(): Suggestion {
     const { namespace, defaultDeny } = this.#options;
-    const names = new Set([denyName]);
-    const policies = [...this.#policies]
+    const hasRules = this.#policies.size > 0;
+    for (const resident of this.#residents.all) this.#noteIfIdle(resident);
+    for (const resident of this.#residents.all) this.#keepDoors(resident);
+    const wanted = [...this.#policies]
       .sort(([a, left], [b, right]) => compare(left.name, right.name) || compare(a, b))
-      .map(([, policy]) => {
-        const rules = { ...this.#rulesOf(policy, 'ingress'), ...this.#rulesOf(policy, 'egress') };
-        return networkPolicy(namespace, freeName(policy.name, names), policy.selector, rules);
-      });
-    for (const pod of this.#pods)
-      if (this.#isOwn(pod) && !this.#seen.has(this.#selectors.keyOf(pod))) this.#note('idle', partyName(pod));
+      .map(
+        ([, policy]): Wanted => ({
+          ...policy,
+          ingress: this.#rulesOf(policy, 'ingress'),
+          egress: this.#rulesOf(policy, 'egress'),
+        }),
+      );
+    if (defaultDeny) wanted.push({ name: 'default-deny', selector: {}, ingress: [], egress: [] });
     const said = Object.entries(notes).flatMap(([kind, sentence]) => {
       const about = this.#notes.get(kind as keyof typeof notes);
-      return about ? [sentence(some([...about].sort(), 5))] : [];
+      return about ? [sentence(some([...about].sort(), kind === 'idle' ? about.size : 5))] : [];
     });
     return {
-      policies: [...policies, ...(defaultDeny ? [networkPolicy(namespace, denyName, {}, {})] : [])],
+      // A default deny alone would cut everything.
+      policies: merged(this.#known, namespace, hasRules ? wanted : []),
       watched: this.#watched,
       notes: [...said, ...gapsOf(this.#watched)],
     };
   }
 
-  #rulesOf(policy: Policy, direction: Direction): object {
+  #rulesOf(policy: Policy, direction: Direction): readonly PolicyRule[] {
     const { rules, wide } = policy[direction].result();
     for (const port of wide) this.#note('wide', `${direction} of ${policy.name} on ${port}`);
-    const side = direction === 'ingress' ? 'from' : 'to';
-    return rules.length === 0 ? {} : { [direction]: rules.map(({ peers, ports }) => ({ [side]: peers, ports })) };
+    return rules;
+  }
+
+  #noteIfIdle({ end, facts: { labels } }: Resident): void {
+    if (this.#seen.has(this.#selectors.keyOf(end))) return;
+    const pod = { namespace: this.#options.namespace, labels };
+    const hasRules = (['ingress', 'egress'] as const).some(
+      (direction) => mentionsIn(this.#known.world, pod, direction).length > 0,
+    );
+    this.#note(hasRules ? 'quiet' : 'idle', partyName(end));
+  }
+
+  /** Keeps open the doors of a pod that gets isolated. It opens none that policies close today. */
+  #keepDoors({ end, facts }: Resident): void {
+    const { namespace, defaultDeny } = this.#options;
+    if (!defaultDeny && ![...this.#policies.values()].some(({ selector }) => selects(selector, facts.labels))) return;
+    const to = { address: '', pod: { ...facts, namespace } };
+    for (const { name, protocol, port, clients } of doorsOf(this.#known, facts, this.#called)) {
+      const verdicts = clients.map((block) =>
+        policyVerdict(this.#known.world, 'ingress', { from: { address: addressIn(block) ?? '' }, to, protocol, port }),
+      );
+      const open = clients.filter((_, index) => verdicts[index]!.policies.length === 0);
+      const text = `${partyName(end)} ${protocol} ${port} (${name})`;
+      if (verdicts.every(({ isAllowed }) => !isAllowed)) this.#note('closedDoor', text);
+      const policy = open.length > 0 ? this.#policyOf(end) : undefined;
+      if (!policy) continue;
+      for (const ipBlock of open) policy.ingress.allow({ ipBlock }, protocol, port);
+      this.#note(open.some(({ cidr, except }) => cidr === '0.0.0.0/0' && !except) ? 'wideDoor' : 'door', text);
+    }
+  }
+
+  /** The join network, if the sender is a node or was forwarded by one. Next time it may be another node. */
+  #nodesBehind({ from, to }: Flow): readonly Block[] {
+    if (from.kind === 'Pod' || to.vpc === undefined) return [];
+    const blocks = joinBlocks(this.#known, to.vpc);
+    return from.kind === 'Node' ||
+      isInRanges(
+        blocks.map(({ cidr }) => parseCidr(cidr)!),
+        from.address,
+      )
+      ? blocks
+      : [];
+  }
+
+  /** Whether a connection from a pod's own node needs a rule, because the pod or its client may move. A kubelet's probe needs none. */
+  #isClientOnNode(flow: Flow): boolean {
+    const { to, port = 0 } = flow;
+    const receiver = this.#residents.all.find(
+      ({ end }) => this.#isOwn(to) && (end.name === to.name || partyName(end) === partyName(to)),
+    )?.facts;
+    if (!receiver) return false;
+    const text = `${partyName(to)} ${portText(flow)}`;
+    const isProbed = receiver.probePorts?.includes(port) === true;
+    if (!isProbed && this.#nodesBehind(flow).length > 0) return true;
+    if (doorsOf(this.#known, receiver, this.#called).some((door) => door.port === port)) this.#policyOf(to);
+    else if (!isProbed) this.#note('ownNode', text);
+    else if (servedBy(this.#known, receiver).some((each) => each.port === port)) this.#note('probed', text);
+    return false;
+  }
+
+  /** A socket stays open for a while after a policy has cut its connection. */
+  #judged(flow: Flow): Flow {
+    const named = { ...flow, from: this.#residents.named(flow.from), to: this.#residents.named(flow.to) };
+    if (!flow.wasOpen) return named;
+    const obstacles = this.#obstacles.of(flow, [this.#obstacles.podFor(flow.from), this.#obstacles.podFor(flow.to)]);
+    const isCut = obstacles.some(({ at, isUnsure }) => (at === 'ingress' || at === 'egress') && !isUnsure);
+    return isCut ? { ...named, verdict: 'Dropped', cause: 'NoRuleAllows' } : named;
   }
 
   /** Whether a Subnet is in a Vpc of the namespace. In other Vpcs, its addresses may be those of hosts outside. */
@@ -142,12 +241,9 @@ class Draft {
   #isWanted(flow: Flow): boolean {
     const { from, to, verdict, cause, protocol, port } = flow;
     if (!this.#isOwn(from) && !this.#isOwn(to)) return false;
+    if (flow.socketOf && !this.#isOwn(flow[flow.socketOf])) return false;
     const receiver = this.#known.world.get('Pod', `${to.namespace}/${to.name}`);
-    if (isOwnNode(from, to.node ?? receiver?.node)) {
-      if (receiver && !receiver.probePorts?.includes(port ?? 0))
-        this.#note('ownNode', `${partyName(to)} ${portText(flow)}`);
-      return false;
-    }
+    if (isOwnNode(from, to.node ?? receiver?.node) && !this.#isClientOnNode(flow)) return false;
     // Through a Service, the next connection of a pod to itself may reach another pod of its workload.
     if (isItself(flow) && !(flow.service && from.kind === 'Pod')) return false;
     const text = `${partyName(from)} → ${partyName(to)} ${portText(flow)}`;
@@ -176,9 +272,13 @@ class Draft {
   #allow(flow: Flow): void {
     const { from, to } = flow;
     const [protocol, port] = [flow.protocol as Protocol, flow.port!];
+    for (const end of [from, to]) if (this.#isOwn(end)) this.#seen.add(this.#selectors.keyOf(end));
     const [sender, receiver] = [this.#policyOf(from), this.#policyOf(to)];
-    const source = receiver && this.#peer(from, to);
-    if (source) receiver.ingress.allow(source, protocol, port);
+    const nodes = receiver ? this.#nodesBehind(flow) : [];
+    for (const ipBlock of nodes) receiver?.ingress.allow({ ipBlock }, protocol, port);
+    if (nodes.length > 0) this.#note('allNodes', `${partyName(to)} ${portText(flow)}`);
+    const source = nodes.length > 0 ? undefined : receiver && this.#peer(from, to);
+    if (source) receiver?.ingress.allow(source, protocol, port);
     if (!sender) return;
     // Clients keep answers for a while, so the watch may have seen no query.
     const dns = this.#dns();
@@ -197,7 +297,6 @@ class Draft {
   /** The policy of a pod of the namespace. */
   #policyOf(end: FlowEnd): Policy | undefined {
     if (!this.#isOwn(end)) return undefined;
-    this.#seen.add(this.#selectors.keyOf(end));
     const selected = this.#selected(end);
     const empty = (): Policy => ({ ...selected!, ingress: new Rules(), egress: new Rules() });
     return selected && getOrCreate(this.#policies, JSON.stringify(selected.selector), empty);
@@ -206,6 +305,7 @@ class Draft {
   #selected(pod: FlowEnd): Selected | undefined {
     const selected = this.#selectors.of(pod);
     if (!selected) this.#note('unlabelled', partyName(pod));
+    else if (!selected.selector.matchLabels) this.#note('anyJob', partyName(pod));
     for (const twin of selected?.twins ?? []) this.#note('twins', [partyName(pod), twin].sort().join(' and '));
     return selected;
   }
@@ -249,20 +349,3 @@ class Draft {
     getOrCreate(this.#notes, kind, () => new Set<string>()).add(about);
   }
 }
-
-/** A name that Kubernetes accepts and that no earlier policy has. */
-function freeName(workload: string, taken: Set<string>): string {
-  const words = `suggested-${workload}`.toLowerCase().slice(0, 200);
-  const plain = words.replace(/[^a-z0-9]+/g, '-').replace(/-$/, '');
-  let name = plain;
-  for (let number = 2; taken.has(name); number++) name = `${plain}-${number}`;
-  taken.add(name);
-  return name;
-}
-
-const networkPolicy = (namespace: string, name: string, podSelector: LabelSelector, rules: object): ManifestObject => ({
-  apiVersion: 'networking.k8s.io/v1',
-  kind: 'NetworkPolicy',
-  metadata: { name, namespace },
-  spec: { podSelector, policyTypes: ['Ingress', 'Egress'], ...rules },
-});

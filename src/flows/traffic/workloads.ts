@@ -44,3 +44,6 @@ export function partyName({ kind, namespace, name, workload, domainName, address
   if (name === undefined) return domainName ?? address;
   return kind === 'Node' ? `node ${name}` : `Service ${namespace}/${name}`;
 }
+
+/** Kubernetes gives this label to the pods of every Job. */
+export const jobLabel = 'batch.kubernetes.io/job-name';

@@ -64,6 +64,10 @@ export interface Flow {
   readonly cause?: DropCause;
   /** The sender's policies allowed it, but the node of the receiving pod reported nothing. */
   readonly unconfirmed?: true;
+  /** It was open already at `time`, as a socket of one of its pods shows. No policy was asked, and a client knows only the Service. */
+  readonly wasOpen?: true;
+  /** The end that has this socket. A pod can make its sockets look as it likes, so they prove nothing about the other end. */
+  readonly socketOf?: 'from' | 'to';
 }
 
 /** Which flows a reader wants. A flow must meet all conditions. One and the same end must meet `namespace`, `pod`, `selector` and `vpc`. */
@@ -83,6 +87,8 @@ export type FlowEvent =
   /** Once. The stream has the connections from `since` on, except those that only the `silent` nodes see. */
   | { readonly type: 'watching'; readonly since: string; readonly silent: readonly string[] }
   | { readonly type: 'flow'; readonly flow: Flow }
+  /** Connections that were open already. The same ones may come several times. */
+  | { readonly type: 'open'; readonly flow: Flow }
   /** A controller, an agent or Open vSwitch has restarted. Nobody knows how many connections went unseen. */
   | { readonly type: 'interrupted' }
   /** Limits left out so many more first packets. They may be of any namespace. */

@@ -58,6 +58,8 @@ export interface Sighting {
   /** The destination before a load balancer changed it. */
   readonly called?: string;
   readonly calledPort?: number;
+  /** It is a pod's socket, and no packet. Of the mark, only the Vpc and the direction count. */
+  readonly wasOpen?: true;
 }
 
 /** Whether a value that an agent wrote is one. */

@@ -11,6 +11,7 @@ import { equal } from '../../store/equal.ts';
 import { awaitedNetwork, candidates } from '../../topology/addressing/subnet-selection.ts';
 import { hybridPeers } from '../../topology/hybrid/peers.ts';
 import { type PrefixChange, prefixChanges } from '../bgp.ts';
+import { closedDoors, closedDoorText } from '../doors.ts';
 import { type ClusterPolicy, type PodNetwork, podNetwork } from '../pod-network.ts';
 import type { SimulatedRow, Simulation } from '../simulation.ts';
 import { type Action, type Comparison, compare, type PlanOptions, ready } from './comparison.ts';
@@ -182,12 +183,20 @@ function laterEffects(before: Simulation, after: Simulation, key: string): reado
     return [lose("use their node's network, where no policy applies")];
   return [
     ...effects(was, is),
+    ...doorEffects(before, after, key),
     ...(was && is ? ruleChanges(before.world, after.world, was, is) : []),
     ...(was && is ? peerChanges(before.world, after.world, key) : []),
     ...interfaceChanges(before.world, after.world, key),
     ...dpdkChanges(before.world, after.world, key),
     ...enforcementChanges(before.world, after.world, key),
   ];
+}
+
+/** The node ports and load balancers that the pod's policies now close. */
+function doorEffects(before: Simulation, after: Simulation, key: string): readonly Effect[] {
+  const closed = closedDoors(after, key).map(closedDoorText);
+  const earlier = closed.length > 0 ? closedDoors(before, key).map(closedDoorText) : [];
+  return [...new Set(closed)].filter((text) => !earlier.includes(text)).map(lose);
 }
 
 /** Where a new pod gets its address, or why it gets none. */
@@ -223,10 +232,9 @@ function effects(was: PodNetwork | undefined, is: PodNetwork | undefined): reado
   if (lost.length > 0) changes.push({ ...lose(`can no longer reach ${list(lost)}`), ranges: lost });
   if (found.length > 0) changes.push({ ...gain(`can reach ${list(found)}`), ranges: found });
   if (was.egress !== is.egress) changes.push((is.egress === 'None' ? lose : gain)(egressEffect(was.egress, is.egress)));
-  for (const [direction, verb] of [
-    ['ingress', 'accept'],
-    ['egress', 'open'],
-  ] as const) {
+  const isAlike = [was, is].every(({ policies }) => equal(policies.ingress, policies.egress));
+  for (const direction of isAlike ? (['ingress'] as const) : (['ingress', 'egress'] as const)) {
+    const verb = isAlike ? 'accept and open' : direction === 'ingress' ? 'accept' : 'open';
     const added = without(is.policies[direction], was.policies[direction]);
     const removed = without(was.policies[direction], is.policies[direction]);
     const closed = was.policies[direction].length === 0;

@@ -21,7 +21,7 @@ export interface Member {
 
 export interface Block {
   readonly cidr: string;
-  readonly except?: readonly string[] | undefined;
+  readonly except?: readonly string[];
 }
 
 /** What one rule names. */

@@ -176,5 +176,5 @@ function differencesOf(rows: readonly Row[], direction: Direction): readonly Dif
 export function reachText({ effect, workloads, direction, peers, ports }: ReachChange): string {
   const verb = workloads.length === 1 ? effect : effect.slice(0, -1);
   const where = ports.length === 0 ? '' : ` on ${some(ports)}`;
-  return `${some(workloads)} ${verb} connections ${direction === 'egress' ? 'to' : 'from'} ${some(peers)}${where}`;
+  return `${some(workloads, 6)} ${verb} connections ${direction === 'egress' ? 'to' : 'from'} ${some(peers)}${where}`;
 }

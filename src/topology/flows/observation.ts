@@ -10,7 +10,7 @@ import { peersOf } from '../peerings/peerings.ts';
 export const historyMinutes = (world: World<Inputs>): number => configOf(world)?.spec.flowHistoryMinutes ?? 0;
 
 /** The namespace whose flows an Inspection in a namespace gets; `undefined` for all. */
-const watchedNamespace = (asking: string, { namespace }: InspectionFlows): string | undefined =>
+export const watchedNamespace = (asking: string, { namespace }: InspectionFlows): string | undefined =>
   asking === systemNamespace ? namespace : asking;
 
 /** With neither, everything. */

@@ -327,7 +327,7 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
   NodeNames: [
     { names: { '*.example.org': ['198.51.100.7', '2001:db8::7'] }, expired: { '*.example.org': ['198.51.100.8'] } },
   ],
-  NodeFlows: [{ intervalMilliseconds: 250 }],
+  NodeFlows: [{ intervalMilliseconds: 250, newestReader: 'a' }],
   NodeKey: [{ address: '192.0.2.11', keys: [{ generation: 1, publicKey: `${'B'.repeat(42)}A=` }] }],
   NetworkConfig: [
     {

@@ -112,7 +112,7 @@ MirrorSession {expiresAfterSeconds: 600, podSelector: {matchLabels: {app: web}},
 NetworkAttachment {interface: net1, podSelector: {matchLabels: {app: db}}, subnet: disks-storage}
 NetworkAttachment {podSelector: {}, interface: net1, subnet: web, routes: [{destination: 10.20.0.0/16}]}
 NetworkConfig {mtu: 1400, podCidrs: [10.244.0.0/16], serviceCidrs: [10.96.0.0/16]}
-NodeFlows {intervalMilliseconds: 250}
+NodeFlows {newestReader: a, intervalMilliseconds: 250}
 NodeNames {names: {}}
 NodeNetwork {}
 ProviderNetwork {uplinks: [{interface: eth1}]}

@@ -111,7 +111,7 @@ describe('suggested policies', () => {
     );
     assert.match(notes.join(), /no label tells apart shop\/api and shop\/api-copy/);
     assert.deepEqual(specs.get('web')?.podSelector.matchExpressions, [{ key: 'track', operator: 'DoesNotExist' }]);
-    assert.match(notes.join(), /No policy for shop\/canary-0, shop\/canary-1/);
+    assert.match(notes.join(), /No connection of shop\/canary-0, shop\/canary-1/);
   });
 
   it('allow all endpoints of a Service that was called, also where the flow names none', () => {
@@ -137,14 +137,15 @@ describe('suggested policies', () => {
     assert.match(notes.join(), /Allows the whole internet for ingress of web on TCP 80/);
   });
 
-  it("warn of connections from a pod's own node that are no probes", () => {
-    const probed = `{apiVersion: v1, kind: Pod, metadata: {name: ${db.name}, namespace: shop}, spec: {containers: [{name: a, image: a, livenessProbe: {tcpSocket: {port: 1}}}]}}`;
+  it("allow all nodes for a connection from a pod's own node that is no probe", () => {
+    const probed = `{apiVersion: v1, kind: Pod, metadata: {name: ${db.name}, namespace: shop, labels: {app: db}}, spec: {containers: [{name: a, image: a, livenessProbe: {tcpSocket: {port: 1}}}]}}`;
     const { specs, notes } = suggested(
       [1, 2].map((port) => flow(node('n1', '100.64.0.2'), db, port)),
       objects(probed),
     );
-    assert.equal(specs.size, 0);
-    assert.match(notes.join(), /No rule for connections to shop\/db TCP 2 from the pod's own node/);
+    const from = ['fd00:100:64::/112', '100.64.0.0/16'].map((cidr) => ({ ipBlock: { cidr } }));
+    assert.deepEqual(specs.get('db')?.ingress, [{ from, ports: [tcp(2)] }]);
+    assert.match(notes.join(), /Allows all nodes, .* to shop\/db TCP 2/);
   });
 
   it('name no pod by its address, and say what they leave out', () => {

@@ -889,7 +889,10 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
       },
     },
   },
-  NodeFlows: { type: 'object', properties: { intervalMilliseconds: { type: 'integer' } } },
+  NodeFlows: {
+    type: 'object',
+    properties: { intervalMilliseconds: { type: 'integer' }, newestReader: { type: 'string' } },
+  },
   NetworkConfig: {
     type: 'object',
     properties: {

@@ -1,0 +1,52 @@
+/** What `subnetes suggest` reads from a cluster beside the flows. */
+import type { ResourceType } from '../../../src/kube/index.ts';
+import type { ManifestObject } from '../../../src/manifests/documents.ts';
+import { sources } from '../../../src/model/sources.ts';
+import { type Api, unlessForbidden } from '../cluster/api.ts';
+import { readableObjects } from '../cluster/readable-objects.ts';
+import { workloadTypes } from '../cluster/workloads.ts';
+import { progress } from '../report.ts';
+
+const typeOf = (group: string, kind: string): ResourceType => ({
+  group,
+  version: 'v1',
+  kind,
+  plural: `${kind.toLowerCase()}s`,
+  namespaced: false,
+});
+
+/** ReplicaSets and Jobs without pods are over. */
+const workloads = workloadTypes.filter(({ kind }) => kind !== 'ReplicaSet' && kind !== 'Job');
+
+const callers = [
+  typeOf('admissionregistration.k8s.io', 'ValidatingWebhookConfiguration'),
+  typeOf('admissionregistration.k8s.io', 'MutatingWebhookConfiguration'),
+  typeOf('apiregistration.k8s.io', 'APIService'),
+  typeOf('apiextensions.k8s.io', 'CustomResourceDefinition'),
+];
+
+export interface SuggestInput {
+  /** What the network follows from. */
+  readonly objects: readonly ManifestObject[];
+  /** Workloads, and what makes the API server call a Service. */
+  readonly others: readonly ManifestObject[];
+}
+
+/** The advice for output that may have the name of an unknown policy. */
+export const createOnly = 'use kubectl create, because kubectl apply may replace the policies of an earlier run';
+
+export async function suggestInput(api: Api, namespace: string): Promise<SuggestInput> {
+  const read = async (types: readonly ResourceType[], consequence: string): Promise<readonly ManifestObject[]> => {
+    const lists = await Promise.all(
+      types.map((type) => unlessForbidden(api.listAll<ManifestObject>(type, type.namespaced ? { namespace } : {}))),
+    );
+    const hidden = types.filter((_, index) => !lists[index]).map(({ plural }) => plural);
+    if (hidden.length > 0) progress('warning', `you may not list ${hidden.join(', ')}: ${consequence}`);
+    return types.flatMap(({ kind }, index) => (lists[index] ?? []).map((item) => ({ ...item, kind })));
+  };
+  const { objects, hidden } = await readableObjects(api, namespace);
+  if (hidden.has('NetworkPolicy')) await read([sources.NetworkPolicy.type], createOnly);
+  if (hidden.has('Service')) await read([sources.Service.type], 'node ports and load balancers get no rule');
+  const templates = await read(workloads, 'those without a pod are not named');
+  return { objects, others: [...templates, ...(await read(callers, 'webhooks get a rule only if they were called'))] };
+}

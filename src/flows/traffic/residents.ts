@@ -1,0 +1,49 @@
+/** The workloads of a namespace, also those that have no pod right now. */
+import type { ManifestObject } from '../../manifests/documents.ts';
+import { templatePod } from '../../manifests/templates.ts';
+import type { FlowEnd } from '../../model/flows/flow.ts';
+import { podsOfNamespace } from '../../model/indexes.ts';
+import type { PodFacts } from '../../model/kubernetes/kubernetes.ts';
+import { cronJobOf } from '../../model/kubernetes/workload.ts';
+import { equal } from '../../store/equal.ts';
+import { jobLabel, type Known, lastingLabels, podEnd } from './workloads.ts';
+
+/** A pod, or the template of a workload without pods. */
+export interface Resident {
+  readonly facts: PodFacts;
+  readonly end: FlowEnd;
+}
+
+export class Residents {
+  readonly all: readonly Resident[];
+  readonly #cronJobs: readonly PodFacts[];
+
+  /** @param others has the namespace's Deployments, CronJobs and the like */
+  constructor(known: Known, namespace: string, others: readonly ManifestObject[]) {
+    const templates = others.flatMap((object) => templatePod(object) ?? []).filter(({ hostNetwork }) => !hostNetwork);
+    this.#cronJobs = templates.filter(({ workload }) => workload?.kind === 'CronJob');
+    const running = known.world.list(podsOfNamespace, namespace).flatMap((key) => {
+      const end = podEnd(known, key);
+      return end ? [{ facts: known.world.get('Pod', key)!, end: this.named(end) }] : [];
+    });
+    const absent = templates
+      .filter(({ workload }) => !running.some(({ end }) => equal(end.workload, workload)))
+      .map((facts): Resident => {
+        const workload = facts.workload!;
+        const labels = workload.kind === 'CronJob' ? { ...facts.labels, [jobLabel]: workload.name } : facts.labels;
+        const name = `${workload.kind}/${workload.name}`;
+        return { facts: { ...facts, labels }, end: { kind: 'Pod', address: '', namespace, name, workload, labels } };
+      });
+    this.all = [...running, ...absent];
+  }
+
+  /** An end with the CronJob in the place of its Job. A Job that somebody created from a CronJob has only the labels in common with it. */
+  named(end: FlowEnd): FlowEnd {
+    if (end.workload?.kind !== 'Job') return end;
+    const name = cronJobOf(end.workload.name);
+    const here = this.#cronJobs.filter(({ meta }) => meta.namespace === end.namespace);
+    const alike = here.filter((each) => equal(lastingLabels(each), lastingLabels(end)));
+    const cronJob = here.find(({ meta }) => meta.name === name) ?? (alike.length === 1 ? alike[0] : undefined);
+    return cronJob ? { ...end, workload: cronJob.workload! } : end;
+  }
+}

@@ -1,0 +1,148 @@
+/** The ports at which a pod expects clients that are no pods. These can come through any node. */
+
+import { defaultName } from '../api/index.ts';
+import type { ManifestObject } from '../manifests/documents.ts';
+import { isFields } from '../manifests/server/shape.ts';
+import { isPhysical } from '../model/addressing/physical.ts';
+import { ownNodes } from '../model/hybrid/own-nodes.ts';
+import type { PodFacts, Protocol, ServiceFacts, ServicePort } from '../model/kubernetes/kubernetes.ts';
+import { selects } from '../model/kubernetes/selector.ts';
+import { formatCidr, isWithin } from '../net/cidr.ts';
+import { asNetwork } from '../net/text.ts';
+import { equal } from '../store/equal.ts';
+import { joinCidrsOf } from '../topology/addressing/join-network.ts';
+import { candidates } from '../topology/addressing/subnet-selection.ts';
+import { isolatedBy } from '../topology/policies/pod-set-members.ts';
+import { endpointsOfService } from '../topology/services/services.ts';
+import { addressIn, type Block } from './plan/reach-probes.ts';
+import { policyVerdict } from './policy-verdict.ts';
+import type { Simulation } from './simulation.ts';
+
+type Known = Pick<Simulation, 'world' | 'objects'>;
+type Labels = Readonly<Record<string, string>>;
+
+/** A port of a pod, and where its clients seem to come from. */
+export interface Door {
+  /** Such as `NodePort of Service shop/web`. */
+  readonly name: string;
+  readonly protocol: Protocol;
+  readonly port: number;
+  readonly clients: readonly Block[];
+  /** The key of its Service. */
+  readonly service?: string;
+}
+
+/** A port of a Service, with the number that it has at one pod. */
+export interface Served {
+  readonly service: ServiceFacts;
+  readonly entry: ServicePort;
+  readonly port: number;
+}
+
+/** The network from which nodes reach the pods of a Vpc; none if the caller may not read the Vpc. */
+export const joinBlocks = ({ world }: Known, vpc: string): readonly Block[] =>
+  joinCidrsOf(world, vpc).map((cidr) => ({ cidr: formatCidr(cidr) }));
+
+export const vpcOfPod = ({ world }: Known, pod: PodFacts): string =>
+  world.get('Subnet', candidates(world, pod)[0] ?? '')?.spec.vpc ?? defaultName;
+
+/** The ports of the Services that lead to a pod, or would if it ran. */
+export function servedBy({ world, objects }: Known, pod: PodFacts): readonly Served[] {
+  const { namespace, name } = pod.meta;
+  return world
+    .all('Service')
+    .filter((key) => key.startsWith(`${namespace}/`))
+    .flatMap((key) => {
+      const service = world.get('Service', key)!;
+      const leadsHere = service.hasSelector
+        ? selects({ matchLabels: objects.get(`Service/${key}`)?.spec?.selector as Labels }, pod.labels)
+        : world
+            .derive(endpointsOfService, key)
+            .some((each) => each.pod?.namespace === namespace && each.pod.name === name);
+      return (leadsHere ? service.ports : []).flatMap((entry) => {
+        const { targetPort = entry.port } = entry;
+        const port =
+          typeof targetPort === 'number' ? targetPort : pod.ports.find((each) => each.name === targetPort)?.port;
+        return port === undefined ? [] : [{ service, entry, port }];
+      });
+    });
+}
+
+const at = (value: unknown, ...path: readonly string[]): unknown =>
+  path.reduce((parent, name) => (isFields(parent) ? parent[name] : undefined), value);
+
+/** The Services that the API server calls, as `namespace/name:port`: webhooks for admission and conversion, and aggregated APIs. */
+export function calledByApiServer(objects: readonly ManifestObject[]): ReadonlySet<string> {
+  const services = objects.flatMap(({ kind, webhooks, spec }) => {
+    if (kind === 'APIService') return [spec?.service];
+    return [webhooks, at(spec, 'conversion', 'webhook')].flat().map((each) => at(each, 'clientConfig', 'service'));
+  });
+  return new Set(services.filter(isFields).map(({ namespace, name, port = 443 }) => `${namespace}/${name}:${port}`));
+}
+
+/** @param called the result of {@link calledByApiServer} */
+export function doorsOf(known: Known, pod: PodFacts, called: ReadonlySet<string>): readonly Door[] {
+  const vpc = vpcOfPod(known, pod);
+  const anybody = outsideBlocks(known, vpc);
+  const join = joinBlocks(known, vpc);
+  const nodes = join.length > 0 ? join : anybody;
+  const ofServices = servedBy(known, pod).flatMap(({ service, entry, port }) => {
+    const { type, meta, externalLocal, externalIPs, sourceRanges } = service;
+    const key = `${meta.namespace}/${meta.name}`;
+    const door = (what: string, clients: readonly Block[]): readonly Door[] => [
+      { name: `${what} of Service ${key}`, protocol: entry.protocol, port, clients, service: key },
+    ];
+    // A Gateway keeps the client's address, as externalTrafficPolicy: Local does.
+    if (type === 'LoadBalancer' && (externalLocal || hasGatewayAddress(known, service)))
+      return door(type, sourceRanges.length > 0 ? [...join, ...sourceRanges.map((cidr) => ({ cidr }))] : anybody);
+    if (type === 'LoadBalancer' || type === 'NodePort') return door(type, externalLocal ? anybody : nodes);
+    if (externalIPs.length > 0) return door('externalIPs', externalLocal ? anybody : nodes);
+    return called.has(`${key}:${entry.port}`) ? door('webhook or API', nodes) : [];
+  });
+  const hostPorts = pod.ports.flatMap(({ hostPort, protocol, port }) =>
+    hostPort === undefined ? [] : [{ name: `hostPort ${hostPort}`, protocol, port, clients: anybody }],
+  );
+  return [...ofServices, ...hostPorts];
+}
+
+/** The doors of a pod at which its policies drop clients that nodes forward. Where a pod sees its real clients, a narrow rule is no mistake. */
+export function closedDoors(known: Known, key: string): readonly Door[] {
+  const { world } = known;
+  const pod = world.get('Pod', key);
+  if (!pod || isolatedBy(world, key, 'ingress').length === 0) return [];
+  const join = joinBlocks(known, vpcOfPod(known, pod));
+  const to = { address: '', pod: { ...pod, namespace: pod.meta.namespace } };
+  const nodes = world.derive(ownNodes, '');
+  return doorsOf(known, pod, new Set()).filter(({ clients, protocol, port }) => {
+    const admits = (block: Block, node?: string): boolean =>
+      policyVerdict(world, 'ingress', { from: { address: addressIn(block) ?? '', node }, to, protocol, port })
+        .isAllowed;
+    const isOpen = (block: Block): boolean =>
+      admits(block) || (nodes.length > 0 && nodes.every((node) => admits(block, node)));
+    return equal(clients, join) && !join.some(isOpen);
+  });
+}
+
+/** What is wrong at such a door, and the cure. */
+export const closedDoorText = ({ name, clients, protocol, port }: Door): string =>
+  `drop the clients that nodes forward from the ${name}: allow ${clients.map(({ cidr }) => cidr).join(' and ')} on ${protocol} ${port}`;
+
+/** The addresses of a Gateway's Services are in an External Subnet. */
+const hasGatewayAddress = ({ world }: Known, { ingress }: ServiceFacts): boolean =>
+  world
+    .all('Subnet')
+    .some((name) =>
+      world
+        .get('Subnet', name)!
+        .spec.cidrs.some((cidr) => ingress.some((address) => isWithin(asNetwork(address), cidr))),
+    );
+
+/** Every address but those of the Vpc's pods. */
+function outsideBlocks({ world }: Known, vpc: string): readonly Block[] {
+  const subnets = world.all('Subnet').map((name) => world.get('Subnet', name)!);
+  const ranges = subnets.flatMap((subnet) => (subnet.spec.vpc === vpc && !isPhysical(subnet) ? subnet.spec.cidrs : []));
+  return ['0.0.0.0/0', '::/0'].map((cidr) => {
+    const except = ranges.filter((range) => isWithin(range, cidr));
+    return except.length > 0 ? { cidr, except } : { cidr };
+  });
+}

@@ -1,0 +1,128 @@
+// What suggested policies take from the cluster: earlier policies, doors, and workloads without pods.
+import assert from 'node:assert/strict';
+import { why } from '../../../src/explain/why.ts';
+import { gapsOf } from '../../../src/flows/traffic/observation.ts';
+import { suggest } from '../../../src/flows/traffic/suggest.ts';
+import { planSuggestion } from '../../../src/flows/traffic/suggestion-plan.ts';
+import type { ManifestObject } from '../../../src/manifests/documents.ts';
+import type { Flow } from '../../../src/model/flows/flow.ts';
+import { compare, planOf } from '../../../src/preview/plan/plan.ts';
+import { reachText } from '../../../src/preview/plan/reach.ts';
+import { asCluster } from '../../../src/preview/surroundings.ts';
+import * as samples from '../../support/flows/samples.ts';
+
+const { api, batch, db, dbOnly, deployment, flow, objects, observed, policy, web } = samples;
+
+function run(flows: readonly Flow[], present: readonly ManifestObject[] = [], ...others: readonly string[]) {
+  const known = compare(asCluster(present), []).before;
+  const options = { namespace: 'shop', defaultDeny: true, others: objects(...others) };
+  const { policies, notes } = suggest(observed(...flows), known, options);
+  const plan = planSuggestion(policies, observed(...flows), known, options);
+  const spec = (name: string) => policies.find(({ metadata }) => metadata.name === `suggested-${name}`)?.spec;
+  return { policies, spec, plan, said: [...notes, ...plan.changes.map(reachText)].join('\n') };
+}
+
+const app = (name: string): object => ({ podSelector: { matchLabels: { app: name } } });
+const rule = (port: number, ...from: readonly object[]): object => ({ from, ports: [{ protocol: 'TCP', port }] });
+const nodes = ['fd00:100:64::/112', '100.64.0.0/16'].map((cidr) => ({ ipBlock: { cidr } }));
+const service = (name: string, fields: string): string =>
+  samples.service(name, 443, 8443).replace('spec: {', `spec: {${fields} `);
+const cronJob = (name: string): string =>
+  `{apiVersion: batch/v1, kind: CronJob, metadata: {name: ${name}, namespace: shop}, spec: {jobTemplate: {spec: {template: {spec: {containers: []}}}}}}`;
+const usual = [flow(api, db, 5432)];
+
+describe('suggested policies in a cluster', () => {
+  it('add to those of an earlier run, and stay the same without news', () => {
+    const first = run([...usual, flow(batch, db, 5432), flow(db, samples.outside('192.0.2.1'), 443)]);
+    assert.match(first.said, /shop\/api, shop\/batch lose connections from anybody$/m);
+    for (const flows of [usual, []]) assert.deepEqual(run(flows, first.policies).policies, first.policies);
+    const second = run([...usual, flow(web, db, 5432)], first.policies);
+    assert.deepEqual(second.spec('db')?.ingress, [rule(5432, app('batch'), app('api')), rule(5432, app('web'))]);
+    assert.match(second.said, /shop\/db gains connections from shop\/web on TCP 5432/);
+    assert.doesNotMatch(second.said, / loses? /);
+  });
+
+  it('leave a policy of their name alone if it selects other pods', () => {
+    const { spec } = run(usual, objects(policy('suggested-db', 'podSelector: {matchLabels: {app: old}}')));
+    assert.deepEqual(
+      [spec('db'), spec('db-2')].map((each) => ({ podSelector: each?.podSelector })),
+      [app('old'), app('db')],
+    );
+  });
+
+  it('keep doors open that nobody used, also of a workload without pods', () => {
+    const hook = `{apiVersion: admissionregistration.k8s.io/v1, kind: MutatingWebhookConfiguration, metadata: {name: a},
+      webhooks: [{clientConfig: {service: {namespace: shop, name: web}}}]}`;
+    const ingress = (fields: string, ...others: readonly string[]): unknown =>
+      run(usual, objects(service('web', fields)), deployment('web'), ...others).spec('web')?.ingress;
+    for (const fields of ['type: NodePort,', 'type: LoadBalancer,', 'externalIPs: [192.0.2.1],'])
+      assert.deepEqual(ingress(fields), [rule(8443, ...nodes)], fields);
+    assert.deepEqual(ingress('', hook), [rule(8443, ...nodes)]);
+    assert.equal(ingress(''), undefined);
+    const local = 'type: LoadBalancer, externalTrafficPolicy: Local,';
+    assert.match(JSON.stringify(ingress(local)), /"0\.0\.0\.0\/0","except":\["10\.244\.0\.0\/16"\]/);
+    assert.deepEqual(ingress(`${local} loadBalancerSourceRanges: [1.2.3.0/24],`), [
+      rule(8443, ...nodes, { ipBlock: { cidr: '1.2.3.0/24' } }),
+    ]);
+    const { spec } = run(usual, [], deployment('web', 'shop', 'app: web', '{containerPort: 80, hostPort: 81}'));
+    assert.match(JSON.stringify(spec('web')), /0\.0\.0\.0\/0.*"port":80/);
+  });
+
+  it('open neither a door nor a lingering connection that a policy has closed', () => {
+    const flows = [...usual, flow(batch, db, 5432, { wasOpen: true })];
+    const { spec, said } = run(flows, objects(dbOnly, service('db', 'type: NodePort,')), deployment('db'));
+    assert.deepEqual(spec('db')?.ingress, [rule(5432, app('api'))]);
+    assert.match(said, /shop\/batch → shop\/db TCP 5432, which was dropped.*close shop\/db TCP 8443 \(NodePort/s);
+  });
+
+  it('believe only the sockets of their own namespace', () => {
+    const open = (socketOf: 'from' | 'to'): Flow =>
+      flow(db, samples.pod('other', 9, 'lab'), 80, { wasOpen: true, socketOf });
+    assert.equal(run([...usual, open('to')]).spec('db')?.egress, undefined);
+    assert.match(JSON.stringify(run([open('to'), open('from')]).spec('db')?.egress), /other/);
+  });
+
+  it('close no NodePort, while plan and why name a policy that does', () => {
+    const present = objects(deployment('db'), service('db', 'type: NodePort,'));
+    const said = (policies: readonly ManifestObject[]): readonly string[] => {
+      const comparison = compare(asCluster(present), policies);
+      return [JSON.stringify(planOf(comparison).pods), why(comparison.after, 'Service/shop/db')?.note ?? ''];
+    };
+    for (const text of said(objects(dbOnly)))
+      assert.match(text, /NodePort of Service shop\/db: allow 100\.64\.0\.0\/16 .*on TCP 8443/);
+    assert.match(said(run(usual, present).policies).join(), /^(?!.*NodePort).*accept and open only/);
+  });
+
+  it('name every workload without a pod, and select a CronJob without labels', () => {
+    const names = [...'abcdefg'];
+    assert.ok(
+      run(usual, [], ...names.map(cronJob)).said.includes(
+        `No connection of ${names.map((name) => `shop/${name}`).join(', ')} was`,
+      ),
+    );
+    const job = {
+      ...batch,
+      workload: { kind: 'Job', name: 'sync-29' },
+      labels: { 'batch.kubernetes.io/job-name': 'sync-29' },
+    };
+    const { plan, said } = run([flow(job, db, 5432)], [], cronJob('sync'));
+    assert.deepEqual(plan.observed, []);
+    assert.match(said, /Allows more: the pods of shop\/sync have no label/);
+    assert.deepEqual(
+      run([flow(job, db, 5432)]).plan.observed.map(({ effect }) => effect),
+      ['cut'],
+    );
+  });
+});
+
+describe('an observation', () => {
+  it('counts an open connection once, and calls no node silent that has reported', () => {
+    const observation = observed(...usual, ...[1, 2].map(() => flow(web, api, 80, { wasOpen: true })));
+    observation.add({ type: 'watching', since: '2026-01-31T12:00:00.000Z', silent: ['n1', 'n2'] });
+    assert.equal(observation.coverage.flows, 2);
+    assert.deepEqual(gapsOf(observation.coverage).slice(1), [
+      'The first flows of node n1 may be missing.',
+      'No flows came from node n2.',
+    ]);
+  });
+});
