@@ -53,6 +53,51 @@ describe('the map of traffic in a browser', function () {
       return boxes.flatMap(([one, a], index) => boxes.slice(index + 1).filter(([, b]) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom).map(([other]) => one + ' ' + other));
     })()`);
 
+  /** The labels through which a line runs. */
+  const crossed = (page: Page) =>
+    page.evaluate(`(() => {
+      const sheet = document.querySelector('.sheet').getBoundingClientRect();
+      const points = [...document.querySelectorAll('.talk')].flatMap((line) => Array.from({ length: line.getTotalLength() / 8 }, (_, step) => line.getPointAtLength(step * 8))).map(({ x, y }) => [x + sheet.left, y + sheet.top]);
+      return [...document.querySelectorAll('.port')].filter((label) => {
+        const { left, right, top, bottom } = label.getBoundingClientRect();
+        return points.some(([x, y]) => left < x && x < right && top < y && y < bottom);
+      }).map((label) => label.dataset.k);
+    })()`);
+
+  it('has a table, with filters that the map and the address share', async () => {
+    const { page } = await show([...usual, flow(pod('worker', 60), pod('queue', 61), 5672, { wasOpen: true })]);
+    const ports = () => all(page, '.flows td:nth-child(4)');
+    const choose = (id: string, value: string) =>
+      page.evaluate(
+        `Object.assign(document.getElementById('${id}'), { value: '${value}' }).dispatchEvent(new Event('change', { bubbles: true }))`,
+      );
+    await page.click('#as-table');
+    await keep(page, 'table');
+    assert.match(
+      await page.text('.flows tbody'),
+      /^ ?dropped shop\/batch shop\/db TCP 5432 NetworkPolicy shop\/db-only 3 .*5672 open before/,
+    );
+    const before = await ports();
+    await page.click('#dns');
+    assert.equal(before.length, 10);
+    assert.deepEqual(
+      await ports(),
+      before.filter((port) => port !== 'UDP 53'),
+    );
+    await choose('policy', 'NetworkPolicy shop/db-only');
+    assert.deepEqual(await ports(), ['TCP 5432', 'TCP 5432']);
+    await choose('verdict', 'allowed');
+    assert.deepEqual(await all(page, '.flows td:nth-child(2)'), ['shop/api']);
+    assert.match(await page.text('.say'), /3 connections were dropped/);
+    await choose('port', 'TCP 443');
+    assert.match(String(await page.evaluate('location.hash')), /form=table&verdict=allowed&port=TCP%20443.*dns=hidden/);
+    await page.click('.shown [data-go]');
+    await choose('port', 'TCP 443');
+    await page.click('#as-map');
+    assert.deepEqual(await all(page, '.port'), ['443', '443']);
+    assert.deepEqual(page.complaints, []);
+  });
+
   it('shows workloads from left to right, and drops in red', async () => {
     const { page } = await show(usual);
     await keep(page, 'map');
@@ -66,6 +111,7 @@ describe('the map of traffic in a browser', function () {
     assert.deepEqual(await all(page, '.port.drop'), ['✕ 5432']);
     assert.doesNotMatch(await page.text('.talks'), /9000|nodes/);
     assert.deepEqual(await overlaps(page, '.talker, .port'), []);
+    assert.deepEqual(await crossed(page), []);
     assert.deepEqual(page.complaints, []);
   });
 
@@ -113,8 +159,12 @@ describe('the map of traffic in a browser', function () {
     }).flat();
     const { page } = await show(many, { height: 900, state: '&theme=dark' });
     assert.match(await page.text('.talks .note'), /100 quieter lines not shown/);
-    assert.deepEqual(await overlaps(page, '.talker'), []);
+    assert.deepEqual(await overlaps(page, '.talker, .port'), []);
+    assert.deepEqual(await crossed(page), []);
     await keep(page, 'many');
+    await page.click('#as-table');
+    assert.equal((await all(page, '.flows tbody tr')).length, 220);
+    await keep(page, 'many-rows');
     const one = await show(many, { width: 420, height: 800, state: '&ns=team-3' });
     assert.equal((await all(one.page, '.talker')).length, 10);
     await keep(one.page, 'narrow');

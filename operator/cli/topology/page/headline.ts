@@ -35,7 +35,7 @@ export function drawFilters({ model: { picture, vpcs }, state }: View): void {
   options('health', 'Any health', ['with problems', 'nearly full']);
   element('#cluster').textContent = picture.cluster;
   element('.views').hidden = !picture.plan && !picture.traces && !picture.traffic;
-  for (const button of elements<HTMLButtonElement>('.views button'))
+  for (const button of elements<HTMLButtonElement>('.top .views button'))
     button.setAttribute('aria-pressed', String(state.view === button.value));
   element('.views [value=plan]').hidden = !picture.plan;
   element('.views [value=trace]').hidden = !picture.traces;
@@ -105,11 +105,12 @@ function healthHeadline(view: View): string {
     return length > 0 ? [`${length} ${words[severity]}`] : [];
   });
   const rows = problems.map(({ things, severity, message, waiting, since }) => {
-    const { title, name } = things[0]!;
+    const thing = things[0]!;
+    const name = 'namespace' in thing && thing.namespace ? `${thing.namespace}/${thing.name}` : thing.name;
     return row(view, {
       keys: things.map(({ key }) => key),
       sign: mark(severity),
-      what: `${soft(title)} <b>${shortened(name)}</b>${things.length > 1 ? ` <span>and ${things.length - 1} more</span>` : ''}`,
+      what: `${soft(thing.title)} <b>${shortened(name)}</b>${things.length > 1 ? ` <span>and ${things.length - 1} more</span>` : ''}`,
       fact: `${waiting > 0 ? `<b>${plural(waiting, 'pod does', 'pods do')} not start.</b> ` : ''}${esc(message)}`,
       when: age(since, picture.at),
     });

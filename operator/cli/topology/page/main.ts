@@ -69,7 +69,7 @@ function toggleLane(id: string): void {
 }
 
 function onClick(target: HTMLElement): void {
-  const { copy, open, go: cleared, all, k: key } = target.dataset;
+  const { copy, open, go: cleared, all, form, k: key } = target.dataset;
   const isInMap = target.closest('.map') !== null;
   if (copy) {
     // Without permission the text stays, and the user can select the command.
@@ -78,6 +78,7 @@ function onClick(target: HTMLElement): void {
       () => {},
     );
   } else if (cleared) go(Object.fromEntries(cleared.split(',').map((field) => [field, ''])));
+  else if (form !== undefined) go({ form });
   else if (all) go({ all });
   else if (target.matches('.v')) go({ view: target.getAttribute('value') ?? '', sel: '', all: '' });
   else if (target.id === 'theme')
@@ -164,12 +165,14 @@ async function refreshTraffic(): Promise<void> {
 }
 
 document.addEventListener('click', ({ target }) => {
-  const clickable = '[data-copy],[data-go],[data-all],[data-k],[value].v,#help,#theme';
+  const clickable = '[data-copy],[data-go],[data-all],[data-form],[data-k],[value].v,#help,#theme';
   const found = target instanceof Element ? target.closest<HTMLElement>(clickable) : null;
   if (found) onClick(found);
 });
 document.addEventListener('change', ({ target }) => {
   if (target instanceof HTMLSelectElement) go({ [target.id]: target.value });
+  if (target instanceof HTMLInputElement && target.type === 'checkbox')
+    go({ [target.id]: target.checked ? target.value : '' });
 });
 document.addEventListener('keydown', onKey);
 search.addEventListener('input', () => suggest(0));

@@ -1,5 +1,20 @@
 /** What the user chose. All of it is in the URL, so a link shows the same to a colleague. */
-const fields = ['view', 'trace', 'vpc', 'ns', 'health', 'sel', 'open', 'all', 'theme'] as const;
+const fields = [
+  'view',
+  'trace',
+  'vpc',
+  'ns',
+  'health',
+  'sel',
+  'open',
+  'all',
+  'theme',
+  'form',
+  'verdict',
+  'port',
+  'policy',
+  'dns',
+] as const;
 
 /** Empty: not chosen. `sel` is the key of the selected object, and `open` lists the lanes whose folding was toggled. */
 export type State = Readonly<Record<(typeof fields)[number], string>>;

@@ -2,7 +2,14 @@
 import type { Talk } from '../../../../src/explain/page/map-data.ts';
 
 /** In pixels. */
-export const box = { width: 168, height: 44, column: 276, row: 68, margin: 24 } as const;
+export const box = { width: 168, height: 44, column: 320, row: 68, margin: 24 } as const;
+
+/** Between two columns of boxes, each line runs straight through a lane of its own. Its label stands above it there, clear of all lines. */
+export const lane = { width: 76, height: 24 } as const;
+
+/** Boxes are in the even columns, and labels in the odd ones. */
+const leftOf = (column: number): number =>
+  box.margin + Math.floor(column / 2) * box.column + (column % 2) * ((box.column + box.width - lane.width) / 2);
 
 export interface Point {
   readonly x: number;
@@ -19,7 +26,7 @@ export interface Layout {
 
 type Edge = readonly [from: string, to: string];
 
-/** The column of each talker: one behind its last caller. Of a circle, the talk that closes it does not count. */
+/** The column of each talker: two behind its last caller. Of a circle, the talk that closes it does not count. */
 function columnsOf(keys: readonly string[], edges: readonly Edge[]): ReadonlyMap<string, number> {
   const finished: string[] = [];
   const seen = new Set<string>();
@@ -33,7 +40,7 @@ function columnsOf(keys: readonly string[], edges: readonly Edge[]): ReadonlyMap
   const columns = new Map<string, number>();
   for (const key of finished) {
     const callers = edges.flatMap(([from, to]) => (to === key ? (columns.get(from) ?? []) : []));
-    columns.set(key, Math.max(-1, ...callers) + 1);
+    columns.set(key, Math.max(-2, ...callers) + 2);
   }
   return columns;
 }
@@ -64,7 +71,7 @@ export function layOut(talks: readonly Talk[]): Layout {
       before.set(each, [...(before.get(each) ?? []), chain[index]!]);
     return [key, chain] as const;
   });
-  const heightOf = (key: string): number => (columnOf.has(key) ? box.row : box.row / 2);
+  const heightOf = (key: string): number => (columnOf.has(key) ? box.row : lane.height);
   const middles = new Map<string, Point>();
   /** Puts each box of a column as near to the middle of its neighbours as those above it allow. */
   const place = (index: number, neighbours: (key: string) => readonly string[]): void => {
@@ -76,11 +83,14 @@ export function layOut(talks: readonly Talk[]): Layout {
     let top: number = box.margin;
     for (const { key, wish } of wishes.sort((a, b) => a.wish - b.wish)) {
       const y = Math.max(top + heightOf(key) / 2, wish);
-      middles.set(key, { x: box.margin + index * box.column, y });
+      middles.set(key, { x: leftOf(index), y });
       top = y + heightOf(key) / 2;
     }
   };
-  const after = (key: string) => columns.flat().filter((each) => before.get(each)?.includes(key));
+  const behind = new Map<string, string[]>();
+  for (const [key, others] of before)
+    for (const other of others) behind.set(other, [...(behind.get(other) ?? []), key]);
+  const after = (key: string) => behind.get(key) ?? [];
   for (const index of columns.keys()) place(index, (key) => before.get(key) ?? []);
   // The fullest column decides the heights, so those to the left of it follow it.
   const heights = columns.map((column) => column.reduce((sum, key) => sum + heightOf(key), 0));
@@ -98,13 +108,16 @@ export function layOut(talks: readonly Talk[]): Layout {
   const [start, end] = [ends(0), ends(-1)];
   const ways = chains.map(([key, chain]) => {
     const passed = chain.slice(1, -1).map((each) => middles.get(each)!);
-    const through = passed.flatMap((point) => [point, { x: point.x + box.width, y: point.y }]);
+    const through = passed.flatMap((point, index) => [
+      point,
+      { x: point.x + (index % 2 === 0 ? lane : box).width, y: point.y },
+    ]);
     return [key, [start(key, chain), ...through, end(key, chain)]] as const;
   });
   return {
     corners: new Map(keys.map((key) => [key, { x: middles.get(key)!.x, y: middles.get(key)!.y - box.height / 2 }])),
     ways: new Map(ways),
-    width: Math.max(0, columns.length - 1) * box.column + box.width + 2 * box.margin,
+    width: leftOf(Math.max(0, columns.length - 1)) + box.width + box.margin,
     height: Math.max(0, ...[...middles.values()].map(({ y }) => y)) + box.row,
   };
 }

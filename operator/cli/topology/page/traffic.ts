@@ -2,7 +2,8 @@
 import type { Talk, Talker, TalkPort, TrafficMap } from '../../../../src/explain/page/map-data.ts';
 import { count, element, esc, mark, plural, shortened, soft, sum } from './format.ts';
 import type { State } from './state.ts';
-import { box, layOut, type Point } from './traffic-layout.ts';
+import { box, lane, layOut, type Point } from './traffic-layout.ts';
+import { filterBar, flowTable, type Links, sifted } from './traffic-table.ts';
 
 /** More talks make no picture. Drops come first. */
 const mostTalks = 120;
@@ -18,23 +19,41 @@ interface Scene {
   readonly selected: string;
 }
 
-export function drawTraffic(traffic: TrafficMap, { vpc, ns, health, sel }: State): void {
+export function drawTraffic(traffic: TrafficMap, state: State): void {
+  const { vpc, ns, health, sel } = state;
   const talkers = new Map(traffic.talkers.map((each) => [each.key, each]));
   const passes = (key: string): boolean =>
     (!vpc || talkers.get(key)?.vpc === vpc) && (!ns || talkers.get(key)?.namespace === ns);
-  const talks = traffic.talks
-    .filter(({ from, to, isDropped }) => (passes(from) || passes(to)) && (isDropped || health !== 'with problems'))
-    .sort((a, b) => Number(b.isDropped) - Number(a.isDropped) || b.count - a.count);
+  const here = traffic.talks.filter(
+    ({ from, to, isDropped }) => (passes(from) || passes(to)) && (isDropped || health !== 'with problems'),
+  );
+  const talks = sifted(here, state).toSorted((a, b) => Number(b.isDropped) - Number(a.isDropped) || b.count - a.count);
   const scene = { traffic, talkers, talks, selected: sel };
   const focused = document.activeElement instanceof HTMLElement ? document.activeElement.dataset.k : undefined;
   const details = detailsOf(scene);
-  replace('.say', headline(scene));
-  replace('.talks', picture(scene));
+  const control = document.activeElement?.closest('.sift [id]')?.id;
+  // These filters leave the headline alone, so that it never says that nothing was dropped while they hide a drop.
+  replace('.say', headline({ ...scene, talks: here.toSorted((a, b) => b.count - a.count) }));
+  replace('.sift', filterBar(here, state));
+  if (talks.length === 0 && here.length > 0) replace('.shown', noMatch);
+  else replace('.shown', state.form === 'table' ? flowTable(talks, linksOf(scene)) : picture(scene));
+  if (control) element(`#${control}`).focus();
   replace('.side', details && `<button class="close" aria-label="Close" data-go="sel">×</button>${details}`);
   element('.side').hidden = details === '';
   if (focused !== undefined && document.activeElement === document.body)
     document.querySelector<HTMLElement>(`.talks [data-k="${CSS.escape(focused)}"]`)?.focus({ preventScroll: true });
 }
+
+const noMatch =
+  '<p class="note">No connection passes these filters. <button class="link" data-go="verdict,port,policy,dns">Clear them</button></p>';
+
+const policyLink = (name: string): string => (name.includes(' ') ? link(keys.policy + name, name) : `a ${esc(name)}`);
+
+const linksOf = (scene: Scene): Links => ({
+  talker: (key) => link(keys.talker + key, nameOf(scene, key)),
+  talk: ({ key }, text) => link(keys.talk + key, text),
+  policy: policyLink,
+});
 
 /** What each element got last, and its first child then: another view may have replaced that. */
 const drawn = new Map<string, readonly [html: string, child: Node | null]>();
@@ -70,7 +89,7 @@ function headline(scene: Scene): string {
   const calm = talks.length === 0 ? 'No connection yet' : `${mark('good')} Nothing was dropped`;
   return [
     `<h1>${dropped > 0 ? `${mark('broken')} ${plural(dropped, 'connection was', 'connections were')} dropped` : calm}</h1> `,
-    soft(`${traffic.watched}; only new connections are seen`),
+    soft(traffic.watched),
     ...traffic.gaps.map((gap) => `<p>${mark('risk')} ${esc(gap)}</p>`),
     `<ol class="list">${rows.join('')}</ol>`,
   ].join('');
@@ -94,22 +113,21 @@ function picture(scene: Scene): string {
   const talks = scene.talks.slice(0, mostTalks).sort((a, b) => a.key.localeCompare(b.key));
   const { corners, ways, width, height } = layOut(talks);
   const hasLit = talks.some((talk) => isLit(scene, talk));
-  const taken: Point[] = [];
   const lines = talks.map((talk) => {
     const { key, from, to, isDropped } = talk;
     const corner = corners.get(from)!;
-    const loop = { x: corner.x + box.width * (isDropped ? 0.75 : 0.25), y: corner.y };
+    const loop = { x: corner.x + (isDropped ? box.width / 2 : 0) + 4, y: corner.y };
     const way = ways.get(key) ?? [];
     const points = corner.x < corners.get(to)!.x ? way : way.toReversed();
-    const path = from === to ? `M${loop.x - 34} ${loop.y}c0 -18 68 -18 68 0` : curve(points);
+    const path = from === to ? `M${loop.x} ${loop.y}c0 -22 16 -22 16 0` : curve(points);
     const state = `${isDropped ? ' drop' : ''}${isLit(scene, talk) ? ' on' : hasLit ? ' dim' : ''}`;
-    const at = from === to ? { x: loop.x, y: loop.y - 13 } : placeOfLabel(way, taken);
+    const at = from === to ? { x: loop.x + 50, y: loop.y } : { x: way[1]!.x + lane.width / 2, y: way[1]!.y };
     const [first = '', ...more] = portsOf(talk);
     const text = `${isDropped ? '✕ ' : ''}${first.replace('TCP ', '')}${more.length > 0 ? ` +${more.length + talk.morePorts}` : ''}`;
     const label = `${titleOf(scene, talk)}, ${portsOf(talk).join(', ')}, ${isDropped ? 'dropped' : 'allowed'}`;
     return {
       line: `<path class="talk${state}" d="${path}" marker-end="url(#${isDropped ? 'stop' : 'tip'})"/>`,
-      label: `<button class="port${state}" data-k="${esc(keys.talk + key)}" aria-label="${esc(label)}" style="left:${at.x}px;top:${at.y}px">${esc(text)}</button>`,
+      label: `<button class="port${state}" data-k="${esc(keys.talk + key)}" aria-label="${esc(label)}" style="left:${at.x}px;top:${at.y}px;max-width:${from === to ? 56 : lane.width}px">${esc(text)}</button>`,
     };
   });
   const boxes = [...corners].map(([key, { x, y }]) => {
@@ -121,28 +139,15 @@ function picture(scene: Scene): string {
     `<marker id="${id}" viewBox="0 0 8 8" refX="8" refY="4" markerWidth="8" markerHeight="8" markerUnits="userSpaceOnUse" orient="auto"><path d="M0 0 8 4 0 8Z"/></marker>`;
   const hidden = scene.talks.length - talks.length;
   return [
-    hidden > 0 ? `<p class="note">${plural(hidden, 'quieter line')} not shown. Choose a namespace.</p>` : '',
+    hidden > 0
+      ? `<p class="note">${plural(hidden, 'quieter line')} not shown. Choose a namespace, or the table.</p>`
+      : '',
     `<div class="sheet" style="width:${width}px;height:${height}px">`,
     `<svg width="${width}" height="${height}" aria-hidden="true">${tip('tip')}${tip('stop')}${lines.map(({ line }) => line).join('')}</svg>`,
     ...boxes,
     ...lines.map(({ label }) => label),
     '</div>',
   ].join('');
-}
-
-/** A point of a line at which its label covers no other one, if there is such a point. */
-function placeOfLabel(way: readonly Point[], taken: Point[]): Point {
-  const candidates = [0.5, 0.25, 0.75].flatMap((t) =>
-    way.slice(1).map(({ x, y }, index) => {
-      const last = way[index]!;
-      const along = 1.5 * t * (1 - t) + t ** 3;
-      return { x: last.x + (x - last.x) * along, y: last.y + (y - last.y) * t * t * (3 - 2 * t) };
-    }),
-  );
-  const isFree = ({ x, y }: Point) => taken.every((each) => Math.abs(each.x - x) > 56 || Math.abs(each.y - y) > 19);
-  const point = candidates.find(isFree) ?? candidates[0]!;
-  taken.push(point);
-  return point;
 }
 
 const link = (key: string, text: string): string => `<button class="link" data-k="${esc(key)}">${esc(text)}</button>`;
@@ -158,9 +163,16 @@ function talkList(scene: Scene, title: string, talks: readonly Talk[]): string {
   return rows.length === 0 ? '' : `<h3>${title}</h3><table class="table">${rows.join('')}</table>`;
 }
 
-function portSection({ port, count: number, last, decidedBy, cause, example, trace }: TalkPort, talk: Talk): string {
-  const names = decidedBy.map((name) => (name.includes(' ') ? link(keys.policy + name, name) : `a ${esc(name)}`));
-  const allowed = names.length === 0 ? 'Allowed: no policy is about it' : 'Allowed by';
+function portSection(
+  { port, count: number, last, decidedBy, cause, example, trace, wasOpen }: TalkPort,
+  talk: Talk,
+): string {
+  const names = decidedBy.map(policyLink);
+  const allowed = wasOpen
+    ? 'Open before the watch'
+    : names.length === 0
+      ? 'Allowed: no policy is about it'
+      : 'Allowed by';
   const verdict = talk.isDropped ? (cause === undefined ? 'Dropped by' : `Dropped: ${esc(cause)}`) : allowed;
   return [
     `<h3>${esc(port)}, ${plural(number, 'connection')}</h3>`,
