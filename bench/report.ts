@@ -1,4 +1,4 @@
-// What "make bench" leaves behind: results.json with everything, results.md with the main figures, details.md with all of them, one plot for each item.
+// What "make bench" leaves behind: results.json with everything, and results.md with the main figures. Git ignores details.md and the plots of single items.
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Facts, type Goal, type ItemName, itemNames, type Measurement, reaches } from './measurement.ts';
@@ -90,7 +90,7 @@ const headlinesOf = (results: readonly ItemResult[]): readonly Measurement[] =>
 export function summary(results: readonly ItemResult[]): string {
   const rows = results.flatMap((result) =>
     headlinesOf([result]).map((each) => [
-      `[${each.headline}](details.md#${anchor(result.title)})`,
+      `${each.headline} (\`${result.item}\`)`,
       `${rounded(each.value)} ${each.unit}`,
       baselineText(each),
       `**${rounded(each.ratio ?? Number.NaN)}**`,
@@ -99,6 +99,9 @@ export function summary(results: readonly ItemResult[]): string {
     ]),
   );
   const machines = [...new Set(results.map(({ machine }) => factsText(machine)))];
+  const otherMisses = results
+    .flatMap(({ measurements }) => measurements)
+    .filter(({ verdict, headline }) => verdict === 'missed' && headline === undefined);
   const broken = results.filter(({ failure }) => failure !== undefined).map(({ item }) => `\`${item}\``);
   return `${[
     '# Benchmarks',
@@ -109,20 +112,14 @@ export function summary(results: readonly ItemResult[]): string {
     [
       '- `make bench` measures each figure and its baseline in the same run. Compare the ratios: the other numbers depend on the machine.',
       "- The spread is the lowest and the highest ratio of that run's rounds. A ratio within 5 % of its goal meets it.",
-      '- Not every goal has a row here: [these are all that are missed](details.md#goals).',
-      '- [Large clusters](../scale.md) and [encryption](../encryption.md#cost) explain the misses above, and how far figures from a guest carry over to hardware.',
-      '- [details.md](details.md) has all figures with their dates, commits and sizes, each beside that of the run before. `make bench ONLY=all` measures them all, also encryption, which `make bench` leaves out.',
+      '- [Large clusters](../operate/scale.md) and [encryption](../guides/encryption.md#cost) explain the costs, and how far figures from a guest carry over to hardware.',
+      '- `make bench ONLY=ITEM` repeats the item in parentheses, and `ONLY=all` every item. Each run also writes `details.md` with all figures.',
+      '- [results.json](results.json) has every figure with its date, sizes and commit. [The changelog](../../CHANGELOG.md#releases) maps commits to releases.',
+      ...otherMisses.map((each) => `- Also missed: ${each.what} (\`${each.item}\`), at ${measuredText(each)}.`),
     ].join('\n'),
     `Measured on: ${machines.join('; and ')}. Made by bench; do not edit.`,
   ].join('\n\n')}\n`;
 }
-
-/** The anchor that a Markdown renderer gives to a heading. */
-const anchor = (heading: string): string =>
-  heading
-    .toLowerCase()
-    .replaceAll(/[^\p{L}\p{N}\s_-]/gu, '')
-    .replaceAll(' ', '-');
 
 const factsText = (facts: Facts): string =>
   Object.entries(facts)

@@ -27,7 +27,8 @@ for (const path of paths) {
       return sitePath(link);
     });
     await mkdir(dirname(target), { recursive: true });
-    await writeFile(target, text);
+    // The highlighter has no grammar for PromQL, and warns of each such block.
+    await writeFile(target, text.replaceAll('```promql', '```text'));
   } else {
     // VitePress takes what a page links to from "public", and what it embeds from beside it.
     await cp(source, join(staged, 'public', sitePath(path)));

@@ -91,7 +91,7 @@ describe('the report of make bench', () => {
     const [, , , , row, next] = summary([result([finding, main])]).split('\n');
     assert.equal(
       row,
-      '| [New pods](details.md#pods) | 8.00 /s | 10.0 /s: nobody behind | **0.800** | 0.700 to 1.00 | ≥ 0.9: **missed** |',
+      '| New pods (`pods`) | 8.00 /s | 10.0 /s: nobody behind | **0.800** | 0.700 to 1.00 | ≥ 0.9: **missed** |',
     );
     assert.equal(next, '');
   });
