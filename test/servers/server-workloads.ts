@@ -2,12 +2,14 @@
 import assert from 'node:assert/strict';
 import type { Bed } from '../support/bed/bed.ts';
 import { testServer } from '../support/bed/cluster.ts';
-import { clusterDns } from '../support/bed/cluster-dns.ts';
 import { underlayHostAddress } from '../support/bed/external.ts';
 import { namespaceNamed, service, subnet, vpc } from '../support/expect/objects.ts';
 import { networkPolicy } from '../support/expect/policies.ts';
 import { outsideName, type Server } from '../support/guest/server.ts';
 import { eventually } from '../support/packets/traffic.ts';
+
+/** What these functions need of a cluster, whether a bed or kubeadm has made it. */
+type ServerCluster = Pick<Bed, 'images' | 'external' | 'kubectl'>;
 
 const nodePort = 30080;
 
@@ -20,7 +22,7 @@ const pods = [
 ] as const;
 
 /** The StatefulSets of some of these pods. */
-export function statefulSets({ images }: Bed, count: number = pods.length): readonly unknown[] {
+export function statefulSets({ images }: ServerCluster, count: number = pods.length): readonly unknown[] {
   return pods.slice(0, count).map(({ name, namespace, node }) => ({
     apiVersion: 'apps/v1',
     kind: 'StatefulSet',
@@ -39,13 +41,12 @@ export function statefulSets({ images }: Bed, count: number = pods.length): read
   }));
 }
 
-/** Cluster DNS, pods on both nodes, a Service with a NodePort, a policy, and a private Vpc. */
-export function workloads(bed: Bed): readonly unknown[] {
+/** Pods on both nodes, a Service with a NodePort, a policy, and a private Vpc. */
+export function workloads(bed: ServerCluster): readonly unknown[] {
   return [
     { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'private' } },
     vpc('private'),
     subnet('private', 'private', ['10.7.0.0/24'], namespaceNamed('private')),
-    ...clusterDns(bed.images.agnhost),
     service('web', 'default', [{ port: 80, targetPort: 8080, nodePort }], {
       type: 'NodePort',
       selector: { app: 'web' },
@@ -59,11 +60,15 @@ export function workloads(bed: Bed): readonly unknown[] {
 }
 
 /** The address of a pod of the namespace default. */
-export const podAddress = (bed: Bed, name: string): Promise<string> =>
+export const podAddress = (bed: ServerCluster, name: string): Promise<string> =>
   bed.kubectl('get', `pod/${name}-0`, '-o', 'jsonpath={.status.podIP}');
 
 /** Waits until every path works, and every node and pod says so. The error shows the paths that do not. */
-export async function assertEverythingWorks(bed: Bed, servers: readonly Server[], seconds: number): Promise<void> {
+export async function assertEverythingWorks(
+  bed: ServerCluster,
+  servers: readonly Server[],
+  seconds: number,
+): Promise<void> {
   const [first, second] = servers as readonly [Server, Server];
   const curl = (url: string) => ['curl', '--silent', '--show-error', '--max-time', '3', url];
   const inPod = (name: string, command: readonly string[], namespace = 'default') =>

@@ -118,8 +118,7 @@ export class Server {
   /** Installs containerd and the kubelet. containerd gets no configuration, and the kubelet only what kubeadm would tell it. */
   async joinCluster(): Promise<void> {
     const { bed } = this.#options;
-    const [{ bin }, kubelet, { kubeconfig, certificate }] = await Promise.all([
-      containerRuntime(),
+    const [kubelet, { kubeconfig, certificate }] = await Promise.all([
       kubernetesBinary('kubelet'),
       bed.kube.kubeletCredentials({ name: this.name, address: { ipv4: this.address } }),
     ]);
@@ -131,6 +130,30 @@ export class Server {
       clusterDNS: [clusterDnsAddress],
       resolvConf: '/run/systemd/resolve/resolv.conf',
     };
+    await this.installKubelet(kubelet, [
+      '--config /etc/kubernetes/kubelet.json',
+      '--kubeconfig /etc/kubernetes/kubelet.conf',
+    ]);
+    await this.importImage(bed.images.archive);
+    await this.useSandboxImage(bed.images.pause);
+    await this.shell(`
+      mkdir /etc/kubernetes
+      cp /host${certificate.ca} /etc/kubernetes/ca.crt
+      cp /host${kubeconfig} /etc/kubernetes/kubelet.conf
+      echo '${JSON.stringify(configuration)}' >/etc/kubernetes/kubelet.json
+      systemctl start kubelet`);
+    await bed.kubectl('wait', '--for=create', '--timeout=120s', `node/${this.name}`);
+  }
+
+  /** Installs containerd and a kubelet as services, and starts containerd. */
+  async installKubelet(kubelet: string, flags: readonly string[]): Promise<void> {
+    const { bin } = await containerRuntime();
+    const kubeletCommand = `kubelet ${flags.join(' ')} \\$KUBELET_KUBEADM_ARGS \\$KUBELET_EXTRA_ARGS`;
+    const kubeletSettings = [
+      'EnvironmentFile=-/var/lib/kubelet/kubeadm-flags.env',
+      'EnvironmentFile=-/etc/default/kubelet',
+      `ExecStartPre=sh -c '${nameClockSpeed}'`,
+    ];
     const unit = (name: string, command: string, more = ''): string => `cat >/etc/systemd/system/${name}.service <<END
 [Unit]
 Wants=network-online.target
@@ -145,20 +168,17 @@ WantedBy=multi-user.target
 END`;
     await this.shell(`
       cp /host${kubelet} /host${bin}/{containerd,containerd-shim-runc-v2,ctr} /usr/local/bin/
-      mkdir /etc/kubernetes
-      cp /host${certificate.ca} /etc/kubernetes/ca.crt
-      cp /host${kubeconfig} /etc/kubernetes/kubelet.conf
-      echo '${JSON.stringify(configuration)}' >/etc/kubernetes/kubelet.json
       ${unit('containerd', 'containerd', 'Type=notify\nDelegate=yes\nKillMode=process')}
-      ${unit('kubelet', 'kubelet --config /etc/kubernetes/kubelet.json --kubeconfig /etc/kubernetes/kubelet.conf \\$KUBELET_EXTRA_ARGS', `EnvironmentFile=-/etc/default/kubelet\nExecStartPre=sh -c '${nameClockSpeed}'`)}
+      ${unit('kubelet', kubeletCommand, kubeletSettings.join('\n'))}
+      systemctl enable kubelet
       systemctl enable --now containerd`);
-    await this.importImage(bed.images.archive);
-    // No registry can be reached, so the image of sandboxes gets the name that containerd asks for.
+  }
+
+  /** No registry can be reached, so an imported image gets the name that containerd asks for when it starts a sandbox. */
+  async useSandboxImage(pause: string): Promise<void> {
     await this.shell(`
       name=$(containerd config default | sed -n "s/^ *sandbox = '\\(.*\\)'/\\1/p")
-      [ "$name" = ${bed.images.pause} ] || ctr -n k8s.io images tag ${bed.images.pause} "$name"
-      systemctl enable --now kubelet`);
-    await bed.kubectl('wait', '--for=create', '--timeout=120s', `node/${this.name}`);
+      [ "$name" = ${pause} ] || ctr -n k8s.io images tag --force ${pause} "$name"`);
   }
 
   /** Loads an archive of images into containerd. */
