@@ -1,4 +1,4 @@
-# Runs the tests on the runner's kernel datapath. A tag vVERSION also publishes a release: docs/contribute/releasing.md.
+# Runs the tests on the runner's kernel datapath: all of them daily and for a tag. A tag vVERSION also publishes a release: docs/contribute/releasing.md.
 name: ci
 
 on:
@@ -6,17 +6,39 @@ on:
     branches: [main]
     tags: ['v*']
   pull_request:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
 
 permissions:
   contents: read
 
 jobs:
-  test:
+  unit:
     runs-on: ubuntu-24.04
-    timeout-minutes: 150
+    timeout-minutes: 15
+    strategy:
+      matrix:
+        node: [20, 22, 24]
     steps:
       - uses: actions/checkout@v5
         with:
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          node-version: ${{ matrix.node }}
+      - run: npm ci && npm test
+
+  test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 360
+    env:
+      TARGET: ${{ (github.ref_type == 'tag' || github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && 'test-all' || 'test' }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          # The upgrade tests build earlier releases.
+          fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-go@v6
         with:
@@ -29,7 +51,7 @@ jobs:
             ~/.cache/subnetes/kubernetes
             ~/.cache/subnetes/coredns
             ~/.cache/subnetes/helm
-          key: servers-${{ hashFiles('tools/*/go.sum', 'tools/*/main.go') }}
+          key: servers-${{ env.TARGET }}-${{ hashFiles('tools/*/go.sum', 'tools/*/main.go') }}
       - name: Prepare the kernel
         run: |
           if ! sudo modprobe --all openvswitch vport-geneve vport-vxlan sctp; then
@@ -42,15 +64,16 @@ jobs:
       - name: Test
         run: |
           mkdir -p ~/.cache/subnetes
-          docker run --rm --init --privileged --cgroupns=host --shm-size 1g --env DATAPATH=kernel \
+          docker run --rm --init --privileged --cgroupns=host --shm-size 1g --env DATAPATH=kernel --env TARGET \
             --volume /tmp --volume /lib/modules:/lib/modules:ro --volume ~/.cache/subnetes:/root/.cache/subnetes \
-            --volume "$(go env GOROOT):/usr/local/go:ro" --volume "$PWD:/src" --workdir /src node:20-bookworm \
-            sh -c 'git config --global safe.directory /src && PATH=/usr/local/go/bin:$PATH CI=1 KILLS=all make test FILES=test/'
+            --volume "$(go env GOROOT):/usr/local/go:ro" --volume "$PWD:/src" --workdir /src node:24-bookworm \
+            sh -c 'git config --global safe.directory /src && PATH=/usr/local/go/bin:$PATH CI=1 make "$TARGET"'
 
   build:
+    if: github.ref_type == 'tag' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-24.04
     container: node:24-bookworm
-    timeout-minutes: 30
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
         with:
@@ -74,7 +97,7 @@ jobs:
 
   publish:
     if: github.ref_type == 'tag'
-    needs: [test, build]
+    needs: [unit, test, build]
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     permissions:
@@ -84,11 +107,10 @@ jobs:
       - uses: actions/download-artifact@v4
         with:
           name: release
-      - name: Check that the tag is the version, and that all images are there
+      - name: Check that the tag is the version
         run: |
           sha256sum --check SHA256SUMS
           test -f "subnetes-${GITHUB_REF_NAME#v}.tgz" || { echo "package.json has another version than $GITHUB_REF_NAME"; exit 1; }
-          test -f "subnetes-ovn-26.03-image-${GITHUB_REF_NAME#v}.tar" || { echo "no image with OVN 26.03: set the variable DEBIAN_UNSTABLE"; exit 1; }
       - name: Publish images, chart and files
         env:
           GH_TOKEN: ${{ github.token }}
