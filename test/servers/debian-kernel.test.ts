@@ -19,12 +19,7 @@ async function assertPassesInGuest(file: string): Promise<void> {
     here('../../node_modules/mocha/lib/cli/cli.js'),
   ];
   const args = ['--import', 'tsx', here('../support/guest/run.ts'), ...mocha, '--fail-zero', '--exit', here(file)];
-  const env = {
-    ...process.env,
-    GUEST: 'debian',
-    PATIENCE: String(patient(3)),
-    SUBNETES_EVENTS: undefined,
-  };
+  const env = { ...process.env, GUEST: 'debian', PATIENCE: String(patient(3)) };
   const [code] = await once(spawn(process.execPath, args, { env, stdio: ['ignore', 'inherit', 'inherit'] }), 'exit');
   assert.equal(code, 0, `${file} failed in the guest; its report is above`);
 }
