@@ -10,7 +10,11 @@ const root = fileURLToPath(new URL('../', import.meta.url));
 export async function buildPackage(): Promise<void> {
   await rm(`${root}dist/package`, { recursive: true, force: true });
   await Promise.all([
-    run(process.execPath, [`${root}node_modules/typescript/bin/tsc`, '-p', 'tsconfig.package.json'], { cwd: root }),
+    // A user's machine may be of any speed, so the compiler has no deadline.
+    run(process.execPath, [`${root}node_modules/typescript/bin/tsc`, '-p', 'tsconfig.package.json'], {
+      cwd: root,
+      timeout: 0,
+    }),
     bundleCommand(),
   ]);
   await Promise.all([
