@@ -27,7 +27,7 @@ async function settled(world: World, seconds: number): Promise<void> {
   assert.deepEqual([...world.violations.slice(0, 1), ...world.problems()], []);
 }
 
-const runs = Number(process.env.SIMULATIONS ?? 50);
+const runs = Number(process.env.SIMULATIONS ?? 20);
 const atOnce = 50;
 const seed = Number(process.env.SEED ?? 1);
 

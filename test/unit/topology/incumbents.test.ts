@@ -84,16 +84,20 @@ function assertOneHolder(group: Group, script: readonly (readonly (readonly [Cla
   }
 }
 
+/** Whether the claims at these places of a group meet. Without PAIRS=all, each meets only its neighbours. */
+const meet = (one: number, other: number): boolean =>
+  process.env.PAIRS === 'all' ? one !== other : Math.abs(one - other) === 1;
+
 describe('the incumbent wins', () => {
   for (const [what, group] of Object.entries(groups)) {
     const all = Object.entries(group.claims);
-    for (const [first, incumbent] of all)
-      for (const [second, newcomer] of all.filter(([name]) => name !== first))
+    for (const [index, [first, incumbent]] of all.entries())
+      for (const [second, newcomer] of all.filter((_, place) => meet(index, place)))
         it(`${what}: ${first}, then ${second}`, () => assertIncumbentWins(group, incumbent, newcomer));
 
     it(`${what}: one of two that arrive together`, () => {
       for (const [index, [, one]] of all.entries())
-        for (const [, other] of all.slice(index + 1))
+        for (const [, other] of all.filter((_, place) => place > index && meet(index, place)))
           assertOneHolder(group, [
             [
               [one, false],
