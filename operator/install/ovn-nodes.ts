@@ -26,7 +26,7 @@ export const minReadySeconds = 3;
 
 /** What an admin must know before choosing the userspace datapath. */
 export const userspaceRisk =
-  'with the userspace datapath, the pod of Open vSwitch carries all traffic of its node. The NIC gets its addresses back when that pod ends. But the node is cut off while ovs-vswitchd hangs, and until a reboot if all processes of the pod are killed while no kubelet runs (as by k3s-killall.sh). DHCP leases are not renewed. Keep a console at hand, or use the kernel datapath';
+  'with the userspace datapath, the pod of Open vSwitch carries all traffic of its node. The NIC gets its addresses back when that pod ends. But the node is cut off while ovs-vswitchd hangs, and until a reboot if all processes of the pod are killed while no kubelet runs (as by k3s-killall.sh). DHCP leases are not renewed, and an upgrade can reset connections to Services. Keep a console at hand, or use the kernel datapath';
 
 /** By this the guard of the node's NICs finds its pod's control group (operator/ovn/steps/guard.ts). */
 export const podUid = { name: 'POD_UID', valueFrom: { fieldRef: { fieldPath: 'metadata.uid' } } } as const;

@@ -20,6 +20,7 @@ chapter('an upgrade from commit fdd602e on kind', () => {
   });
 
   step('replaces every program, and keeps OVN 25.03', async (cluster) => {
+    await startTraffic(cluster);
     const archives = await currentImages('25.03');
     await cluster.loadImages(archives, await cluster.nodes());
     await survives(cluster, () => install(cluster));

@@ -1,15 +1,17 @@
-// What the story's pods run. Each is an HTTP server on port 8080 and an echo server on port 7000. With the variable TARGET, it also sends
-// constant traffic to the echo server at that address: on one connection that it keeps, and on four new connections a second.
+// What the story's pods run. Each is an HTTP server on port 8080 and an echo server on port 7000. With the variable TARGET, which has the
+// addresses of a Service and of its pod, it keeps one connection to each, and opens four new ones a second to the Service.
 import { createServer as createHttpServer } from 'node:http';
 import { connect, createServer } from 'node:net';
 import { hostname } from 'node:os';
 
+type Peer = 'service' | 'pod';
+
 /** What the constant traffic has met since the last request for /reset. */
 export interface Counts {
-  /** Answers on the kept connection. */
-  echoes: number;
-  /** How often the kept connection ended and had to be opened again. */
-  broken: number;
+  /** Answers on the kept connections. */
+  echoes: Record<Peer, number>;
+  /** How often each kept connection ended and had to be opened again. */
+  broken: Record<Peer, number>;
   /** New connections that got their answer. */
   answered: number;
   /** New connections that were refused, or got no answer in time. */
@@ -22,19 +24,25 @@ const ECHO_PORT = 7000;
 const INTERVAL = 250;
 const { TARGET, TIMEOUT } = process.env;
 
-const zero = (): Counts => ({ echoes: 0, broken: 0, answered: 0, failed: 0, longestPause: 0 });
+const zero = (): Counts => ({
+  echoes: { service: 0, pod: 0 },
+  broken: { service: 0, pod: 0 },
+  answered: 0,
+  failed: 0,
+  longestPause: 0,
+});
 let counts = zero();
 let lastAnswer = performance.now();
 
-function keepConnection(target: string): void {
+function keepConnection(peer: Peer, target: string): void {
   const socket = connect(ECHO_PORT, target);
   const timer = setInterval(() => socket.write('.'), INTERVAL);
-  socket.on('data', () => counts.echoes++);
-  socket.on('error', (error) => console.log(`kept connection: ${error.message}`));
+  socket.on('data', () => counts.echoes[peer]++);
+  socket.on('error', (error) => console.log(`kept connection to the ${peer}: ${error.message}`));
   socket.on('close', () => {
-    counts.broken++;
+    counts.broken[peer]++;
     clearInterval(timer);
-    setTimeout(keepConnection, INTERVAL, target);
+    setTimeout(keepConnection, INTERVAL, peer, target);
   });
 }
 
@@ -76,6 +84,8 @@ createHttpServer((request, response) => {
 process.on('SIGTERM', () => process.exit());
 
 if (TARGET) {
-  keepConnection(TARGET);
-  setInterval(tryNewConnection, INTERVAL, TARGET);
+  const [service = '', pod = ''] = TARGET.split(' ');
+  keepConnection('service', service);
+  keepConnection('pod', pod);
+  setInterval(tryNewConnection, INTERVAL, service);
 }

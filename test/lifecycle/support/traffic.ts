@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { transform } from 'esbuild';
 import { patient } from '../../../tools/patience.ts';
+import { kernelDatapath } from '../../support/bed/datapath.ts';
 import { controlPlane, type KindCluster, worker } from './cluster.ts';
 import type { Counts } from './pod-program.ts';
 import { progress, until } from './progress.ts';
@@ -31,7 +32,8 @@ export async function startTraffic(cluster: KindCluster): Promise<void> {
   if ((await cluster.kubectl('get', 'pod/client', '--ignore-not-found')) !== '') return;
   await cluster.apply(service);
   await runPod(cluster, 'server', worker);
-  await runPod(cluster, 'client', controlPlane, clusterIP);
+  const [server] = await cluster.get('.status.podIP', 'pod/server');
+  await runPod(cluster, 'client', controlPlane, `${clusterIP} ${server}`);
   await assertTrafficFlows(cluster);
 }
 
@@ -63,18 +65,19 @@ export function podAddresses(cluster: KindCluster): Promise<readonly string[]> {
   return cluster.get('.items[*].status.podIP', 'pod/client', 'pod/server');
 }
 
-/** Waits until both the kept connection and new ones get further answers, and returns the counts. */
+/** Waits until both the kept connections and new ones get further answers, and returns the counts. */
 export async function assertTrafficFlows(cluster: KindCluster): Promise<Counts> {
   let first: Counts | undefined;
   return until('the traffic flows', 180, async () => {
     const counts = JSON.parse(await ask(cluster, 'client', 'counts')) as Counts;
     first ??= counts;
-    assert.ok(counts.echoes > first.echoes && counts.answered > first.answered, JSON.stringify(counts));
+    const echoed = counts.echoes.service > first.echoes.service && counts.echoes.pod > first.echoes.pod;
+    assert.ok(echoed && counts.answered > first.answered, JSON.stringify(counts));
     return counts;
   });
 }
 
-/** Runs an action that may pause the traffic. The kept connection must survive it, and the pods must neither restart nor change addresses. */
+/** Runs an action that may replace Open vSwitch. The kept connections must survive it, and the pods must neither restart nor change addresses. */
 export async function survives(cluster: KindCluster, action: () => Promise<unknown>): Promise<Counts> {
   const identities = async (): Promise<readonly string[]> => [
     ...(await podAddresses(cluster)),
@@ -87,13 +90,16 @@ export async function survives(cluster: KindCluster, action: () => Promise<unkno
   const pause = (counts.longestPause / 1000).toFixed(1);
   progress(`new connections: ${counts.answered} answered, ${counts.failed} failed, longest pause ${pause} s`);
   assert.deepEqual(await identities(), before);
-  assert.equal(counts.broken, 0, 'the kept connection broke');
+  assert.equal(counts.broken.pod, 0, 'the kept connection to the pod broke');
+  // The userspace datapath tracks connections in ovs-vswitchd, so their translations end with it.
+  if (kernelDatapath) assert.equal(counts.broken.service, 0, 'the kept connection to the Service broke');
   return counts;
 }
 
 /** Like {@link survives}, and no new connection may fail either. */
 export async function undisturbed(cluster: KindCluster, action: () => Promise<unknown>): Promise<void> {
-  const { failed } = await survives(cluster, action);
+  const { failed, broken } = await survives(cluster, action);
+  assert.equal(broken.service, 0, 'the kept connection to the Service broke');
   assert.equal(failed, 0, `${failed} new connections failed`);
 }
 
