@@ -249,9 +249,64 @@ spec:
                       enum:
                         - Always
                         - Never
+                qos:
+                  type: object
+                  description: Rates for all that passes the Gateway, with its floating addresses and Services; absent means no limit.
+                  properties:
+                    ingress:
+                      type: object
+                      description: The limit for what comes from outside.
+                      properties:
+                        rate:
+                          type: string
+                          description: Bits per second.
+                          maxLength: 32
+                          x-kubernetes-validations:
+                            - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
+                              message: "is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G"
+                              messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
+                        burst:
+                          type: string
+                          description: Bits that may pass at once; absent means half a second of the rate.
+                          maxLength: 32
+                          x-kubernetes-validations:
+                            - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
+                              message: "is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G"
+                              messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
+                      required:
+                        - rate
+                    egress:
+                      type: object
+                      description: The limit for what leaves.
+                      properties:
+                        rate:
+                          type: string
+                          description: Bits per second.
+                          maxLength: 32
+                          x-kubernetes-validations:
+                            - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
+                              message: "is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G"
+                              messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
+                        burst:
+                          type: string
+                          description: Bits that may pass at once; absent means half a second of the rate.
+                          maxLength: 32
+                          x-kubernetes-validations:
+                            - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
+                              message: "is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G"
+                              messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
+                      required:
+                        - rate
               required:
                 - vpc
                 - external
+              x-kubernetes-validations:
+                - rule: "!has(self.qos) || self.floatingAddresses != 'Distributed'"
+                  fieldPath: .qos
+                  message: "can't be used with floatingAddresses: Distributed, because each node would allow the whole rate: remove one of the two"
+                - rule: "!has(self.qos) || self.external.bfd != 'Enabled'"
+                  fieldPath: .qos
+                  message: "can't be used with external.bfd, because a full link would end the sessions: remove one of the two"
             status:
               type: object
               description: The observed state, written by the controller.

@@ -228,13 +228,14 @@ spec:
                   properties:
                     kind:
                       type: string
-                      description: The kind of the target; only the controller writes Service, Gateway and Subnet.
+                      description: The kind of the target; only the controller writes Service, Gateway and Subnet; IP is a virtual IP as the target of a floating address.
                       enum:
                         - Pod
                         - VirtualMachine
                         - Service
                         - Gateway
                         - Subnet
+                        - IP
                     name:
                       type: string
                       description: Its name, in the namespace of this IP; it need not exist yet.
@@ -354,6 +355,54 @@ spec:
                       x-kubernetes-validations:
                         - rule: has(self.resource) != has(self.vhostUser)
                           message: "must say one thing: write either resource or vhostUser"
+                qos:
+                  type: object
+                  description: Rates for the traffic of a floating address with the outside; absent means no limit.
+                  properties:
+                    ingress:
+                      type: object
+                      description: The limit for what comes from outside.
+                      properties:
+                        rate:
+                          type: string
+                          description: Bits per second.
+                          maxLength: 32
+                          x-kubernetes-validations:
+                            - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
+                              message: "is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G"
+                              messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
+                        burst:
+                          type: string
+                          description: Bits that may pass at once; absent means half a second of the rate.
+                          maxLength: 32
+                          x-kubernetes-validations:
+                            - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
+                              message: "is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G"
+                              messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
+                      required:
+                        - rate
+                    egress:
+                      type: object
+                      description: The limit for what leaves.
+                      properties:
+                        rate:
+                          type: string
+                          description: Bits per second.
+                          maxLength: 32
+                          x-kubernetes-validations:
+                            - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
+                              message: "is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G"
+                              messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
+                        burst:
+                          type: string
+                          description: Bits that may pass at once; absent means half a second of the rate.
+                          maxLength: 32
+                          x-kubernetes-validations:
+                            - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
+                              message: "is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G"
+                              messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
+                      required:
+                        - rate
               required:
                 - subnet
               x-kubernetes-validations:
@@ -384,6 +433,12 @@ spec:
                 - rule: has(self.floating) == has(oldSelf.floating) || !has(oldSelf.target)
                   fieldPath: .floating
                   message: "can't be changed while target is set: remove target first"
+                - rule: "!has(self.qos) || has(self.floating)"
+                  fieldPath: .qos
+                  message: "is only for a floating address: remove it, and limit the pod with a QoSPolicy"
+                - rule: "!has(self.target) || self.target.kind != 'IP' || (has(self.floating) && self.interface == 'eth0')"
+                  fieldPath: .target
+                  message: "can be an IP only for a floating address: write floating: true, and leave interface out"
             status:
               type: object
               description: The observed state, written by the controller.

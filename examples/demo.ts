@@ -137,9 +137,9 @@ async function applyExamples(): Promise<void> {
   const ready = ['wait', '--for=condition=Ready', '--timeout=60s', '-A', '--all'];
   await cluster.kubectl(
     ...ready,
-    'vpcs,vpcpeerings,subnets,ips,providernetworks.subnetes.io,gateways.subnetes.io,egresses,qospolicies',
+    'vpcclaims,vpcs,vpcpeerings,subnets,ips,providernetworks.subnetes.io,gateways.subnetes.io,egresses,qospolicies',
   );
-  screen.step('every Vpc, VpcPeering, Subnet, IP, ProviderNetwork, Gateway, Egress and QoSPolicy is Ready');
+  screen.step('every VpcClaim, Vpc, VpcPeering, Subnet, IP, ProviderNetwork, Gateway, Egress and QoSPolicy is Ready');
 }
 
 /** The node that carries a Gateway's traffic dies, and traffic goes on; answers how much of that was not so. */

@@ -5,6 +5,7 @@ import type { KubeClient, KubeConnection } from '../../src/kube/index.ts';
 import type { Log } from '../../src/log.ts';
 import type { LineObserver } from '../../src/reconcile/line.ts';
 import type { Drops } from './flows/drop-counters.ts';
+import type { OutsideBytes } from './gateways/byte-metrics.ts';
 import type { LocalDatabaseOptions } from './local-database.ts';
 import type { ProbeObserver } from './metrics.ts';
 import type { Datapath } from './pods/pod-link.ts';
@@ -44,6 +45,8 @@ export type AgentOptions = {
   readonly observeKernel?: (kind: string) => void;
   /** Called with the packets that policies have dropped; they are not counted when absent. */
   readonly observeDrops?: (drops: Drops) => void;
+  /** Called with each reading of the meters of Gateways and floating addresses; they are not read when absent. */
+  readonly observeOutsideBytes?: (all: readonly OutsideBytes[]) => void;
   /** Called with each reading of the kernel's neighbour tables; they are not read when absent. */
   readonly observeNeighbours?: (tables: readonly NeighbourTable[]) => void;
   /** Called with the number of commands that changed the BGP speaker. */

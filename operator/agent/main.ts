@@ -6,6 +6,7 @@ import { loadConnection } from '../../src/kube/index.ts';
 import { createLog, createMetrics, HealthServer, onShutdown, readFlags } from '../process/index.ts';
 import { Agent } from './agent.ts';
 import { agentFlags } from './flags.ts';
+import { outsideByteMetrics } from './gateways/byte-metrics.ts';
 import {
   addMetrics,
   bgpMetrics,
@@ -83,6 +84,7 @@ const agent: Agent = new Agent({
   observeSpeaker: bgpMetrics(metrics.registry, () => agent.bgpSessions),
   observeKernel: kernelMetrics(metrics.registry, () => agent.kernelFailures),
   observeDrops: dropMetrics(metrics.registry),
+  observeOutsideBytes: outsideByteMetrics(metrics.registry),
   observeNeighbours: neighbourMetrics(metrics.registry),
   onBug: (error) => {
     log.error('fatal error', { error });

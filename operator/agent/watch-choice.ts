@@ -20,6 +20,9 @@ const alwaysWatched = (node: string): readonly Watched[] => [
   { kind: 'FlowExport' },
   { kind: 'BGPPeer' },
   { kind: 'Vpc' },
+  // They say what a pod without an IP waits for.
+  { kind: 'VpcClass' },
+  { kind: 'VpcClaim' },
   // Pods whose default route leads elsewhere need routes to what they offer.
   { kind: 'VpcPeering' },
   { kind: 'ProviderNetwork' },

@@ -7,6 +7,7 @@ import {
   type ParentStep,
   providerNetworkStep,
   subnetStep,
+  vpcClassStep,
   vpcStep,
 } from '../../src/allocation/lifecycle.ts';
 import { apiVersion, defaultName, inUseFinalizer, labels } from '../../src/api/index.ts';
@@ -21,6 +22,7 @@ import { patchAt, Stage, type StageContext } from './stage.ts';
 /** Kinds that other objects name, with the next step for their finalizers. */
 const parents = {
   Vpc: vpcStep,
+  VpcClass: vpcClassStep,
   Subnet: subnetStep,
   Gateway: gatewayStep,
   ProviderNetwork: providerNetworkStep,
@@ -112,10 +114,7 @@ export class Finalizers {
   }
 
   #setFinalizer(kind: Parent | 'IP', key: string, wanted: boolean): Promise<KubeObject | undefined> {
-    return patchAt(this.#context, kind, key, ({ metadata }) => {
-      const others = (metadata.finalizers ?? []).filter((finalizer) => finalizer !== inUseFinalizer);
-      return { metadata: { finalizers: wanted ? [...others, inUseFinalizer] : others } };
-    });
+    return patchAt(this.#context, kind, key, (present) => withFinalizer(present, wanted));
   }
 
   /** Creates Vpc and Subnet `default` once. If they are deleted later, they stay deleted. */
@@ -145,4 +144,10 @@ export class Finalizers {
       if (!(error instanceof KubeError && error.status === 409)) throw error;
     }
   }
+}
+
+/** The patch that adds or removes our finalizer. */
+export function withFinalizer({ metadata }: KubeObject, wanted: boolean): object {
+  const others = (metadata.finalizers ?? []).filter((finalizer) => finalizer !== inUseFinalizer);
+  return { metadata: { finalizers: wanted ? [...others, inUseFinalizer] : others } };
 }

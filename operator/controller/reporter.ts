@@ -19,7 +19,7 @@ import { allKinds } from '../../src/kinds/index.ts';
 import type { News, Report } from '../../src/kinds/kind.ts';
 import type { EventRecorder } from '../../src/kube/index.ts';
 import { equal } from '../../src/store/equal.ts';
-import { patchAt, Stage, type StageContext } from './stage.ts';
+import { patchAt, replacing, Stage, type StageContext } from './stage.ts';
 
 /** Least milliseconds between two status writes of one object. */
 const INTERVAL_MS = 1000;
@@ -178,15 +178,6 @@ function newStatus(
     conditions,
   };
 }
-
-/** The part of a merge patch (RFC 7396) that replaces a value: members that it does not name would stay. */
-function replacing(old: unknown, value: unknown): unknown {
-  if (!isRecord(old) || !isRecord(value)) return value ?? null;
-  return Object.fromEntries(Object.keys({ ...old, ...value }).map((key) => [key, replacing(old[key], value[key])]));
-}
-
-const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 function endedByPerson(reason: string): boolean {
   const entries: readonly ReasonEntry[] = reasonEntries;

@@ -4,8 +4,9 @@
  * ValidatingAdmissionPolicies live in the API server; a webhook would be an outage risk for a network.
  */
 import { kinds } from '../../src/api/generated/kinds.ts';
-import { group, serviceAccounts, systemNamespace, version } from '../../src/api/group.ts';
+import { classLabel, group, labels, serviceAccounts, systemNamespace, version } from '../../src/api/group.ts';
 import { derivedPrefix, importLabel } from '../../src/model/clusters/service-exports.ts';
+import { partKinds } from '../../src/model/vpc-claims.ts';
 import { installationLabels, type Manifest } from './manifest.ts';
 
 /** A check of a policy (admissionregistration.k8s.io/v1 `Validation`). */
@@ -103,6 +104,7 @@ export function admissionPolicies(): readonly Manifest[] {
         },
       ],
     }),
+    ...claimPolicies(),
     ...policy('subnetes-derived-services', {
       api: { apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE', 'UPDATE', 'DELETE'] },
       resources: ['services'],
@@ -123,6 +125,55 @@ export function admissionPolicies(): readonly Manifest[] {
           reason: 'Forbidden',
         },
       ],
+    }),
+  ];
+}
+
+/** CEL for the value of an object's label; empty without it. */
+const labelIn = (object: string, label: string): string =>
+  `(${object} != null && has(${object}.metadata.labels) && '${label}' in ${object}.metadata.labels ? ${object}.metadata.labels['${label}'] : '')`;
+
+function claimPolicies(): readonly Manifest[] {
+  const ours = { apiGroups: [group], apiVersions: [version] };
+  const mayUse = (name: string) =>
+    `(${name} == '' || authorizer.group('${group}').resource('${kinds.VpcClass.plural}').name(${name}).check('use').allowed())`;
+  return [
+    ...policy('subnetes-claim-parts', {
+      api: { ...ours, operations: ['CREATE', 'DELETE'] },
+      resources: partKinds.map((kind) => kinds[kind].plural),
+      matchConditions: [
+        { name: 'is-controller', expression: `request.userInfo.username == '${userName(serviceAccounts.controller)}'` },
+      ],
+      variables: { present: 'oldObject == null ? object : oldObject' },
+      validations: [
+        {
+          expression: `${labelIn('variables.present', labels.claim)} != '' || (request.operation == 'CREATE' && request.kind.kind in ['Vpc', 'Subnet'])`,
+          message:
+            'the Subnetes controller creates Gateways and VpcPeerings, and deletes networks, only as parts of VpcClaims',
+          reason: 'Forbidden',
+        },
+      ],
+    }),
+    ...policy('subnetes-claim-needs-class', {
+      api: { ...ours, operations: ['CREATE'] },
+      resources: [kinds.VpcClaim.plural],
+      variables: { vpcClass: labelIn('namespaceObject', classLabel) },
+      validations: [
+        {
+          expression: "variables.vpcClass != ''",
+          message: `the namespace has no label ${classLabel}, so its pods would use the cluster's Subnets: ask the network admin for a class`,
+        },
+      ],
+    }),
+    ...policy('subnetes-class-label', {
+      api: { apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE', 'UPDATE'] },
+      resources: ['namespaces', 'namespaces/status', 'namespaces/finalize'],
+      variables: { before: labelIn('oldObject', classLabel), after: labelIn('object', classLabel) },
+      validations: ['variables.before', 'variables.after'].map((name) => ({
+        expression: `variables.before == variables.after || ${mayUse(name)}`,
+        message: `a change of the label ${classLabel} needs the verb use on the old and the new VpcClass: ask the network admin`,
+        reason: 'Forbidden',
+      })),
     }),
   ];
 }

@@ -180,6 +180,12 @@ spec:
                         x-kubernetes-validations:
                           - rule: self
                             message: "can only be true: remove the field instead of writing false"
+                      forwarding:
+                        type: boolean
+                        description: Lets the pod or machine that has a next hop receive for the destination and send from it; the next hop must be in an IP that a user wrote.
+                        x-kubernetes-validations:
+                          - rule: self
+                            message: "can only be true: remove the field instead of writing false"
                     required:
                       - name
                     x-kubernetes-validations:
@@ -191,6 +197,9 @@ spec:
                         message: "nextHops are not of the destination's family: write IPv4 next hops for an IPv4 range, IPv6 next hops for an IPv6 range"
                       - rule: "!has(self.nextHops) || !has(self.source) || !isCIDR(self.source) || self.nextHops.all(h, !isIP(h) || ip(h).family() == cidr(self.source).ip().family())"
                         message: "nextHops are not of the source's family: write IPv4 next hops for an IPv4 range, IPv6 next hops for an IPv6 range"
+                      - rule: "!has(self.forwarding) || (has(self.destination) && has(self.nextHops))"
+                        fieldPath: .forwarding
+                        message: "needs a destination and nextHops: write both, or remove forwarding"
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys:
                     - name
@@ -2984,6 +2993,1636 @@ spec:
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
+  name: vpcclasses.subnetes.io
+  labels:
+    app.kubernetes.io/part-of: subnetes
+spec:
+  group: subnetes.io
+  names:
+    kind: VpcClass
+    listKind: VpcClassList
+    plural: vpcclasses
+    singular: vpcclass
+    shortNames:
+      - vclass
+    categories:
+      - subnetes
+  scope: Cluster
+  versions:
+    - name: v1alpha1
+      served: true
+      storage: true
+      additionalPrinterColumns:
+        - name: Claims
+          type: integer
+          jsonPath: .status.claims
+        - name: Ready
+          type: string
+          jsonPath: .status.conditions[?(@.type=="Ready")].status
+        - name: Reason
+          type: string
+          jsonPath: .status.conditions[?(@.type=="Ready")].reason
+        - name: Age
+          type: date
+          jsonPath: .metadata.creationTimestamp
+        - name: Message
+          type: string
+          jsonPath: .status.conditions[?(@.type=="Ready")].message
+          priority: 1
+      subresources:
+        status: {}
+      schema:
+        openAPIV3Schema:
+          type: object
+          description: The ranges, limits and settings of the networks that teams create with VpcClaims, in namespaces whose label subnetes.io/vpc-class names this class.
+          properties:
+            apiVersion:
+              type: string
+              description: subnetes.io/v1alpha1.
+            kind:
+              type: string
+              description: VpcClass.
+            metadata:
+              type: object
+            spec:
+              type: object
+              description: The desired state, written by the network admin.
+              properties:
+                ranges:
+                  type: array
+                  description: Where automatic ranges come from; each Subnet gets one of each family in this list.
+                  minItems: 1
+                  maxItems: 8
+                  items:
+                    type: object
+                    description: A supply of automatic ranges.
+                    properties:
+                      cidr:
+                        type: string
+                        description: The network that is divided.
+                        maxLength: 64
+                        x-kubernetes-validations:
+                          - rule: isCIDR(self)
+                            message: "is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64"
+                            messageExpression: "self.matches(r'[\\s,;]') ? \"has a blank, a comma or a semicolon: write one network without blanks, for example 10.1.0.0/24; in a list, write each network as an entry of its own\" : isIP(self) ? \"has no prefix length: write a network, for example 10.1.0.0/24; a single address is 10.1.0.5/32 or fd00:10:1::5/128\" : !self.contains(':') && self.matches('(^|[./-])0[0-9]') ? \"has a number with a leading zero: write it without, for example 10.1.0.0/24 instead of 010.1.0.0/24\" : self.matches('/[0-9]+[.]') ? \"has a netmask: write the prefix length instead, for example /24 instead of /255.255.255.0\" : \"is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64\""
+                          - rule: "!isCIDR(self) || cidr(self) == cidr(self).masked()"
+                            message: "has host bits set: write the network itself, for example 10.1.0.0/24 instead of 10.1.0.5/24"
+                          - rule: "!isCIDR(self) || string(cidr(self)) == self"
+                            message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
+                          - rule: "!isCIDR(self) || (cidr(self).ip().family() == 4 ? cidr(self).prefixLength() >= 8 && cidr(self).prefixLength() <= 30 : cidr(self).prefixLength() >= 32 && cidr(self).prefixLength() <= 126)"
+                            message: "has a prefix length that no Subnet can use: write /8 to /30 for IPv4, /32 to /126 for IPv6"
+                          - rule: "!isCIDR(self) || cidr(self).ip().isGlobalUnicast()"
+                            message: "is a loopback, link-local, multicast or unspecified range: write a unicast range, for example 10.1.0.0/24 or fd00:10:1::/64"
+                      prefixLength:
+                        type: integer
+                        description: The size of an automatic range.
+                        format: int32
+                        minimum: 8
+                        maximum: 120
+                    required:
+                      - cidr
+                      - prefixLength
+                    x-kubernetes-validations:
+                      - rule: "!isCIDR(self.cidr) || (self.prefixLength >= cidr(self.cidr).prefixLength() && (self.cidr.contains(':') || self.prefixLength <= 29))"
+                        fieldPath: .prefixLength
+                        message: "does not fit cidr: write at least the length of its prefix, and for IPv4 at most 29"
+                  x-kubernetes-list-type: atomic
+                  x-kubernetes-validations:
+                    - rule: self.all(a, self.all(b, a.cidr.contains(':') != b.cidr.contains(':') || a.prefixLength == b.prefixLength))
+                      message: "has two sizes for one family: write the same prefixLength in both"
+                ownRanges:
+                  type: array
+                  description: Where teams may choose ranges themselves, also the same ones; absent means nowhere.
+                  minItems: 1
+                  maxItems: 8
+                  items:
+                    type: string
+                    description: An IPv4 or IPv6 network in canonical form, for example 10.1.0.0/24 or fd00:10:1::/64.
+                    maxLength: 64
+                    x-kubernetes-validations:
+                      - rule: isCIDR(self)
+                        message: "is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64"
+                        messageExpression: "self.matches(r'[\\s,;]') ? \"has a blank, a comma or a semicolon: write one network without blanks, for example 10.1.0.0/24; in a list, write each network as an entry of its own\" : isIP(self) ? \"has no prefix length: write a network, for example 10.1.0.0/24; a single address is 10.1.0.5/32 or fd00:10:1::5/128\" : !self.contains(':') && self.matches('(^|[./-])0[0-9]') ? \"has a number with a leading zero: write it without, for example 10.1.0.0/24 instead of 010.1.0.0/24\" : self.matches('/[0-9]+[.]') ? \"has a netmask: write the prefix length instead, for example /24 instead of /255.255.255.0\" : \"is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64\""
+                      - rule: "!isCIDR(self) || cidr(self) == cidr(self).masked()"
+                        message: "has host bits set: write the network itself, for example 10.1.0.0/24 instead of 10.1.0.5/24"
+                      - rule: "!isCIDR(self) || string(cidr(self)) == self"
+                        message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
+                  x-kubernetes-list-type: atomic
+                limits:
+                  type: object
+                  description: What one namespace may have; a lower limit takes nothing away.
+                  properties:
+                    claims:
+                      type: integer
+                      description: VpcClaims.
+                      format: int32
+                      minimum: 0
+                      maximum: 1000
+                    subnets:
+                      type: integer
+                      description: Subnets of all its claims.
+                      format: int32
+                      minimum: 0
+                      maximum: 1000
+                    ipv4Addresses:
+                      type: integer
+                      description: The sum of the sizes of their IPv4 ranges.
+                      format: int32
+                      minimum: 0
+                      maximum: 16777216
+                    peerings:
+                      type: integer
+                      description: Entries in peers of all its claims; absent means none.
+                      format: int32
+                      minimum: 0
+                      maximum: 1000
+                  required:
+                    - claims
+                    - subnets
+                    - ipv4Addresses
+                vpc:
+                  type: object
+                  description: Fields that are copied into each Vpc.
+                  properties:
+                    clusterServices:
+                      type: array
+                      description: The Services of the cluster that pods reach, such as DNS; absent means those of the NetworkConfig.
+                      maxItems: 16
+                      items:
+                        type: object
+                        description: A Kubernetes Service.
+                        properties:
+                          namespace:
+                            type: string
+                            description: The namespace of the Service, for example kube-system.
+                            maxLength: 63
+                            x-kubernetes-validations:
+                              - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                                message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                                messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                          name:
+                            type: string
+                            description: The name of the Service, for example kube-dns.
+                            maxLength: 63
+                            x-kubernetes-validations:
+                              - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                                message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                                messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                        required:
+                          - namespace
+                          - name
+                      x-kubernetes-list-type: map
+                      x-kubernetes-list-map-keys:
+                        - namespace
+                        - name
+                subnet:
+                  type: object
+                  description: Fields that are copied into each Subnet.
+                  properties:
+                    qos:
+                      type: object
+                      description: The highest rate of each pod, with or without a QoSPolicy, and whether QoSPolicies may mark packets.
+                      default:
+                        marking: Allowed
+                      properties:
+                        ingress:
+                          type: object
+                          description: The highest rate at which a pod receives.
+                          properties:
+                            rate:
+                              type: string
+                              description: The rate in bits per second, for example 20M.
+                              maxLength: 32
+                              x-kubernetes-validations:
+                                - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
+                                  message: "is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G"
+                                  messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
+                            burst:
+                              type: string
+                              description: The burst size in bits; absent means half a second at the full rate.
+                              maxLength: 32
+                              x-kubernetes-validations:
+                                - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
+                                  message: "is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G"
+                                  messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
+                          required:
+                            - rate
+                        egress:
+                          type: object
+                          description: The highest rate at which a pod sends.
+                          properties:
+                            rate:
+                              type: string
+                              description: The rate in bits per second, for example 20M.
+                              maxLength: 32
+                              x-kubernetes-validations:
+                                - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
+                                  message: "is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G"
+                                  messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
+                            burst:
+                              type: string
+                              description: The burst size in bits; absent means half a second at the full rate.
+                              maxLength: 32
+                              x-kubernetes-validations:
+                                - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
+                                  message: "is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G"
+                                  messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
+                          required:
+                            - rate
+                        marking:
+                          type: string
+                          description: Whether QoSPolicies may set the DSCP field of packets of pods here.
+                          default: Allowed
+                          enum:
+                            - Allowed
+                            - Denied
+                    dhcp:
+                      type: object
+                      description: Answers DHCPv4 and DHCPv6 requests of virtual machines and of pods that ask.
+                      default:
+                        mode: Disabled
+                        leaseSeconds: 3600
+                      properties:
+                        mode:
+                          type: string
+                          description: Whether requests are answered.
+                          default: Disabled
+                          enum:
+                            - Enabled
+                            - Disabled
+                        leaseSeconds:
+                          type: integer
+                          description: The lease time in seconds.
+                          default: 3600
+                          minimum: 60
+                          maximum: 31536000
+                        dnsServers:
+                          type: array
+                          description: The DNS servers in the answer, the preferred first.
+                          maxItems: 4
+                          items:
+                            type: string
+                            description: A unicast or link-local address that packets can be sent to, in canonical form, for example 10.1.0.10, 169.254.20.10 or fe80::1.
+                            maxLength: 64
+                            x-kubernetes-validations:
+                              - rule: isIP(self)
+                                message: "is not an IP address: write one address, for example 10.1.0.10 or fd00:10:1::10"
+                                messageExpression: "self.matches(r'[\\s,;]') ? \"has a blank, a comma or a semicolon: write one address without blanks, for example 10.1.0.10; in a list, write each address as an entry of its own\" : self.contains('/') ? \"has a prefix length: write the address alone, for example 10.1.0.10 instead of 10.1.0.10/24\" : !self.contains(':') && self.matches('(^|[./-])0[0-9]') ? \"has a number with a leading zero: write it without, for example 10.1.0.5 instead of 10.1.0.05\" : self.contains('%') ? \"has a zone: write the address alone, for example fe80::1 instead of fe80::1%eth0\" : \"is not an IP address: write one address, for example 10.1.0.10 or fd00:10:1::10\""
+                              - rule: "!isIP(self) || ip.isCanonical(self)"
+                                message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::10 instead of FD00:10:1:0::0010"
+                              - rule: "!isIP(self) || ip(self).isGlobalUnicast() || ip(self).isLinkLocalUnicast()"
+                                message: "is a loopback, multicast, broadcast or unspecified address: write an address that packets can be sent to, for example 10.1.0.10 or fe80::1"
+                          x-kubernetes-list-type: atomic
+                        searchDomains:
+                          type: array
+                          description: The DNS search domains in the answer, the preferred first; DHCPv6 has room for one.
+                          maxItems: 8
+                          items:
+                            type: string
+                            description: A DNS domain name, for example team-a.example.org.
+                            maxLength: 253
+                            x-kubernetes-validations:
+                              - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                                message: "is not a domain name: write lower-case letters, digits, dashes and dots, for example team-a.example.org"
+                                messageExpression: "self.endsWith('.') ? \"ends with a dot: write the domain without it, for example cluster.local\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a domain name: write lower-case letters, digits, dashes and dots, for example team-a.example.org\""
+                          x-kubernetes-list-type: atomic
+                        ntpServers:
+                          type: array
+                          description: The NTP servers in the answer, the preferred first; IPv4 only, because OVN has no DHCPv6 option for them.
+                          maxItems: 4
+                          items:
+                            type: string
+                            description: A unicast or link-local address that packets can be sent to, in canonical form, for example 10.1.0.10, 169.254.20.10 or fe80::1.
+                            maxLength: 64
+                            x-kubernetes-validations:
+                              - rule: isIP(self)
+                                message: "is not an IP address: write one address, for example 10.1.0.10 or fd00:10:1::10"
+                                messageExpression: "self.matches(r'[\\s,;]') ? \"has a blank, a comma or a semicolon: write one address without blanks, for example 10.1.0.10; in a list, write each address as an entry of its own\" : self.contains('/') ? \"has a prefix length: write the address alone, for example 10.1.0.10 instead of 10.1.0.10/24\" : !self.contains(':') && self.matches('(^|[./-])0[0-9]') ? \"has a number with a leading zero: write it without, for example 10.1.0.5 instead of 10.1.0.05\" : self.contains('%') ? \"has a zone: write the address alone, for example fe80::1 instead of fe80::1%eth0\" : \"is not an IP address: write one address, for example 10.1.0.10 or fd00:10:1::10\""
+                              - rule: "!isIP(self) || ip.isCanonical(self)"
+                                message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::10 instead of FD00:10:1:0::0010"
+                              - rule: "!isIP(self) || ip(self).isGlobalUnicast() || ip(self).isLinkLocalUnicast()"
+                                message: "is a loopback, multicast, broadcast or unspecified address: write an address that packets can be sent to, for example 10.1.0.10 or fe80::1"
+                          x-kubernetes-list-type: atomic
+                    retain:
+                      type: string
+                      description: "Who keeps addresses without a running pod: members of a StatefulSet until it is deleted or scaled below them, or a stopped virtual machine until it is deleted."
+                      default: Never
+                      enum:
+                        - Never
+                        - StatefulSets
+                        - VirtualMachines
+                        - StatefulSetsAndVirtualMachines
+                    mtu:
+                      type: integer
+                      description: The MTU of pods' interfaces; absent means what the tunnel between the nodes leaves.
+                      minimum: 1280
+                      maximum: 9216
+                    limits:
+                      type: object
+                      description: Quotas of this Subnet.
+                      properties:
+                        addressesPerNamespace:
+                          type: integer
+                          description: How many IPs one namespace may have here; absent means no limit.
+                          minimum: 1
+                          maximum: 1000000
+                gateway:
+                  type: object
+                  description: Fields that are copied into the Gateway of each claim; absent means that claims have no Gateway.
+                  properties:
+                    external:
+                      type: object
+                      description: The outside of each Gateway.
+                      properties:
+                        subnet:
+                          type: string
+                          description: The External Subnet; a Gateway that exists stays on its own.
+                          maxLength: 63
+                          x-kubernetes-validations:
+                            - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                              message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                              messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                      required:
+                        - subnet
+                    placement:
+                      type: object
+                      description: Which nodes may carry the traffic; they must also be Ready, allow gateways and be connected to the physical network.
+                      default:
+                        replicas: 2
+                      properties:
+                        nodeSelector:
+                          type: object
+                          description: Selects nodes by their labels; absent means all.
+                          properties:
+                            matchLabels:
+                              type: object
+                              description: Labels that an object must have with exactly these values.
+                              maxProperties: 32
+                              additionalProperties:
+                                type: string
+                                maxLength: 63
+                                x-kubernetes-validations:
+                                  - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                    message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                              x-kubernetes-validations:
+                                - rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
+                                  message: "has a key that no label can have: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                            matchExpressions:
+                              type: array
+                              description: Conditions that an object's labels must all meet.
+                              maxItems: 16
+                              items:
+                                type: object
+                                description: One condition on one label.
+                                properties:
+                                  key:
+                                    type: string
+                                    description: The label's key.
+                                    maxLength: 317
+                                    x-kubernetes-validations:
+                                      - rule: self.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
+                                        message: "is not a label key: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                                  operator:
+                                    type: string
+                                    description: How the label's value relates to the values.
+                                    enum:
+                                      - In
+                                      - NotIn
+                                      - Exists
+                                      - DoesNotExist
+                                  values:
+                                    type: array
+                                    description: The values of In and NotIn; absent otherwise.
+                                    maxItems: 32
+                                    items:
+                                      type: string
+                                      maxLength: 63
+                                      x-kubernetes-validations:
+                                        - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                          message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                                    x-kubernetes-list-type: atomic
+                                required:
+                                  - key
+                                  - operator
+                                x-kubernetes-validations:
+                                  - rule: "!(self.operator in ['In', 'NotIn']) || (has(self.values) && self.values.size() > 0)"
+                                    message: "has no values, which In and NotIn need: add values, or write Exists or DoesNotExist"
+                                  - rule: self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0
+                                    message: "has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn"
+                              x-kubernetes-list-type: atomic
+                        replicas:
+                          type: integer
+                          description: The number of nodes that can carry the traffic, the active one included.
+                          default: 2
+                          minimum: 1
+                          maximum: 5
+                        preferredNodes:
+                          type: array
+                          description: The preferred nodes, the most preferred first.
+                          maxItems: 5
+                          items:
+                            type: string
+                            description: "The name of a Kubernetes object: a DNS subdomain."
+                            maxLength: 253
+                            x-kubernetes-validations:
+                              - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                                message: "is not a name: write lower-case letters, digits and dashes, for example web-0"
+                                messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example web-0\""
+                          x-kubernetes-list-type: atomic
+                          x-kubernetes-validations:
+                            - rule: self.all(a, self.exists_one(b, b == a))
+                              message: "holds a node twice: write each once"
+                        failback:
+                          type: string
+                          description: "Always: the Gateway moves to a more preferred node as soon as that qualifies; Never: it stays on its node until that fails, is cordoned or no longer qualifies; absent means Always."
+                          enum:
+                            - Always
+                            - Never
+                    qos:
+                      type: object
+                      description: Rates for the traffic with the outside; absent means no limit.
+                      properties:
+                        ingress:
+                          type: object
+                          description: The limit for what comes from outside.
+                          properties:
+                            rate:
+                              type: string
+                              description: Bits per second.
+                              maxLength: 32
+                              x-kubernetes-validations:
+                                - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
+                                  message: "is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G"
+                                  messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
+                            burst:
+                              type: string
+                              description: Bits that may pass at once; absent means half a second of the rate.
+                              maxLength: 32
+                              x-kubernetes-validations:
+                                - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
+                                  message: "is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G"
+                                  messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
+                          required:
+                            - rate
+                        egress:
+                          type: object
+                          description: The limit for what leaves.
+                          properties:
+                            rate:
+                              type: string
+                              description: Bits per second.
+                              maxLength: 32
+                              x-kubernetes-validations:
+                                - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
+                                  message: "is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G"
+                                  messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
+                            burst:
+                              type: string
+                              description: Bits that may pass at once; absent means half a second of the rate.
+                              maxLength: 32
+                              x-kubernetes-validations:
+                                - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
+                                  message: "is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G"
+                                  messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
+                          required:
+                            - rate
+                  required:
+                    - external
+                sharedVpc:
+                  type: string
+                  description: The Vpc that gets the Subnets of all claims, each closed to the others; absent means a Vpc for each claim.
+                  maxLength: 63
+                  x-kubernetes-validations:
+                    - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                      message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                      messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                allowFrom:
+                  type: array
+                  description: Who else may open connections into the Subnets in a shared Vpc.
+                  maxItems: 16
+                  items:
+                    type: object
+                    description: A Subnet or a range.
+                    properties:
+                      subnet:
+                        type: string
+                        description: All addresses of this Subnet of the same Vpc.
+                        maxLength: 63
+                        x-kubernetes-validations:
+                          - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                            message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                            messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                      cidr:
+                        type: string
+                        description: All addresses of this range.
+                        maxLength: 64
+                        x-kubernetes-validations:
+                          - rule: isCIDR(self)
+                            message: "is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64"
+                            messageExpression: "self.matches(r'[\\s,;]') ? \"has a blank, a comma or a semicolon: write one network without blanks, for example 10.1.0.0/24; in a list, write each network as an entry of its own\" : isIP(self) ? \"has no prefix length: write a network, for example 10.1.0.0/24; a single address is 10.1.0.5/32 or fd00:10:1::5/128\" : !self.contains(':') && self.matches('(^|[./-])0[0-9]') ? \"has a number with a leading zero: write it without, for example 10.1.0.0/24 instead of 010.1.0.0/24\" : self.matches('/[0-9]+[.]') ? \"has a netmask: write the prefix length instead, for example /24 instead of /255.255.255.0\" : \"is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64\""
+                          - rule: "!isCIDR(self) || cidr(self) == cidr(self).masked()"
+                            message: "has host bits set: write the network itself, for example 10.1.0.0/24 instead of 10.1.0.5/24"
+                          - rule: "!isCIDR(self) || string(cidr(self)) == self"
+                            message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
+                    x-kubernetes-validations:
+                      - rule: has(self.subnet) != has(self.cidr)
+                        message: write exactly one of subnet (a Subnet of the same Vpc) and cidr (a range)
+                  x-kubernetes-list-type: atomic
+                interfaces:
+                  type: string
+                  description: "Additional: eth0 stays where it is, and the Subnets serve NetworkAttachments; absent means All."
+                  enum:
+                    - All
+                    - Additional
+              required:
+                - ranges
+                - limits
+              x-kubernetes-validations:
+                - rule: "!has(self.sharedVpc) || !(has(self.ownRanges) || has(self.vpc) || has(self.gateway))"
+                  fieldPath: .sharedVpc
+                  message: "can't be used with ownRanges, vpc or gateway: remove them"
+                - rule: "!has(self.allowFrom) || has(self.sharedVpc)"
+                  fieldPath: .allowFrom
+                  message: "is only for a shared Vpc: write sharedVpc, or remove it"
+                - rule: has(self.sharedVpc) == has(oldSelf.sharedVpc) && (!has(self.sharedVpc) || self.sharedVpc == oldSelf.sharedVpc)
+                  fieldPath: .sharedVpc
+                  message: "can't be changed, because pods run in the networks of this class: create another VpcClass"
+                - rule: has(self.interfaces) == has(oldSelf.interfaces) && (!has(self.interfaces) || self.interfaces == oldSelf.interfaces)
+                  fieldPath: .interfaces
+                  message: "can't be changed, because pods run in the networks of this class: create another VpcClass"
+            status:
+              type: object
+              description: The observed state, written by the controller.
+              properties:
+                conditions:
+                  type: array
+                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  maxItems: 8
+                  items:
+                    type: object
+                    description: One observation about the resource.
+                    properties:
+                      type:
+                        type: string
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        pattern: ^[A-Z][A-Za-z]*$
+                        minLength: 1
+                        maxLength: 63
+                      status:
+                        type: string
+                        description: True, False or Unknown.
+                        enum:
+                          - "True"
+                          - "False"
+                          - Unknown
+                      observedGeneration:
+                        type: integer
+                        description: The metadata.generation that this speaks of.
+                        format: int64
+                        minimum: 0
+                      lastTransitionTime:
+                        type: string
+                        description: When status last changed.
+                        format: date-time
+                      reason:
+                        type: string
+                        description: A documented CamelCase word for the cause.
+                        pattern: ^[A-Z][A-Za-z]*$
+                        minLength: 1
+                        maxLength: 63
+                      message:
+                        type: string
+                        description: "A sentence for people: what is wrong, because of which object, and what to do."
+                        maxLength: 1024
+                    required:
+                      - type
+                      - status
+                      - lastTransitionTime
+                      - reason
+                      - message
+                  x-kubernetes-list-type: map
+                  x-kubernetes-list-map-keys:
+                    - type
+                observedGeneration:
+                  type: integer
+                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  format: int64
+                  minimum: -1
+                claims:
+                  type: integer
+                  description: The number of granted claims.
+                  format: int32
+                  minimum: 0
+                  maximum: 1000000
+                released:
+                  type: array
+                  description: The ranges of the claims that were deleted last; they are given out after all others.
+                  maxItems: 128
+                  items:
+                    type: string
+                    description: A range.
+                    maxLength: 43
+                  x-kubernetes-list-type: atomic
+              default:
+                conditions:
+                  - type: Accepted
+                    status: Unknown
+                    reason: Pending
+                    message: Waiting for the Subnetes controller.
+                    lastTransitionTime: "1970-01-01T00:00:00Z"
+                  - type: ResolvedRefs
+                    status: Unknown
+                    reason: Pending
+                    message: Waiting for the Subnetes controller.
+                    lastTransitionTime: "1970-01-01T00:00:00Z"
+                  - type: Programmed
+                    status: Unknown
+                    reason: Pending
+                    message: Waiting for the Subnetes controller.
+                    lastTransitionTime: "1970-01-01T00:00:00Z"
+                  - type: Ready
+                    status: Unknown
+                    reason: Pending
+                    message: Waiting for the Subnetes controller.
+                    lastTransitionTime: "1970-01-01T00:00:00Z"
+                observedGeneration: -1
+          required:
+            - spec
+          x-kubernetes-validations:
+            - rule: self.metadata.name.size() <= 63
+              message: "the name has more than 63 characters, so no label could name this class: choose a short name, for example standard"
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: vpcclaims.subnetes.io
+  labels:
+    app.kubernetes.io/part-of: subnetes
+spec:
+  group: subnetes.io
+  names:
+    kind: VpcClaim
+    listKind: VpcClaimList
+    plural: vpcclaims
+    singular: vpcclaim
+    shortNames:
+      - vclaim
+    categories:
+      - subnetes
+  scope: Namespaced
+  versions:
+    - name: v1alpha1
+      served: true
+      storage: true
+      additionalPrinterColumns:
+        - name: Class
+          type: string
+          jsonPath: .status.class
+        - name: Subnets
+          type: string
+          jsonPath: .status.subnetsUsed
+        - name: Ranges
+          type: string
+          jsonPath: .status.ranges
+        - name: Leaves As
+          type: string
+          jsonPath: .status.addresses[0]
+        - name: Ready
+          type: string
+          jsonPath: .status.conditions[?(@.type=="Ready")].status
+        - name: Reason
+          type: string
+          jsonPath: .status.conditions[?(@.type=="Ready")].reason
+        - name: Age
+          type: date
+          jsonPath: .metadata.creationTimestamp
+        - name: Message
+          type: string
+          jsonPath: .status.conditions[?(@.type=="Ready")].message
+          priority: 1
+      subresources:
+        status: {}
+      schema:
+        openAPIV3Schema:
+          type: object
+          description: A team's own network, within the VpcClass of its namespace; an empty one is a Vpc with one Subnet for all pods.
+          properties:
+            apiVersion:
+              type: string
+              description: subnetes.io/v1alpha1.
+            kind:
+              type: string
+              description: VpcClaim.
+            metadata:
+              type: object
+            spec:
+              type: object
+              description: The desired state, written by the team.
+              default: {}
+              properties:
+                subnets:
+                  type: array
+                  description: The Subnets; absent means one, named pods, for all pods and with the way out of the class.
+                  minItems: 1
+                  maxItems: 16
+                  items:
+                    type: object
+                    description: One Subnet of a VpcClaim.
+                    properties:
+                      name:
+                        type: string
+                        description: The Subnet gets the name NAMESPACE--CLAIM--NAME.
+                        maxLength: 63
+                        x-kubernetes-validations:
+                          - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                            message: "is not a name: write lower-case letters, digits and dashes, for example backup-1"
+                            messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
+                          - rule: "!self.contains('--')"
+                            message: "has two dashes in a row, which separate the parts of a Subnet's name: write one"
+                      podSelector:
+                        type: object
+                        description: The pods that get eth0 here; absent means that only IPs and NetworkAttachments use the Subnet.
+                        properties:
+                          matchLabels:
+                            type: object
+                            description: Labels that an object must have with exactly these values.
+                            maxProperties: 32
+                            additionalProperties:
+                              type: string
+                              maxLength: 63
+                              x-kubernetes-validations:
+                                - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                  message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                            x-kubernetes-validations:
+                              - rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
+                                message: "has a key that no label can have: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                          matchExpressions:
+                            type: array
+                            description: Conditions that an object's labels must all meet.
+                            maxItems: 16
+                            items:
+                              type: object
+                              description: One condition on one label.
+                              properties:
+                                key:
+                                  type: string
+                                  description: The label's key.
+                                  maxLength: 317
+                                  x-kubernetes-validations:
+                                    - rule: self.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
+                                      message: "is not a label key: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                                operator:
+                                  type: string
+                                  description: How the label's value relates to the values.
+                                  enum:
+                                    - In
+                                    - NotIn
+                                    - Exists
+                                    - DoesNotExist
+                                values:
+                                  type: array
+                                  description: The values of In and NotIn; absent otherwise.
+                                  maxItems: 32
+                                  items:
+                                    type: string
+                                    maxLength: 63
+                                    x-kubernetes-validations:
+                                      - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                        message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                                  x-kubernetes-list-type: atomic
+                              required:
+                                - key
+                                - operator
+                              x-kubernetes-validations:
+                                - rule: "!(self.operator in ['In', 'NotIn']) || (has(self.values) && self.values.size() > 0)"
+                                  message: "has no values, which In and NotIn need: add values, or write Exists or DoesNotExist"
+                                - rule: self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0
+                                  message: "has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn"
+                            x-kubernetes-list-type: atomic
+                      priority:
+                        type: integer
+                        description: Of several Subnets that select a pod, the one with the smallest number gets it; absent means 500.
+                        format: int32
+                        minimum: 0
+                        maximum: 1000
+                      prefixLength:
+                        type: integer
+                        description: The size of the automatic IPv4 range, which can grow later; absent means that of the class.
+                        format: int32
+                        minimum: 8
+                        maximum: 29
+                      cidrs:
+                        type: array
+                        description: Own ranges inside ownRanges of the class, one of each family at most; absent means automatic ranges.
+                        minItems: 1
+                        maxItems: 2
+                        items:
+                          type: string
+                          description: "A network that can hold hosts: unicast, IPv4 /8 to /30 or IPv6 /32 to /126."
+                          maxLength: 64
+                          x-kubernetes-validations:
+                            - rule: isCIDR(self)
+                              message: "is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64"
+                              messageExpression: "self.matches(r'[\\s,;]') ? \"has a blank, a comma or a semicolon: write one network without blanks, for example 10.1.0.0/24; in a list, write each network as an entry of its own\" : isIP(self) ? \"has no prefix length: write a network, for example 10.1.0.0/24; a single address is 10.1.0.5/32 or fd00:10:1::5/128\" : !self.contains(':') && self.matches('(^|[./-])0[0-9]') ? \"has a number with a leading zero: write it without, for example 10.1.0.0/24 instead of 010.1.0.0/24\" : self.matches('/[0-9]+[.]') ? \"has a netmask: write the prefix length instead, for example /24 instead of /255.255.255.0\" : \"is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64\""
+                            - rule: "!isCIDR(self) || cidr(self) == cidr(self).masked()"
+                              message: "has host bits set: write the network itself, for example 10.1.0.0/24 instead of 10.1.0.5/24"
+                            - rule: "!isCIDR(self) || string(cidr(self)) == self"
+                              message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
+                            - rule: "!isCIDR(self) || (cidr(self).ip().family() == 4 ? cidr(self).prefixLength() >= 8 && cidr(self).prefixLength() <= 30 : cidr(self).prefixLength() >= 32 && cidr(self).prefixLength() <= 126)"
+                              message: "has a prefix length that no Subnet can use: write /8 to /30 for IPv4, /32 to /126 for IPv6"
+                            - rule: "!isCIDR(self) || cidr(self).ip().isGlobalUnicast()"
+                              message: "is a loopback, link-local, multicast or unspecified range: write a unicast range, for example 10.1.0.0/24 or fd00:10:1::/64"
+                        x-kubernetes-list-type: atomic
+                        x-kubernetes-validations:
+                          - rule: self.size() < 2 || !self.all(c, isCIDR(c)) || cidr(self[0]).ip().family() != cidr(self[1]).ip().family()
+                            message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
+                      egress:
+                        type: string
+                        description: "Gateway: pods leave through the claim's Gateway; None: nothing leaves, and no floating address leads here; absent means that pods leave only by a floating address, or by their node in a shared Vpc."
+                        enum:
+                          - Gateway
+                          - None
+                      allowFrom:
+                        type: array
+                        description: The other Subnets of the claim that may open connections into this one; absent means no restriction inside the claim.
+                        maxItems: 16
+                        items:
+                          type: string
+                          description: "The name of a list entry: at most 63 lower-case letters, digits and dashes."
+                          maxLength: 63
+                          x-kubernetes-validations:
+                            - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                              message: "is not a name: write lower-case letters, digits and dashes, for example backup-1"
+                              messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
+                        x-kubernetes-list-type: atomic
+                    required:
+                      - name
+                    x-kubernetes-validations:
+                      - rule: "!has(self.cidrs) || !has(self.prefixLength)"
+                        fieldPath: .prefixLength
+                        message: "can't be used with cidrs: remove one of the two"
+                  x-kubernetes-list-type: map
+                  x-kubernetes-list-map-keys:
+                    - name
+                routes:
+                  type: array
+                  description: Routes to pods or machines that forward, such as a VPN.
+                  maxItems: 16
+                  items:
+                    type: object
+                    description: A route of a VpcClaim.
+                    properties:
+                      name:
+                        type: string
+                        description: The name of the route.
+                        maxLength: 63
+                        x-kubernetes-validations:
+                          - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                            message: "is not a name: write lower-case letters, digits and dashes, for example backup-1"
+                            messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
+                      destination:
+                        type: string
+                        description: The network behind the next hops.
+                        maxLength: 64
+                        x-kubernetes-validations:
+                          - rule: isCIDR(self)
+                            message: "is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64"
+                            messageExpression: "self.matches(r'[\\s,;]') ? \"has a blank, a comma or a semicolon: write one network without blanks, for example 10.1.0.0/24; in a list, write each network as an entry of its own\" : isIP(self) ? \"has no prefix length: write a network, for example 10.1.0.0/24; a single address is 10.1.0.5/32 or fd00:10:1::5/128\" : !self.contains(':') && self.matches('(^|[./-])0[0-9]') ? \"has a number with a leading zero: write it without, for example 10.1.0.0/24 instead of 010.1.0.0/24\" : self.matches('/[0-9]+[.]') ? \"has a netmask: write the prefix length instead, for example /24 instead of /255.255.255.0\" : \"is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64\""
+                          - rule: "!isCIDR(self) || cidr(self) == cidr(self).masked()"
+                            message: "has host bits set: write the network itself, for example 10.1.0.0/24 instead of 10.1.0.5/24"
+                          - rule: "!isCIDR(self) || string(cidr(self)) == self"
+                            message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
+                      nextHops:
+                        type: array
+                        description: The routers that the packets go to.
+                        minItems: 1
+                        maxItems: 8
+                        items:
+                          type: string
+                          description: A unicast or link-local address that packets can be sent to, in canonical form, for example 10.1.0.10, 169.254.20.10 or fe80::1.
+                          maxLength: 64
+                          x-kubernetes-validations:
+                            - rule: isIP(self)
+                              message: "is not an IP address: write one address, for example 10.1.0.10 or fd00:10:1::10"
+                              messageExpression: "self.matches(r'[\\s,;]') ? \"has a blank, a comma or a semicolon: write one address without blanks, for example 10.1.0.10; in a list, write each address as an entry of its own\" : self.contains('/') ? \"has a prefix length: write the address alone, for example 10.1.0.10 instead of 10.1.0.10/24\" : !self.contains(':') && self.matches('(^|[./-])0[0-9]') ? \"has a number with a leading zero: write it without, for example 10.1.0.5 instead of 10.1.0.05\" : self.contains('%') ? \"has a zone: write the address alone, for example fe80::1 instead of fe80::1%eth0\" : \"is not an IP address: write one address, for example 10.1.0.10 or fd00:10:1::10\""
+                            - rule: "!isIP(self) || ip.isCanonical(self)"
+                              message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::10 instead of FD00:10:1:0::0010"
+                            - rule: "!isIP(self) || ip(self).isGlobalUnicast() || ip(self).isLinkLocalUnicast()"
+                              message: "is a loopback, multicast, broadcast or unspecified address: write an address that packets can be sent to, for example 10.1.0.10 or fe80::1"
+                        x-kubernetes-list-type: set
+                    required:
+                      - name
+                      - destination
+                      - nextHops
+                    x-kubernetes-validations:
+                      - rule: "!has(self.nextHops) || !has(self.destination) || !isCIDR(self.destination) || self.nextHops.all(h, !isIP(h) || ip(h).family() == cidr(self.destination).ip().family())"
+                        message: "nextHops are not of the destination's family: write IPv4 next hops for an IPv4 range, IPv6 next hops for an IPv6 range"
+                  x-kubernetes-list-type: map
+                  x-kubernetes-list-map-keys:
+                    - name
+                  x-kubernetes-validations:
+                    - rule: self.all(a, self.exists_one(b, b.destination == a.destination))
+                      message: "has two routes to one destination: write one with all next hops"
+                peers:
+                  type: array
+                  description: The VpcClaims to connect with; a peering is in force while both name each other.
+                  maxItems: 16
+                  items:
+                    type: object
+                    description: Another VpcClaim.
+                    properties:
+                      namespace:
+                        type: string
+                        description: Its namespace.
+                        maxLength: 63
+                        x-kubernetes-validations:
+                          - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                            message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                            messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                      name:
+                        type: string
+                        description: Its name.
+                        maxLength: 63
+                        x-kubernetes-validations:
+                          - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                            message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                            messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                      uid:
+                        type: string
+                        description: Its metadata.uid; absent means the first VpcClaim of this name that the controller sees.
+                        maxLength: 160
+                    required:
+                      - namespace
+                      - name
+                  x-kubernetes-list-type: map
+                  x-kubernetes-list-map-keys:
+                    - namespace
+                    - name
+                allocated:
+                  type: object
+                  description: The controller's choices, kept here so that a backup has them; what a user writes is a request.
+                  properties:
+                    subnets:
+                      type: array
+                      description: The ranges of each Subnet.
+                      maxItems: 16
+                      items:
+                        type: object
+                        description: The ranges of one Subnet of a VpcClaim.
+                        properties:
+                          name:
+                            type: string
+                            description: The name of the entry in subnets.
+                            maxLength: 63
+                            x-kubernetes-validations:
+                              - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                                message: "is not a name: write lower-case letters, digits and dashes, for example backup-1"
+                                messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
+                          cidrs:
+                            type: array
+                            description: One range of each family.
+                            minItems: 1
+                            maxItems: 2
+                            items:
+                              type: string
+                              description: "A network that can hold hosts: unicast, IPv4 /8 to /30 or IPv6 /32 to /126."
+                              maxLength: 64
+                              x-kubernetes-validations:
+                                - rule: isCIDR(self)
+                                  message: "is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64"
+                                  messageExpression: "self.matches(r'[\\s,;]') ? \"has a blank, a comma or a semicolon: write one network without blanks, for example 10.1.0.0/24; in a list, write each network as an entry of its own\" : isIP(self) ? \"has no prefix length: write a network, for example 10.1.0.0/24; a single address is 10.1.0.5/32 or fd00:10:1::5/128\" : !self.contains(':') && self.matches('(^|[./-])0[0-9]') ? \"has a number with a leading zero: write it without, for example 10.1.0.0/24 instead of 010.1.0.0/24\" : self.matches('/[0-9]+[.]') ? \"has a netmask: write the prefix length instead, for example /24 instead of /255.255.255.0\" : \"is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64\""
+                                - rule: "!isCIDR(self) || cidr(self) == cidr(self).masked()"
+                                  message: "has host bits set: write the network itself, for example 10.1.0.0/24 instead of 10.1.0.5/24"
+                                - rule: "!isCIDR(self) || string(cidr(self)) == self"
+                                  message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
+                                - rule: "!isCIDR(self) || (cidr(self).ip().family() == 4 ? cidr(self).prefixLength() >= 8 && cidr(self).prefixLength() <= 30 : cidr(self).prefixLength() >= 32 && cidr(self).prefixLength() <= 126)"
+                                  message: "has a prefix length that no Subnet can use: write /8 to /30 for IPv4, /32 to /126 for IPv6"
+                                - rule: "!isCIDR(self) || cidr(self).ip().isGlobalUnicast()"
+                                  message: "is a loopback, link-local, multicast or unspecified range: write a unicast range, for example 10.1.0.0/24 or fd00:10:1::/64"
+                            x-kubernetes-list-type: atomic
+                            x-kubernetes-validations:
+                              - rule: self.size() < 2 || !self.all(c, isCIDR(c)) || cidr(self[0]).ip().family() != cidr(self[1]).ip().family()
+                                message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
+                          gateways:
+                            type: array
+                            description: The router's address in each range; absent means the first one.
+                            minItems: 1
+                            maxItems: 2
+                            items:
+                              type: string
+                              description: A unicast address that a host can have, in canonical form, for example 10.1.0.10 or fd00:10:1::10.
+                              maxLength: 64
+                              x-kubernetes-validations:
+                                - rule: isIP(self)
+                                  message: "is not an IP address: write one address, for example 10.1.0.10 or fd00:10:1::10"
+                                  messageExpression: "self.matches(r'[\\s,;]') ? \"has a blank, a comma or a semicolon: write one address without blanks, for example 10.1.0.10; in a list, write each address as an entry of its own\" : self.contains('/') ? \"has a prefix length: write the address alone, for example 10.1.0.10 instead of 10.1.0.10/24\" : !self.contains(':') && self.matches('(^|[./-])0[0-9]') ? \"has a number with a leading zero: write it without, for example 10.1.0.5 instead of 10.1.0.05\" : self.contains('%') ? \"has a zone: write the address alone, for example fe80::1 instead of fe80::1%eth0\" : \"is not an IP address: write one address, for example 10.1.0.10 or fd00:10:1::10\""
+                                - rule: "!isIP(self) || ip.isCanonical(self)"
+                                  message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::10 instead of FD00:10:1:0::0010"
+                                - rule: "!isIP(self) || ip(self).isGlobalUnicast()"
+                                  message: "is a loopback, link-local, multicast, broadcast or unspecified address: write a unicast address, for example 10.1.0.10 or fd00:10:1::10"
+                            x-kubernetes-list-type: atomic
+                        required:
+                          - name
+                          - cidrs
+                      x-kubernetes-list-type: atomic
+                    addresses:
+                      type: array
+                      description: The Gateway's addresses; a new Gateway gets them if they are free.
+                      maxItems: 8
+                      items:
+                        type: string
+                        description: A unicast address that a host can have, in canonical form, for example 10.1.0.10 or fd00:10:1::10.
+                        maxLength: 64
+                        x-kubernetes-validations:
+                          - rule: isIP(self)
+                            message: "is not an IP address: write one address, for example 10.1.0.10 or fd00:10:1::10"
+                            messageExpression: "self.matches(r'[\\s,;]') ? \"has a blank, a comma or a semicolon: write one address without blanks, for example 10.1.0.10; in a list, write each address as an entry of its own\" : self.contains('/') ? \"has a prefix length: write the address alone, for example 10.1.0.10 instead of 10.1.0.10/24\" : !self.contains(':') && self.matches('(^|[./-])0[0-9]') ? \"has a number with a leading zero: write it without, for example 10.1.0.5 instead of 10.1.0.05\" : self.contains('%') ? \"has a zone: write the address alone, for example fe80::1 instead of fe80::1%eth0\" : \"is not an IP address: write one address, for example 10.1.0.10 or fd00:10:1::10\""
+                          - rule: "!isIP(self) || ip.isCanonical(self)"
+                            message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::10 instead of FD00:10:1:0::0010"
+                          - rule: "!isIP(self) || ip(self).isGlobalUnicast()"
+                            message: "is a loopback, link-local, multicast, broadcast or unspecified address: write a unicast address, for example 10.1.0.10 or fd00:10:1::10"
+                      x-kubernetes-list-type: atomic
+                    peers:
+                      type: array
+                      description: The identities to which consent was given.
+                      maxItems: 16
+                      items:
+                        type: object
+                        description: Another VpcClaim.
+                        properties:
+                          namespace:
+                            type: string
+                            description: Its namespace.
+                            maxLength: 63
+                            x-kubernetes-validations:
+                              - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                                message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                                messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                          name:
+                            type: string
+                            description: Its name.
+                            maxLength: 63
+                            x-kubernetes-validations:
+                              - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                                message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                                messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                          uid:
+                            type: string
+                            description: Its metadata.uid; absent means the first VpcClaim of this name that the controller sees.
+                            maxLength: 160
+                        required:
+                          - namespace
+                          - name
+                      x-kubernetes-list-type: map
+                      x-kubernetes-list-map-keys:
+                        - namespace
+                        - name
+            status:
+              type: object
+              description: The observed state, written by the controller.
+              properties:
+                conditions:
+                  type: array
+                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  maxItems: 8
+                  items:
+                    type: object
+                    description: One observation about the resource.
+                    properties:
+                      type:
+                        type: string
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        pattern: ^[A-Z][A-Za-z]*$
+                        minLength: 1
+                        maxLength: 63
+                      status:
+                        type: string
+                        description: True, False or Unknown.
+                        enum:
+                          - "True"
+                          - "False"
+                          - Unknown
+                      observedGeneration:
+                        type: integer
+                        description: The metadata.generation that this speaks of.
+                        format: int64
+                        minimum: 0
+                      lastTransitionTime:
+                        type: string
+                        description: When status last changed.
+                        format: date-time
+                      reason:
+                        type: string
+                        description: A documented CamelCase word for the cause.
+                        pattern: ^[A-Z][A-Za-z]*$
+                        minLength: 1
+                        maxLength: 63
+                      message:
+                        type: string
+                        description: "A sentence for people: what is wrong, because of which object, and what to do."
+                        maxLength: 1024
+                    required:
+                      - type
+                      - status
+                      - lastTransitionTime
+                      - reason
+                      - message
+                  x-kubernetes-list-type: map
+                  x-kubernetes-list-map-keys:
+                    - type
+                observedGeneration:
+                  type: integer
+                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  format: int64
+                  minimum: -1
+                class:
+                  type: string
+                  description: The VpcClass.
+                  maxLength: 253
+                vpc:
+                  type: string
+                  description: The name of the Vpc.
+                  maxLength: 253
+                subnetsUsed:
+                  type: string
+                  description: The Subnets of the namespace and its limit, for kubectl get.
+                  maxLength: 253
+                ranges:
+                  type: string
+                  description: The first range and the number of the others, for kubectl get.
+                  maxLength: 253
+                subnets:
+                  type: array
+                  description: The Subnets.
+                  maxItems: 16
+                  items:
+                    type: object
+                    description: One Subnet of the claim.
+                    properties:
+                      name:
+                        type: string
+                        description: The name of the entry.
+                        maxLength: 253
+                      subnet:
+                        type: string
+                        description: The name for IPs and NetworkAttachments.
+                        maxLength: 253
+                      cidrs:
+                        type: array
+                        description: Its ranges.
+                        maxItems: 2
+                        items:
+                          type: string
+                          description: A range.
+                          maxLength: 43
+                        x-kubernetes-list-type: atomic
+                      gateways:
+                        type: array
+                        description: The router's addresses.
+                        maxItems: 2
+                        items:
+                          type: string
+                          description: An address.
+                          maxLength: 39
+                        x-kubernetes-list-type: atomic
+                      ipv4:
+                        type: object
+                        description: How many addresses of one family there are, as decimal text.
+                        properties:
+                          total:
+                            type: string
+                            description: "Addresses that can be given: all of the range but network, broadcast, router and excluded ones."
+                            pattern: ^(0|[1-9][0-9]*)$
+                            maxLength: 39
+                          used:
+                            type: string
+                            description: Addresses that IPs hold.
+                            pattern: ^(0|[1-9][0-9]*)$
+                            maxLength: 39
+                          available:
+                            type: string
+                            description: Addresses that can be given now.
+                            pattern: ^(0|[1-9][0-9]*)$
+                            maxLength: 39
+                          lastAllocated:
+                            type: string
+                            description: The address given last; the next one is looked for after it.
+                            maxLength: 39
+                      ipv6:
+                        type: object
+                        description: How many addresses of one family there are, as decimal text.
+                        properties:
+                          total:
+                            type: string
+                            description: "Addresses that can be given: all of the range but network, broadcast, router and excluded ones."
+                            pattern: ^(0|[1-9][0-9]*)$
+                            maxLength: 39
+                          used:
+                            type: string
+                            description: Addresses that IPs hold.
+                            pattern: ^(0|[1-9][0-9]*)$
+                            maxLength: 39
+                          available:
+                            type: string
+                            description: Addresses that can be given now.
+                            pattern: ^(0|[1-9][0-9]*)$
+                            maxLength: 39
+                          lastAllocated:
+                            type: string
+                            description: The address given last; the next one is looked for after it.
+                            maxLength: 39
+                    required:
+                      - name
+                      - subnet
+                      - cidrs
+                  x-kubernetes-list-type: atomic
+                externalSubnet:
+                  type: string
+                  description: The External Subnet for floating addresses.
+                  maxLength: 253
+                addresses:
+                  type: array
+                  description: The addresses with which pods leave.
+                  maxItems: 8
+                  items:
+                    type: string
+                    description: An address.
+                    maxLength: 39
+                  x-kubernetes-list-type: atomic
+                limits:
+                  type: object
+                  description: What one namespace may have; a lower limit takes nothing away.
+                  properties:
+                    claims:
+                      type: integer
+                      description: VpcClaims.
+                      format: int32
+                      minimum: 0
+                      maximum: 1000
+                    subnets:
+                      type: integer
+                      description: Subnets of all its claims.
+                      format: int32
+                      minimum: 0
+                      maximum: 1000
+                    ipv4Addresses:
+                      type: integer
+                      description: The sum of the sizes of their IPv4 ranges.
+                      format: int32
+                      minimum: 0
+                      maximum: 16777216
+                    peerings:
+                      type: integer
+                      description: Entries in peers of all its claims; absent means none.
+                      format: int32
+                      minimum: 0
+                      maximum: 1000
+                  required:
+                    - claims
+                    - subnets
+                    - ipv4Addresses
+                granted:
+                  type: object
+                  description: What was accepted last; it stays in force while an edit is refused.
+                  properties:
+                    class:
+                      type: string
+                      description: The VpcClass.
+                      maxLength: 253
+                    ranges:
+                      type: array
+                      description: The ranges of each Subnet.
+                      maxItems: 16
+                      items:
+                        type: object
+                        description: The ranges of one Subnet of a VpcClaim.
+                        properties:
+                          name:
+                            type: string
+                            description: The name of the entry in subnets.
+                            maxLength: 63
+                            x-kubernetes-validations:
+                              - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                                message: "is not a name: write lower-case letters, digits and dashes, for example backup-1"
+                                messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
+                          cidrs:
+                            type: array
+                            description: One range of each family.
+                            minItems: 1
+                            maxItems: 2
+                            items:
+                              type: string
+                              description: "A network that can hold hosts: unicast, IPv4 /8 to /30 or IPv6 /32 to /126."
+                              maxLength: 64
+                              x-kubernetes-validations:
+                                - rule: isCIDR(self)
+                                  message: "is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64"
+                                  messageExpression: "self.matches(r'[\\s,;]') ? \"has a blank, a comma or a semicolon: write one network without blanks, for example 10.1.0.0/24; in a list, write each network as an entry of its own\" : isIP(self) ? \"has no prefix length: write a network, for example 10.1.0.0/24; a single address is 10.1.0.5/32 or fd00:10:1::5/128\" : !self.contains(':') && self.matches('(^|[./-])0[0-9]') ? \"has a number with a leading zero: write it without, for example 10.1.0.0/24 instead of 010.1.0.0/24\" : self.matches('/[0-9]+[.]') ? \"has a netmask: write the prefix length instead, for example /24 instead of /255.255.255.0\" : \"is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64\""
+                                - rule: "!isCIDR(self) || cidr(self) == cidr(self).masked()"
+                                  message: "has host bits set: write the network itself, for example 10.1.0.0/24 instead of 10.1.0.5/24"
+                                - rule: "!isCIDR(self) || string(cidr(self)) == self"
+                                  message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
+                                - rule: "!isCIDR(self) || (cidr(self).ip().family() == 4 ? cidr(self).prefixLength() >= 8 && cidr(self).prefixLength() <= 30 : cidr(self).prefixLength() >= 32 && cidr(self).prefixLength() <= 126)"
+                                  message: "has a prefix length that no Subnet can use: write /8 to /30 for IPv4, /32 to /126 for IPv6"
+                                - rule: "!isCIDR(self) || cidr(self).ip().isGlobalUnicast()"
+                                  message: "is a loopback, link-local, multicast or unspecified range: write a unicast range, for example 10.1.0.0/24 or fd00:10:1::/64"
+                            x-kubernetes-list-type: atomic
+                            x-kubernetes-validations:
+                              - rule: self.size() < 2 || !self.all(c, isCIDR(c)) || cidr(self[0]).ip().family() != cidr(self[1]).ip().family()
+                                message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
+                          gateways:
+                            type: array
+                            description: The router's address in each range; absent means the first one.
+                            minItems: 1
+                            maxItems: 2
+                            items:
+                              type: string
+                              description: A unicast address that a host can have, in canonical form, for example 10.1.0.10 or fd00:10:1::10.
+                              maxLength: 64
+                              x-kubernetes-validations:
+                                - rule: isIP(self)
+                                  message: "is not an IP address: write one address, for example 10.1.0.10 or fd00:10:1::10"
+                                  messageExpression: "self.matches(r'[\\s,;]') ? \"has a blank, a comma or a semicolon: write one address without blanks, for example 10.1.0.10; in a list, write each address as an entry of its own\" : self.contains('/') ? \"has a prefix length: write the address alone, for example 10.1.0.10 instead of 10.1.0.10/24\" : !self.contains(':') && self.matches('(^|[./-])0[0-9]') ? \"has a number with a leading zero: write it without, for example 10.1.0.5 instead of 10.1.0.05\" : self.contains('%') ? \"has a zone: write the address alone, for example fe80::1 instead of fe80::1%eth0\" : \"is not an IP address: write one address, for example 10.1.0.10 or fd00:10:1::10\""
+                                - rule: "!isIP(self) || ip.isCanonical(self)"
+                                  message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::10 instead of FD00:10:1:0::0010"
+                                - rule: "!isIP(self) || ip(self).isGlobalUnicast()"
+                                  message: "is a loopback, link-local, multicast, broadcast or unspecified address: write a unicast address, for example 10.1.0.10 or fd00:10:1::10"
+                            x-kubernetes-list-type: atomic
+                        required:
+                          - name
+                          - cidrs
+                      x-kubernetes-list-type: atomic
+                    subnets:
+                      type: array
+                      description: The Subnets; absent means one, named pods, for all pods and with the way out of the class.
+                      minItems: 1
+                      maxItems: 16
+                      items:
+                        type: object
+                        description: One Subnet of a VpcClaim.
+                        properties:
+                          name:
+                            type: string
+                            description: The Subnet gets the name NAMESPACE--CLAIM--NAME.
+                            maxLength: 63
+                            x-kubernetes-validations:
+                              - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                                message: "is not a name: write lower-case letters, digits and dashes, for example backup-1"
+                                messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
+                              - rule: "!self.contains('--')"
+                                message: "has two dashes in a row, which separate the parts of a Subnet's name: write one"
+                          podSelector:
+                            type: object
+                            description: The pods that get eth0 here; absent means that only IPs and NetworkAttachments use the Subnet.
+                            properties:
+                              matchLabels:
+                                type: object
+                                description: Labels that an object must have with exactly these values.
+                                maxProperties: 32
+                                additionalProperties:
+                                  type: string
+                                  maxLength: 63
+                                  x-kubernetes-validations:
+                                    - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                      message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                                x-kubernetes-validations:
+                                  - rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
+                                    message: "has a key that no label can have: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                              matchExpressions:
+                                type: array
+                                description: Conditions that an object's labels must all meet.
+                                maxItems: 16
+                                items:
+                                  type: object
+                                  description: One condition on one label.
+                                  properties:
+                                    key:
+                                      type: string
+                                      description: The label's key.
+                                      maxLength: 317
+                                      x-kubernetes-validations:
+                                        - rule: self.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
+                                          message: "is not a label key: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                                    operator:
+                                      type: string
+                                      description: How the label's value relates to the values.
+                                      enum:
+                                        - In
+                                        - NotIn
+                                        - Exists
+                                        - DoesNotExist
+                                    values:
+                                      type: array
+                                      description: The values of In and NotIn; absent otherwise.
+                                      maxItems: 32
+                                      items:
+                                        type: string
+                                        maxLength: 63
+                                        x-kubernetes-validations:
+                                          - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                            message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                                      x-kubernetes-list-type: atomic
+                                  required:
+                                    - key
+                                    - operator
+                                  x-kubernetes-validations:
+                                    - rule: "!(self.operator in ['In', 'NotIn']) || (has(self.values) && self.values.size() > 0)"
+                                      message: "has no values, which In and NotIn need: add values, or write Exists or DoesNotExist"
+                                    - rule: self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0
+                                      message: "has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn"
+                                x-kubernetes-list-type: atomic
+                          priority:
+                            type: integer
+                            description: Of several Subnets that select a pod, the one with the smallest number gets it; absent means 500.
+                            format: int32
+                            minimum: 0
+                            maximum: 1000
+                          prefixLength:
+                            type: integer
+                            description: The size of the automatic IPv4 range, which can grow later; absent means that of the class.
+                            format: int32
+                            minimum: 8
+                            maximum: 29
+                          cidrs:
+                            type: array
+                            description: Own ranges inside ownRanges of the class, one of each family at most; absent means automatic ranges.
+                            minItems: 1
+                            maxItems: 2
+                            items:
+                              type: string
+                              description: "A network that can hold hosts: unicast, IPv4 /8 to /30 or IPv6 /32 to /126."
+                              maxLength: 64
+                              x-kubernetes-validations:
+                                - rule: isCIDR(self)
+                                  message: "is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64"
+                                  messageExpression: "self.matches(r'[\\s,;]') ? \"has a blank, a comma or a semicolon: write one network without blanks, for example 10.1.0.0/24; in a list, write each network as an entry of its own\" : isIP(self) ? \"has no prefix length: write a network, for example 10.1.0.0/24; a single address is 10.1.0.5/32 or fd00:10:1::5/128\" : !self.contains(':') && self.matches('(^|[./-])0[0-9]') ? \"has a number with a leading zero: write it without, for example 10.1.0.0/24 instead of 010.1.0.0/24\" : self.matches('/[0-9]+[.]') ? \"has a netmask: write the prefix length instead, for example /24 instead of /255.255.255.0\" : \"is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64\""
+                                - rule: "!isCIDR(self) || cidr(self) == cidr(self).masked()"
+                                  message: "has host bits set: write the network itself, for example 10.1.0.0/24 instead of 10.1.0.5/24"
+                                - rule: "!isCIDR(self) || string(cidr(self)) == self"
+                                  message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
+                                - rule: "!isCIDR(self) || (cidr(self).ip().family() == 4 ? cidr(self).prefixLength() >= 8 && cidr(self).prefixLength() <= 30 : cidr(self).prefixLength() >= 32 && cidr(self).prefixLength() <= 126)"
+                                  message: "has a prefix length that no Subnet can use: write /8 to /30 for IPv4, /32 to /126 for IPv6"
+                                - rule: "!isCIDR(self) || cidr(self).ip().isGlobalUnicast()"
+                                  message: "is a loopback, link-local, multicast or unspecified range: write a unicast range, for example 10.1.0.0/24 or fd00:10:1::/64"
+                            x-kubernetes-list-type: atomic
+                            x-kubernetes-validations:
+                              - rule: self.size() < 2 || !self.all(c, isCIDR(c)) || cidr(self[0]).ip().family() != cidr(self[1]).ip().family()
+                                message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
+                          egress:
+                            type: string
+                            description: "Gateway: pods leave through the claim's Gateway; None: nothing leaves, and no floating address leads here; absent means that pods leave only by a floating address, or by their node in a shared Vpc."
+                            enum:
+                              - Gateway
+                              - None
+                          allowFrom:
+                            type: array
+                            description: The other Subnets of the claim that may open connections into this one; absent means no restriction inside the claim.
+                            maxItems: 16
+                            items:
+                              type: string
+                              description: "The name of a list entry: at most 63 lower-case letters, digits and dashes."
+                              maxLength: 63
+                              x-kubernetes-validations:
+                                - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                                  message: "is not a name: write lower-case letters, digits and dashes, for example backup-1"
+                                  messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
+                            x-kubernetes-list-type: atomic
+                        required:
+                          - name
+                        x-kubernetes-validations:
+                          - rule: "!has(self.cidrs) || !has(self.prefixLength)"
+                            fieldPath: .prefixLength
+                            message: "can't be used with cidrs: remove one of the two"
+                      x-kubernetes-list-type: map
+                      x-kubernetes-list-map-keys:
+                        - name
+                    routes:
+                      type: array
+                      description: Routes to pods or machines that forward, such as a VPN.
+                      maxItems: 16
+                      items:
+                        type: object
+                        description: A route of a VpcClaim.
+                        properties:
+                          name:
+                            type: string
+                            description: The name of the route.
+                            maxLength: 63
+                            x-kubernetes-validations:
+                              - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                                message: "is not a name: write lower-case letters, digits and dashes, for example backup-1"
+                                messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
+                          destination:
+                            type: string
+                            description: The network behind the next hops.
+                            maxLength: 64
+                            x-kubernetes-validations:
+                              - rule: isCIDR(self)
+                                message: "is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64"
+                                messageExpression: "self.matches(r'[\\s,;]') ? \"has a blank, a comma or a semicolon: write one network without blanks, for example 10.1.0.0/24; in a list, write each network as an entry of its own\" : isIP(self) ? \"has no prefix length: write a network, for example 10.1.0.0/24; a single address is 10.1.0.5/32 or fd00:10:1::5/128\" : !self.contains(':') && self.matches('(^|[./-])0[0-9]') ? \"has a number with a leading zero: write it without, for example 10.1.0.0/24 instead of 010.1.0.0/24\" : self.matches('/[0-9]+[.]') ? \"has a netmask: write the prefix length instead, for example /24 instead of /255.255.255.0\" : \"is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64\""
+                              - rule: "!isCIDR(self) || cidr(self) == cidr(self).masked()"
+                                message: "has host bits set: write the network itself, for example 10.1.0.0/24 instead of 10.1.0.5/24"
+                              - rule: "!isCIDR(self) || string(cidr(self)) == self"
+                                message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
+                          nextHops:
+                            type: array
+                            description: The routers that the packets go to.
+                            minItems: 1
+                            maxItems: 8
+                            items:
+                              type: string
+                              description: A unicast or link-local address that packets can be sent to, in canonical form, for example 10.1.0.10, 169.254.20.10 or fe80::1.
+                              maxLength: 64
+                              x-kubernetes-validations:
+                                - rule: isIP(self)
+                                  message: "is not an IP address: write one address, for example 10.1.0.10 or fd00:10:1::10"
+                                  messageExpression: "self.matches(r'[\\s,;]') ? \"has a blank, a comma or a semicolon: write one address without blanks, for example 10.1.0.10; in a list, write each address as an entry of its own\" : self.contains('/') ? \"has a prefix length: write the address alone, for example 10.1.0.10 instead of 10.1.0.10/24\" : !self.contains(':') && self.matches('(^|[./-])0[0-9]') ? \"has a number with a leading zero: write it without, for example 10.1.0.5 instead of 10.1.0.05\" : self.contains('%') ? \"has a zone: write the address alone, for example fe80::1 instead of fe80::1%eth0\" : \"is not an IP address: write one address, for example 10.1.0.10 or fd00:10:1::10\""
+                                - rule: "!isIP(self) || ip.isCanonical(self)"
+                                  message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::10 instead of FD00:10:1:0::0010"
+                                - rule: "!isIP(self) || ip(self).isGlobalUnicast() || ip(self).isLinkLocalUnicast()"
+                                  message: "is a loopback, multicast, broadcast or unspecified address: write an address that packets can be sent to, for example 10.1.0.10 or fe80::1"
+                            x-kubernetes-list-type: set
+                        required:
+                          - name
+                          - destination
+                          - nextHops
+                        x-kubernetes-validations:
+                          - rule: "!has(self.nextHops) || !has(self.destination) || !isCIDR(self.destination) || self.nextHops.all(h, !isIP(h) || ip(h).family() == cidr(self.destination).ip().family())"
+                            message: "nextHops are not of the destination's family: write IPv4 next hops for an IPv4 range, IPv6 next hops for an IPv6 range"
+                      x-kubernetes-list-type: map
+                      x-kubernetes-list-map-keys:
+                        - name
+                      x-kubernetes-validations:
+                        - rule: self.all(a, self.exists_one(b, b.destination == a.destination))
+                          message: "has two routes to one destination: write one with all next hops"
+                    peers:
+                      type: array
+                      description: The VpcClaims to connect with; a peering is in force while both name each other.
+                      maxItems: 16
+                      items:
+                        type: object
+                        description: Another VpcClaim.
+                        properties:
+                          namespace:
+                            type: string
+                            description: Its namespace.
+                            maxLength: 63
+                            x-kubernetes-validations:
+                              - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                                message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                                messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                          name:
+                            type: string
+                            description: Its name.
+                            maxLength: 63
+                            x-kubernetes-validations:
+                              - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                                message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                                messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                          uid:
+                            type: string
+                            description: Its metadata.uid; absent means the first VpcClaim of this name that the controller sees.
+                            maxLength: 160
+                        required:
+                          - namespace
+                          - name
+                      x-kubernetes-list-type: map
+                      x-kubernetes-list-map-keys:
+                        - namespace
+                        - name
+                  required:
+                    - class
+                    - ranges
+              default:
+                conditions:
+                  - type: Accepted
+                    status: Unknown
+                    reason: Pending
+                    message: Waiting for the Subnetes controller.
+                    lastTransitionTime: "1970-01-01T00:00:00Z"
+                  - type: ResolvedRefs
+                    status: Unknown
+                    reason: Pending
+                    message: Waiting for the Subnetes controller.
+                    lastTransitionTime: "1970-01-01T00:00:00Z"
+                  - type: Programmed
+                    status: Unknown
+                    reason: Pending
+                    message: Waiting for the Subnetes controller.
+                    lastTransitionTime: "1970-01-01T00:00:00Z"
+                  - type: Ready
+                    status: Unknown
+                    reason: Pending
+                    message: Waiting for the Subnetes controller.
+                    lastTransitionTime: "1970-01-01T00:00:00Z"
+                observedGeneration: -1
+          x-kubernetes-validations:
+            - rule: self.metadata.name.size() <= 63 && !self.metadata.name.contains('.') && !self.metadata.name.contains('--')
+              message: "the name has more than 63 characters, a dot or two dashes in a row, so it can't be a part of a Vpc's name: choose a short name, for example main"
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
   name: ips.subnetes.io
   labels:
     app.kubernetes.io/part-of: subnetes
@@ -3212,13 +4851,14 @@ spec:
                   properties:
                     kind:
                       type: string
-                      description: The kind of the target; only the controller writes Service, Gateway and Subnet.
+                      description: The kind of the target; only the controller writes Service, Gateway and Subnet; IP is a virtual IP as the target of a floating address.
                       enum:
                         - Pod
                         - VirtualMachine
                         - Service
                         - Gateway
                         - Subnet
+                        - IP
                     name:
                       type: string
                       description: Its name, in the namespace of this IP; it need not exist yet.
@@ -3338,6 +4978,54 @@ spec:
                       x-kubernetes-validations:
                         - rule: has(self.resource) != has(self.vhostUser)
                           message: "must say one thing: write either resource or vhostUser"
+                qos:
+                  type: object
+                  description: Rates for the traffic of a floating address with the outside; absent means no limit.
+                  properties:
+                    ingress:
+                      type: object
+                      description: The limit for what comes from outside.
+                      properties:
+                        rate:
+                          type: string
+                          description: Bits per second.
+                          maxLength: 32
+                          x-kubernetes-validations:
+                            - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
+                              message: "is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G"
+                              messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
+                        burst:
+                          type: string
+                          description: Bits that may pass at once; absent means half a second of the rate.
+                          maxLength: 32
+                          x-kubernetes-validations:
+                            - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
+                              message: "is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G"
+                              messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
+                      required:
+                        - rate
+                    egress:
+                      type: object
+                      description: The limit for what leaves.
+                      properties:
+                        rate:
+                          type: string
+                          description: Bits per second.
+                          maxLength: 32
+                          x-kubernetes-validations:
+                            - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
+                              message: "is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G"
+                              messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
+                        burst:
+                          type: string
+                          description: Bits that may pass at once; absent means half a second of the rate.
+                          maxLength: 32
+                          x-kubernetes-validations:
+                            - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
+                              message: "is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G"
+                              messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
+                      required:
+                        - rate
               required:
                 - subnet
               x-kubernetes-validations:
@@ -3368,6 +5056,12 @@ spec:
                 - rule: has(self.floating) == has(oldSelf.floating) || !has(oldSelf.target)
                   fieldPath: .floating
                   message: "can't be changed while target is set: remove target first"
+                - rule: "!has(self.qos) || has(self.floating)"
+                  fieldPath: .qos
+                  message: "is only for a floating address: remove it, and limit the pod with a QoSPolicy"
+                - rule: "!has(self.target) || self.target.kind != 'IP' || (has(self.floating) && self.interface == 'eth0')"
+                  fieldPath: .target
+                  message: "can be an IP only for a floating address: write floating: true, and leave interface out"
             status:
               type: object
               description: The observed state, written by the controller.
@@ -3870,9 +5564,64 @@ spec:
                       enum:
                         - Always
                         - Never
+                qos:
+                  type: object
+                  description: Rates for all that passes the Gateway, with its floating addresses and Services; absent means no limit.
+                  properties:
+                    ingress:
+                      type: object
+                      description: The limit for what comes from outside.
+                      properties:
+                        rate:
+                          type: string
+                          description: Bits per second.
+                          maxLength: 32
+                          x-kubernetes-validations:
+                            - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
+                              message: "is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G"
+                              messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
+                        burst:
+                          type: string
+                          description: Bits that may pass at once; absent means half a second of the rate.
+                          maxLength: 32
+                          x-kubernetes-validations:
+                            - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
+                              message: "is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G"
+                              messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
+                      required:
+                        - rate
+                    egress:
+                      type: object
+                      description: The limit for what leaves.
+                      properties:
+                        rate:
+                          type: string
+                          description: Bits per second.
+                          maxLength: 32
+                          x-kubernetes-validations:
+                            - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
+                              message: "is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G"
+                              messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
+                        burst:
+                          type: string
+                          description: Bits that may pass at once; absent means half a second of the rate.
+                          maxLength: 32
+                          x-kubernetes-validations:
+                            - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
+                              message: "is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G"
+                              messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
+                      required:
+                        - rate
               required:
                 - vpc
                 - external
+              x-kubernetes-validations:
+                - rule: "!has(self.qos) || self.floatingAddresses != 'Distributed'"
+                  fieldPath: .qos
+                  message: "can't be used with floatingAddresses: Distributed, because each node would allow the whole rate: remove one of the two"
+                - rule: "!has(self.qos) || self.external.bfd != 'Enabled'"
+                  fieldPath: .qos
+                  message: "can't be used with external.bfd, because a full link would end the sessions: remove one of the two"
             status:
               type: object
               description: The observed state, written by the controller.
@@ -10133,6 +11882,8 @@ rules:
       - vpcpeerings
       - remoteclusters
       - subnets
+      - vpcclasses
+      - vpcclaims
       - ips
       - gateways
       - egresses
@@ -10161,6 +11912,8 @@ rules:
       - vpcpeerings/status
       - remoteclusters/status
       - subnets/status
+      - vpcclasses/status
+      - vpcclaims/status
       - ips/status
       - gateways/status
       - egresses/status
@@ -10215,17 +11968,20 @@ rules:
   - apiGroups:
       - subnetes.io
     resources:
-      - vpcs
+      - vpcpeerings
       - subnets
+      - gateways
+      - vpcs
     verbs:
       - create
+      - delete
+      - patch
   - apiGroups:
       - subnetes.io
     resources:
-      - vpcs
-      - subnets
-      - gateways
       - providernetworks
+      - vpcclasses
+      - vpcclaims
     verbs:
       - patch
   - apiGroups:
@@ -10430,6 +12186,8 @@ rules:
       - vpcpeerings
       - remoteclusters
       - subnets
+      - vpcclasses
+      - vpcclaims
       - ips
       - gateways
       - egresses
@@ -10572,6 +12330,7 @@ rules:
   - apiGroups:
       - subnetes.io
     resources:
+      - vpcclaims
       - ips
       - networkattachments
       - qospolicies
@@ -10595,6 +12354,7 @@ rules:
   - apiGroups:
       - subnetes.io
     resources:
+      - vpcclaims
       - ips
       - networkattachments
       - qospolicies
@@ -10622,6 +12382,7 @@ rules:
       - vpcpeerings
       - remoteclusters
       - subnets
+      - vpcclasses
       - gateways
       - egresses
       - loadbalancerippools
@@ -10642,6 +12403,7 @@ rules:
   - apiGroups:
       - subnetes.io
     resources:
+      - vpcclaims
       - ips
       - networkattachments
       - qospolicies
@@ -10652,6 +12414,12 @@ rules:
       - get
       - list
       - watch
+  - apiGroups:
+      - subnetes.io
+    resources:
+      - vpcclasses
+    verbs:
+      - use
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -10779,6 +12547,131 @@ metadata:
     app.kubernetes.io/part-of: subnetes
 spec:
   policyName: subnetes-agent-own-node
+  validationActions:
+    - Deny
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: subnetes-claim-parts
+  labels:
+    app.kubernetes.io/part-of: subnetes
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - apiGroups:
+          - subnetes.io
+        apiVersions:
+          - v1alpha1
+        operations:
+          - CREATE
+          - DELETE
+        resources:
+          - vpcpeerings
+          - subnets
+          - gateways
+          - vpcs
+  matchConditions:
+    - name: is-controller
+      expression: request.userInfo.username == 'system:serviceaccount:subnetes-system:controller'
+  variables:
+    - name: present
+      expression: "oldObject == null ? object : oldObject"
+  validations:
+    - expression: "(variables.present != null && has(variables.present.metadata.labels) && 'subnetes.io/claim' in variables.present.metadata.labels ? variables.present.metadata.labels['subnetes.io/claim'] : '') != '' || (request.operation == 'CREATE' && request.kind.kind in ['Vpc', 'Subnet'])"
+      message: the Subnetes controller creates Gateways and VpcPeerings, and deletes networks, only as parts of VpcClaims
+      reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: subnetes-claim-parts
+  labels:
+    app.kubernetes.io/part-of: subnetes
+spec:
+  policyName: subnetes-claim-parts
+  validationActions:
+    - Deny
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: subnetes-claim-needs-class
+  labels:
+    app.kubernetes.io/part-of: subnetes
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - apiGroups:
+          - subnetes.io
+        apiVersions:
+          - v1alpha1
+        operations:
+          - CREATE
+        resources:
+          - vpcclaims
+  variables:
+    - name: vpcClass
+      expression: "(namespaceObject != null && has(namespaceObject.metadata.labels) && 'subnetes.io/vpc-class' in namespaceObject.metadata.labels ? namespaceObject.metadata.labels['subnetes.io/vpc-class'] : '')"
+  validations:
+    - expression: variables.vpcClass != ''
+      message: "the namespace has no label subnetes.io/vpc-class, so its pods would use the cluster's Subnets: ask the network admin for a class"
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: subnetes-claim-needs-class
+  labels:
+    app.kubernetes.io/part-of: subnetes
+spec:
+  policyName: subnetes-claim-needs-class
+  validationActions:
+    - Deny
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: subnetes-class-label
+  labels:
+    app.kubernetes.io/part-of: subnetes
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - apiGroups:
+          - ""
+        apiVersions:
+          - v1
+        operations:
+          - CREATE
+          - UPDATE
+        resources:
+          - namespaces
+          - namespaces/status
+          - namespaces/finalize
+  variables:
+    - name: before
+      expression: "(oldObject != null && has(oldObject.metadata.labels) && 'subnetes.io/vpc-class' in oldObject.metadata.labels ? oldObject.metadata.labels['subnetes.io/vpc-class'] : '')"
+    - name: after
+      expression: "(object != null && has(object.metadata.labels) && 'subnetes.io/vpc-class' in object.metadata.labels ? object.metadata.labels['subnetes.io/vpc-class'] : '')"
+  validations:
+    - expression: variables.before == variables.after || (variables.before == '' || authorizer.group('subnetes.io').resource('vpcclasses').name(variables.before).check('use').allowed())
+      message: "a change of the label subnetes.io/vpc-class needs the verb use on the old and the new VpcClass: ask the network admin"
+      reason: Forbidden
+    - expression: variables.before == variables.after || (variables.after == '' || authorizer.group('subnetes.io').resource('vpcclasses').name(variables.after).check('use').allowed())
+      message: "a change of the label subnetes.io/vpc-class needs the verb use on the old and the new VpcClass: ask the network admin"
+      reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: subnetes-class-label
+  labels:
+    app.kubernetes.io/part-of: subnetes
+spec:
+  policyName: subnetes-class-label
   validationActions:
     - Deny
 ---

@@ -5,6 +5,7 @@ import { kinds } from '../../src/api/generated/kinds.ts';
 import { group, serviceAccounts, systemNamespace } from '../../src/api/group.ts';
 import type { KindDescriptor } from '../../src/api/resource.ts';
 import { serviceExports, serviceImports } from '../../src/model/clusters/service-exports.ts';
+import { partKinds } from '../../src/model/vpc-claims.ts';
 import { passwordsSecret } from '../../src/node/bgp/sessions.ts';
 import type { IdentityName } from '../ovn/identities.ts';
 import { installationLabels, type Manifest } from './manifest.ts';
@@ -52,13 +53,13 @@ export const controllerRules: readonly PolicyRule[] = [
   ours([kinds.NodeFlows.plural], ['create', 'delete', 'patch']),
   // Questions that were answered ten minutes ago.
   ours([kinds.Inspection.plural], ['delete']),
-  // Vpc and Subnet default, once.
-  ours([kinds.Vpc.plural, kinds.Subnet.plural], ['create']),
-  // Their finalizers; the spec of what others made is never written.
+  // The parts of VpcClaims, and Vpc and Subnet default. The admission policy `claim-parts` refuses the deletion of all others.
   ours(
-    [kinds.Vpc, kinds.Subnet, kinds.Gateway, kinds.ProviderNetwork].map(({ plural }) => plural),
-    ['patch'],
+    partKinds.map((kind) => kinds[kind].plural),
+    ['create', 'delete', 'patch'],
   ),
+  // Their finalizers, and spec.allocated of a claim.
+  ours(plurals([kinds.ProviderNetwork, kinds.VpcClass, kinds.VpcClaim]), ['patch']),
   core(['namespaces', 'nodes', 'pods', 'services'], read),
   // The condition NetworkUnavailable of a node whose agent is away, and the label of BGP speakers.
   core(['nodes/status'], ['patch']),
@@ -158,7 +159,11 @@ export function rbac(hasBundledOvn = false): readonly Manifest[] {
     },
     clusterRole('subnetes-view', [ours(tenants, read)], ['view', 'edit', 'admin']),
     clusterRole('subnetes-edit', [ours(tenants, write)], ['edit', 'admin']),
-    clusterRole('subnetes-network-admin', [ours(infrastructure, [...read, ...write]), ours(tenants, read)]),
+    clusterRole('subnetes-network-admin', [
+      ours(infrastructure, [...read, ...write]),
+      ours(tenants, read),
+      ours([kinds.VpcClass.plural], ['use']),
+    ]),
     // The installation does not bind it, because it shows every tenant's topology.
     clusterRole('subnetes-catalog', [ours([kinds.Vpc.plural, kinds.Subnet.plural], read)]),
   ];

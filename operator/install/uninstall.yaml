@@ -23,6 +23,8 @@ rules:
       - vpcpeerings
       - remoteclusters
       - subnets
+      - vpcclasses
+      - vpcclaims
       - ips
       - gateways
       - egresses

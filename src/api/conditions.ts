@@ -78,7 +78,7 @@ export function findCondition(conditions: readonly Condition[] | undefined, type
   return conditions?.find((condition) => condition.type === type);
 }
 
-/** Whether a condition Ready says that the object has ended as planned. Releases up to 0.3 wrote it as False. */
+/** Whether a condition Ready says that the object has ended as planned. Earlier releases wrote it as False. */
 export const hasEndedAsPlanned = (ready: Condition | undefined): boolean => ready?.reason === 'Expired';
 
 /** Whether the condition is True for the present generation of the object; a True of an older one does not count. */

@@ -18,6 +18,9 @@ export const inUseFinalizer = 'subnetes.io/in-use';
 export const labels = {
   /** `controller` on every resource that the controller created, so that people can list them. */
   managedBy: 'subnetes.io/managed-by',
+  /** The VpcClaim of which a Vpc, Subnet, Gateway or VpcPeering is a part. */
+  claim: 'subnetes.io/claim',
+  claimNamespace: 'subnetes.io/claim-namespace',
 } as const;
 
 /** The annotation of the controller's Lease in which the leader says how far OVN is behind, in milliseconds: `{"northd": 12, "nodes": 45}`. */
@@ -70,3 +73,6 @@ export const namespaceNameLabel = 'kubernetes.io/metadata.name';
 
 /** The annotation in which the controller repeats what a restore needs of a status. Backup tools keep annotations and drop the status. */
 export const backupAnnotation = `${group}/backup`;
+
+/** The label by which a namespace gets its VpcClass. */
+export const classLabel = `${group}/vpc-class`;

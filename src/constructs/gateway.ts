@@ -31,6 +31,10 @@ export interface GatewaySpecProps {
    * Which nodes may carry the traffic; they must also be Ready, allow gateways and be connected to the physical network. Default: {"replicas":2}.
    */
   readonly placement?: GatewayPlacementProps;
+  /**
+   * Rates for all that passes the Gateway, with its floating addresses and Services; absent means no limit.
+   */
+  readonly qos?: OutsideQoSProps;
 }
 
 /**
@@ -75,6 +79,34 @@ export interface GatewayPlacementProps {
    * Always: the Gateway moves to a more preferred node as soon as that qualifies; Never: it stays on its node until that fails, is cordoned or no longer qualifies; absent means Always.
    */
   readonly failback?: 'Always' | 'Never';
+}
+
+/**
+ * Rates for all that passes the Gateway, with its floating addresses and Services; absent means no limit.
+ */
+export interface OutsideQoSProps {
+  /**
+   * The limit for what comes from outside.
+   */
+  readonly ingress?: OutsideRateLimitProps;
+  /**
+   * The limit for what leaves.
+   */
+  readonly egress?: OutsideRateLimitProps;
+}
+
+/**
+ * The limit for what comes from outside.
+ */
+export interface OutsideRateLimitProps {
+  /**
+   * Bits per second.
+   */
+  readonly rate: string;
+  /**
+   * Bits that may pass at once; absent means half a second of the rate.
+   */
+  readonly burst?: string;
 }
 
 /** What a {@link Gateway} is made of. */

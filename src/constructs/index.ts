@@ -29,4 +29,6 @@ export { RemoteCluster, type RemoteClusterProps, type RemoteClusterSpecProps } f
 export { SecurityGroup, type SecurityGroupProps, type SecurityGroupSpecProps } from './security-group.ts';
 export { Subnet, type SubnetProps, type SubnetSpecProps } from './subnet.ts';
 export { Vpc, type VpcProps, type VpcSpecProps } from './vpc.ts';
+export { VpcClaim, type VpcClaimProps, type VpcClaimSpecProps } from './vpc-claim.ts';
+export { VpcClass, type VpcClassProps, type VpcClassSpecProps } from './vpc-class.ts';
 export { VpcPeering, type VpcPeeringProps, type VpcPeeringSpecProps } from './vpc-peering.ts';

@@ -50,6 +50,10 @@ export interface IPSpecProps {
    * How the pod gets this interface; only the controller writes it.
    */
   readonly attachment?: IPAttachmentProps;
+  /**
+   * Rates for the traffic of a floating address with the outside; absent means no limit.
+   */
+  readonly qos?: OutsideQoSProps;
 }
 
 /**
@@ -67,9 +71,9 @@ export interface IPVirtualProps {
  */
 export interface IPTargetProps {
   /**
-   * The kind of the target; only the controller writes Service, Gateway and Subnet.
+   * The kind of the target; only the controller writes Service, Gateway and Subnet; IP is a virtual IP as the target of a floating address.
    */
-  readonly kind: 'Pod' | 'VirtualMachine' | 'Service' | 'Gateway' | 'Subnet';
+  readonly kind: 'Pod' | 'VirtualMachine' | 'Service' | 'Gateway' | 'Subnet' | 'IP';
   /**
    * Its name, in the namespace of this IP; it need not exist yet.
    */
@@ -138,6 +142,34 @@ export interface PodVhostUserProps {
    * The emptyDir volume of the pod in which the program creates the socket, named after the interface, for example net1.sock.
    */
   readonly volume: string;
+}
+
+/**
+ * Rates for the traffic of a floating address with the outside; absent means no limit.
+ */
+export interface OutsideQoSProps {
+  /**
+   * The limit for what comes from outside.
+   */
+  readonly ingress?: OutsideRateLimitProps;
+  /**
+   * The limit for what leaves.
+   */
+  readonly egress?: OutsideRateLimitProps;
+}
+
+/**
+ * The limit for what comes from outside.
+ */
+export interface OutsideRateLimitProps {
+  /**
+   * Bits per second.
+   */
+  readonly rate: string;
+  /**
+   * Bits that may pass at once; absent means half a second of the rate.
+   */
+  readonly burst?: string;
 }
 
 /** What a {@link IP} is made of. */

@@ -73,6 +73,10 @@ export interface VpcStaticRouteProps {
    * Drops the packets.
    */
   readonly blackhole?: true;
+  /**
+   * Lets the pod or machine that has a next hop receive for the destination and send from it; the next hop must be in an IP that a user wrote.
+   */
+  readonly forwarding?: true;
 }
 
 /**

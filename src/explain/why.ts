@@ -2,14 +2,17 @@
 
 import { type Condition, findCondition, kinds, reasonEntries, withoutConditions } from '../api/index.ts';
 import { idOf, type StoredObject } from '../manifests/complete.ts';
+import { ipOfPod } from '../model/addressing/pod-ip.ts';
 import { importOfService } from '../model/clusters/service-exports.ts';
 import { isForeign } from '../model/hybrid/own-nodes.ts';
 import { ipsByTarget, podsOfNamespace, targetKey } from '../model/indexes.ts';
+import { partKinds, partsOfKind } from '../model/vpc-claims.ts';
 import { announcersOf, type PeerEntry } from '../preview/bgp.ts';
 import { closedDoors, closedDoorText } from '../preview/doors.ts';
 import { disconnection } from '../preview/hybrid.ts';
 import { type PodNetwork, podNetwork } from '../preview/pod-network.ts';
 import type { Simulation } from '../preview/simulation.ts';
+import { claimOfPods } from '../topology/addressing/claimed-namespaces.ts';
 import { candidates, whyUnserved } from '../topology/addressing/subnet-selection.ts';
 import { additionalIpsOfPod } from '../topology/attachments/attachments.ts';
 import { remoteEndpoints } from '../topology/services/remote-endpoints.ts';
@@ -227,11 +230,17 @@ function dependencies({ world }: Cluster, id: string): readonly string[] {
       return [
         ...some('IP', world.list(ipsByTarget, targetKey('Pod', pod.meta.namespace, pod.meta.name))),
         ...some('IP', additionalIpsOfPod(world, pod)),
+        ...some(
+          'VpcClaim',
+          ipOfPod(world, pod.meta) === undefined ? [world.derive(claimOfPods, pod.meta.namespace)] : [],
+        ),
         ...some('NodeNetwork', world.get('Node', pod.node) ? [pod.node] : []),
       ];
     }
     case 'IP':
       return some('Subnet', [world.get('IP', key)?.spec.subnet]);
+    case 'VpcClaim':
+      return partKinds.flatMap((each) => some(each, world.list(partsOfKind(each), key)));
     case 'NetworkAttachment':
       return some('Subnet', [world.get('NetworkAttachment', key)?.spec.subnet]);
     case 'Subnet': {

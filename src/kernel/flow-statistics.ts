@@ -1,4 +1,6 @@
 /** What Open vSwitch counts for OVN's flows and meters (OpenFlow 1.3.5, 7.3.5), and what ovn-northd(8) keeps in their registers. */
+
+import { bitsOf, parseAddress } from '../net/address.ts';
 import { message, messageTypes } from './openflow.ts';
 import { eachField, extended } from './packet-ins.ts';
 
@@ -171,3 +173,48 @@ export function meters(replies: readonly Buffer[]): readonly Meter[] {
       return { id, rate: each.readUInt32BE(12), burst: each.readUInt32BE(16), exceeded: exceeded.get(id) ?? 0 };
     });
 }
+
+/** The numbers of the basic fields with addresses (7.2.3.7). */
+const addressFields = { mac: { dst: 3, src: 4 }, ipv4: { src: 11, dst: 12 }, ipv6: { src: 26, dst: 27 } } as const;
+
+/** Asks for the flows that match a MAC or an IP address, as the source or as the destination. */
+export function addressRequest(text: string, end: 'src' | 'dst'): Buffer {
+  const hex = (number: number, digits: string): Buffer => field(basic(number), Buffer.from(digits, 'hex'));
+  const address = parseAddress(text);
+  if (!address) return flowsRequest(0xff, hex(addressFields.mac[end], text.replaceAll(':', '')));
+  const { family, value } = address;
+  const etherType = hex(5, family === 'ipv4' ? '0800' : '86dd');
+  return flowsRequest(
+    0xff,
+    etherType,
+    hex(addressFields[family][end], value.toString(16).padStart(bitsOf(family) / 4, '0')),
+  );
+}
+
+/** The meter of the flows with a priority, from the replies to {@link addressRequest}. */
+export function meterOfFlows(replies: readonly Buffer[], priority: number): number | undefined {
+  for (const flow of entriesOf(replies, multiparts.flows, 0)) {
+    // OFPIT_METER comes before all other instructions.
+    const first = flow.subarray(48 + Math.ceil(flow.readUInt16BE(50) / 8) * 8);
+    if (flow.readUInt16BE(12) === priority && first.length >= 8 && first.readUInt16BE(0) === 6)
+      return first.readUInt32BE(4);
+  }
+  return undefined;
+}
+
+/** The bytes that a meter has seen. */
+export interface MeterBytes {
+  readonly passed: number;
+  readonly dropped: number;
+}
+
+/** The bytes of the meters with one band by their ids, from the replies to {@link metersRequest}. */
+export const meterBytes = (replies: readonly Buffer[]): ReadonlyMap<number, MeterBytes> =>
+  new Map(
+    entriesOf(replies, multiparts.meters, 4)
+      .filter(({ length }) => length === 56)
+      .map((each) => {
+        const dropped = Number(each.readBigUInt64BE(48));
+        return [each.readUInt32BE(0), { passed: Number(each.readBigUInt64BE(24)) - dropped, dropped }];
+      }),
+  );

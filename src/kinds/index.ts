@@ -29,6 +29,8 @@ import { service } from './service/index.ts';
 import { subnet } from './subnet/index.ts';
 import { subnetLimits } from './subnet-limits/index.ts';
 import { vpc } from './vpc/index.ts';
+import { vpcClaim } from './vpc-claim/index.ts';
+import { vpcClass } from './vpc-class/index.ts';
 import { vpcPeering } from './vpc-peering/index.ts';
 
 /** All kinds by name. */
@@ -37,6 +39,8 @@ export const kinds = {
   VpcPeering: vpcPeering,
   RemoteCluster: remoteCluster,
   Subnet: subnet,
+  VpcClass: vpcClass,
+  VpcClaim: vpcClaim,
   IP: ip,
   Gateway: gateway,
   Egress: egress,

@@ -5,6 +5,7 @@ import type { Inputs, IPFacts, NodeNetworkFacts } from './facts.ts';
 import { labelTerms, requiredLabel, selectorTerms } from './kubernetes/selector.ts';
 import { mirrorClaim } from './mirror-sinks.ts';
 import { podSetKey, subjectOf } from './policies/pod-sets.ts';
+import { claimIndexes } from './vpc-claims.ts';
 
 /** Subnets by the Vpc that they name. */
 export const subnetsOfVpc = indexName('Subnet by Vpc');
@@ -140,6 +141,7 @@ export function claimedMac(ip: IPFacts): string | undefined {
 
 /** All indexes. */
 export const indexes: readonly Index<Inputs>[] = [
+  ...claimIndexes,
   {
     name: subnetsOfVpc,
     kind: 'Subnet',

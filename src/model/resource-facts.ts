@@ -1,5 +1,9 @@
 // What translations may read of each of our resources, whatever its kind.
+
+import type { Condition } from '../api/conditions.ts';
+import { labels } from '../api/group.ts';
 import type { Resource } from '../api/index.ts';
+import type { ObjectMeta } from '../api/resource.ts';
 import { type Meta, metaOf } from './meta.ts';
 
 /** One of our resources. */
@@ -11,6 +15,12 @@ export interface ResourceFacts<Spec> {
   /** The generation that was accepted. A later one has yet to be checked. */
   readonly acceptedGeneration?: number;
   readonly programmed: boolean;
+  /** Of a part of a VpcClaim: the claim's key and namespace, and the part's condition Ready if that is about its present spec. */
+  readonly part?: {
+    readonly claim: string;
+    readonly namespace: string;
+    readonly ready: Pick<Condition, 'status' | 'reason'> | undefined;
+  };
 }
 
 /** Facts that every kind has. */
@@ -37,5 +47,21 @@ export function resourceFacts<Spec>(
     accepted: accepted !== undefined,
     ...(accepted?.observedGeneration === undefined ? {} : { acceptedGeneration: accepted.observedGeneration }),
     programmed: find('Programmed') !== undefined,
+    ...partFacts(resource.metadata, resource.status?.conditions as readonly Condition[] | undefined),
+  };
+}
+
+function partFacts(
+  metadata: ObjectMeta,
+  conditions: readonly Condition[] | undefined,
+): Pick<ResourceFacts<unknown>, 'part'> {
+  const name = metadata.labels?.[labels.claim];
+  const namespace = metadata.labels?.[labels.claimNamespace];
+  if (!name || !namespace) return {};
+  const ready = conditions?.find(
+    ({ type, observedGeneration }) => type === 'Ready' && observedGeneration === metadata.generation,
+  );
+  return {
+    part: { claim: `${namespace}/${name}`, namespace, ready: ready && { status: ready.status, reason: ready.reason } },
   };
 }

@@ -7,3 +7,6 @@ export function parseRate(text: string): number | undefined {
   const [, digits, unit = ''] = /^([1-9][0-9]{0,11})([kMG]?)$/.exec(text) ?? [];
   return digits === undefined ? undefined : Number(digits) * factors[unit]!;
 }
+
+/** `QoS.priority` of the rates of Gateways and floating addresses; agents find the flows by it. Between two Gateways both can match, and the admin's wins. */
+export const outsideRatePriorities = { Gateway: 200, IP: 100 } as const;

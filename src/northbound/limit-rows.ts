@@ -65,7 +65,8 @@ export function limitRows(context: Northbound, limits: PortLimits, place: LimitP
   );
 }
 
-function bandwidthOf({ bucket }: LimitRow): ReadonlyMap<string, number> {
+/** `QoS.bandwidth` of a limit. */
+export function bandwidthOf({ bucket }: Pick<LimitRow, 'bucket'>): ReadonlyMap<string, number> {
   return new Map(
     bucket
       ? [

@@ -3,6 +3,7 @@
  * database. It runs the same pure functions as the controller until nothing changes any more.
  */
 
+import assert from 'node:assert/strict';
 import { Decisions } from '../allocation/decisions.ts';
 import {
   gatewayNeed,
@@ -42,6 +43,7 @@ import { needsRouterIp, routerIp } from '../topology/addressing/physical-subnets
 import { subnetNetwork } from '../topology/addressing/subnets.ts';
 import { isEstablished } from '../topology/addressing/winner.ts';
 import { implications } from '../topology/policies/implications.ts';
+import { claimWrites } from './vpc-claims.ts';
 
 /** A row as it would stand in the database. */
 export interface SimulatedRow {
@@ -201,8 +203,28 @@ class Run implements Simulation {
     return network !== undefined && !isPlanned(network);
   }
 
+  /** Grants claims, and brings their parts into line. */
+  #expandClaims(): boolean {
+    for (let steps = 0; ; steps++) {
+      const writes = claimWrites(this.world, this.objects);
+      if (writes.size === 0) return steps > 0;
+      // A namespace gets one grant in each step.
+      assert.ok(steps < this.objects.size + mostRounds, 'the VpcClaims never come to rest');
+      for (const [id, object] of writes)
+        if (object) this.#putFacts(object);
+        else this.#remove(id);
+    }
+  }
+
+  #remove(id: string): void {
+    const { kind, metadata } = this.objects.get(id)!;
+    this.objects.delete(id);
+    this.#store.remove(kind as SourceKind, keyOf(metadata));
+    if (kind === 'IP') this.#decisions.removeIP(keyOf(metadata));
+  }
+
   #allocate(): boolean {
-    let changed = false;
+    let changed = this.#expandClaims();
     const { world } = this;
     this.#decisions.checkClaims();
     for (const key of world.all('Gateway')) changed = this.#allocateForGateway(key) || changed;
@@ -302,9 +324,7 @@ class Run implements Simulation {
     if (choice.refusal && !this.#decisions.hasRoomElsewhere(ip)) return this.#refuse(key, choice.refusal);
     this.#store.remove('Allocation', key);
     if (choice.refusal) {
-      this.objects.delete(`IP/${key}`);
-      this.#store.remove('IP', key);
-      this.#decisions.removeIP(key);
+      this.#remove(`IP/${key}`);
       return true;
     }
     const patch = completion(this.world, ip, choice);

@@ -1,5 +1,6 @@
 /** The reference of metrics, from what the programs register. test/unit/manual.test.ts notices a metric that is missing here. */
 import { Registry } from 'prom-client';
+import { outsideByteMetrics } from '../../operator/agent/gateways/byte-metrics.ts';
 import * as agent from '../../operator/agent/metrics.ts';
 import { encryptionMetrics } from '../../operator/controller/encryption/encryption-metrics.ts';
 import { lineMetrics } from '../../operator/controller/line-metrics.ts';
@@ -26,6 +27,7 @@ const ofAgent: readonly Register[] = [
   agent.neighbourMetrics,
   agent.probeMetrics,
   agent.sandboxMetrics,
+  outsideByteMetrics,
 ];
 
 function registryOf(parts: readonly Register[]): Registry {

@@ -35,6 +35,8 @@ rules:
       - vpcpeerings
       - remoteclusters
       - subnets
+      - vpcclasses
+      - vpcclaims
       - ips
       - gateways
       - egresses
@@ -63,6 +65,8 @@ rules:
       - vpcpeerings/status
       - remoteclusters/status
       - subnets/status
+      - vpcclasses/status
+      - vpcclaims/status
       - ips/status
       - gateways/status
       - egresses/status
@@ -117,17 +121,20 @@ rules:
   - apiGroups:
       - subnetes.io
     resources:
-      - vpcs
+      - vpcpeerings
       - subnets
+      - gateways
+      - vpcs
     verbs:
       - create
+      - delete
+      - patch
   - apiGroups:
       - subnetes.io
     resources:
-      - vpcs
-      - subnets
-      - gateways
       - providernetworks
+      - vpcclasses
+      - vpcclaims
     verbs:
       - patch
   - apiGroups:
@@ -336,6 +343,8 @@ rules:
       - vpcpeerings
       - remoteclusters
       - subnets
+      - vpcclasses
+      - vpcclaims
       - ips
       - gateways
       - egresses
@@ -478,6 +487,7 @@ rules:
   - apiGroups:
       - subnetes.io
     resources:
+      - vpcclaims
       - ips
       - networkattachments
       - qospolicies
@@ -501,6 +511,7 @@ rules:
   - apiGroups:
       - subnetes.io
     resources:
+      - vpcclaims
       - ips
       - networkattachments
       - qospolicies
@@ -528,6 +539,7 @@ rules:
       - vpcpeerings
       - remoteclusters
       - subnets
+      - vpcclasses
       - gateways
       - egresses
       - loadbalancerippools
@@ -548,6 +560,7 @@ rules:
   - apiGroups:
       - subnetes.io
     resources:
+      - vpcclaims
       - ips
       - networkattachments
       - qospolicies
@@ -558,6 +571,12 @@ rules:
       - get
       - list
       - watch
+  - apiGroups:
+      - subnetes.io
+    resources:
+      - vpcclasses
+    verbs:
+      - use
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -685,6 +704,131 @@ metadata:
     app.kubernetes.io/part-of: subnetes
 spec:
   policyName: subnetes-agent-own-node
+  validationActions:
+    - Deny
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: subnetes-claim-parts
+  labels:
+    app.kubernetes.io/part-of: subnetes
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - apiGroups:
+          - subnetes.io
+        apiVersions:
+          - v1alpha1
+        operations:
+          - CREATE
+          - DELETE
+        resources:
+          - vpcpeerings
+          - subnets
+          - gateways
+          - vpcs
+  matchConditions:
+    - name: is-controller
+      expression: request.userInfo.username == 'system:serviceaccount:subnetes-system:controller'
+  variables:
+    - name: present
+      expression: "oldObject == null ? object : oldObject"
+  validations:
+    - expression: "(variables.present != null && has(variables.present.metadata.labels) && 'subnetes.io/claim' in variables.present.metadata.labels ? variables.present.metadata.labels['subnetes.io/claim'] : '') != '' || (request.operation == 'CREATE' && request.kind.kind in ['Vpc', 'Subnet'])"
+      message: the Subnetes controller creates Gateways and VpcPeerings, and deletes networks, only as parts of VpcClaims
+      reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: subnetes-claim-parts
+  labels:
+    app.kubernetes.io/part-of: subnetes
+spec:
+  policyName: subnetes-claim-parts
+  validationActions:
+    - Deny
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: subnetes-claim-needs-class
+  labels:
+    app.kubernetes.io/part-of: subnetes
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - apiGroups:
+          - subnetes.io
+        apiVersions:
+          - v1alpha1
+        operations:
+          - CREATE
+        resources:
+          - vpcclaims
+  variables:
+    - name: vpcClass
+      expression: "(namespaceObject != null && has(namespaceObject.metadata.labels) && 'subnetes.io/vpc-class' in namespaceObject.metadata.labels ? namespaceObject.metadata.labels['subnetes.io/vpc-class'] : '')"
+  validations:
+    - expression: variables.vpcClass != ''
+      message: "the namespace has no label subnetes.io/vpc-class, so its pods would use the cluster's Subnets: ask the network admin for a class"
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: subnetes-claim-needs-class
+  labels:
+    app.kubernetes.io/part-of: subnetes
+spec:
+  policyName: subnetes-claim-needs-class
+  validationActions:
+    - Deny
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: subnetes-class-label
+  labels:
+    app.kubernetes.io/part-of: subnetes
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - apiGroups:
+          - ""
+        apiVersions:
+          - v1
+        operations:
+          - CREATE
+          - UPDATE
+        resources:
+          - namespaces
+          - namespaces/status
+          - namespaces/finalize
+  variables:
+    - name: before
+      expression: "(oldObject != null && has(oldObject.metadata.labels) && 'subnetes.io/vpc-class' in oldObject.metadata.labels ? oldObject.metadata.labels['subnetes.io/vpc-class'] : '')"
+    - name: after
+      expression: "(object != null && has(object.metadata.labels) && 'subnetes.io/vpc-class' in object.metadata.labels ? object.metadata.labels['subnetes.io/vpc-class'] : '')"
+  validations:
+    - expression: variables.before == variables.after || (variables.before == '' || authorizer.group('subnetes.io').resource('vpcclasses').name(variables.before).check('use').allowed())
+      message: "a change of the label subnetes.io/vpc-class needs the verb use on the old and the new VpcClass: ask the network admin"
+      reason: Forbidden
+    - expression: variables.before == variables.after || (variables.after == '' || authorizer.group('subnetes.io').resource('vpcclasses').name(variables.after).check('use').allowed())
+      message: "a change of the label subnetes.io/vpc-class needs the verb use on the old and the new VpcClass: ask the network admin"
+      reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: subnetes-class-label
+  labels:
+    app.kubernetes.io/part-of: subnetes
+spec:
+  policyName: subnetes-class-label
   validationActions:
     - Deny
 ---

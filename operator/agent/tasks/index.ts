@@ -10,6 +10,7 @@ import { dropCounts, flowReports } from './flows.ts';
 import { gateways } from './gateways.ts';
 import { hostWatch, ovnPrograms } from './host.ts';
 import { neighbourTables } from './neighbour-tables.ts';
+import { outsideBytes } from './outside-bytes.ts';
 import { pods } from './pods.ts';
 import { routeRescue } from './route-rescue.ts';
 import { routedGateways } from './routed-gateways.ts';
@@ -37,6 +38,7 @@ export const tasks: readonly ((core: Core) => Task)[] = [
   tunnelProbes,
   flowReports,
   dropCounts,
+  outsideBytes,
   neighbourTables,
   pods,
 ];

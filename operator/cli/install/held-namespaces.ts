@@ -1,4 +1,4 @@
-/** Warns before an upgrade about namespaces whose new pods wait for a Subnet. Releases up to 0.3 started such pods in the default Subnet. */
+/** Warns before an upgrade about namespaces whose new pods wait for a Subnet. Earlier releases started such pods in the default Subnet. */
 
 import type { ManifestObject } from '../../../src/manifests/server/kinds.ts';
 import { observe } from '../../../src/preview/simulation.ts';

@@ -2,8 +2,11 @@
  * Reads Vpcs, Subnets, NetworkAttachments and single namespaces from the API server, for decisions that a delayed watch would get wrong.
  * Calls at the same time share one read.
  */
+
+import { classLabel } from '../../../src/api/group.ts';
 import { KubeError, type KubeObject } from '../../../src/kube/index.ts';
 import { type SourceKind, sources } from '../../../src/model/sources.ts';
+import { servingClaim } from '../../../src/topology/addressing/claimed-namespaces.ts';
 import { Semaphore } from '../../process/semaphore.ts';
 import type { StageContext } from '../stage.ts';
 
@@ -48,6 +51,9 @@ export class UncachedRead {
     ]);
     for (const { kind, objects } of missing) for (const object of objects) feed.put(kind, object);
     for (const namespace of named) if (namespace) feed.put('Namespace', namespace);
+    await Promise.all(
+      named.map((namespace) => namespace?.metadata.labels?.[classLabel] && this.#readClaim(namespace.metadata.name)),
+    );
     // The objects above are in the store when this change runs.
     await new Promise<void>((resolve) => line.submit(resolve));
   }
@@ -58,6 +64,16 @@ export class UncachedRead {
     const { type } = sources[kind];
     if (feed.holds(kind, await client.newestVersion(type))) return [];
     return (await client.list<KubeObject>(type)).items;
+  }
+
+  /** An edit of the claim that serves a namespace may have come with the pod. Without such a claim the pod waits anyway. */
+  async #readClaim(namespace: string): Promise<void> {
+    const { client, feed, store } = this.#context;
+    const key = store.world.derive(servingClaim, namespace);
+    if (key === undefined) return;
+    const fieldSelector = `metadata.name=${key.slice(namespace.length + 1)}`;
+    const { items } = await client.list<KubeObject>(sources.VpcClaim.type, { namespace, fieldSelector });
+    for (const claim of items) feed.put('VpcClaim', claim);
   }
 
   async #namespace(name: string): Promise<KubeObject | undefined> {

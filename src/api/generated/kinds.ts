@@ -8,6 +8,8 @@ export const kindNames = [
   'VpcPeering',
   'RemoteCluster',
   'Subnet',
+  'VpcClass',
+  'VpcClaim',
   'IP',
   'Gateway',
   'Egress',
@@ -67,6 +69,24 @@ export const kinds: { readonly [K in KindName]: KindDescriptor<K> } = {
     namespaced: false,
     shortNames: ['vsub'],
     owner: 'network-admin',
+  },
+  VpcClass: {
+    group: 'subnetes.io',
+    version: 'v1alpha1',
+    plural: 'vpcclasses',
+    kind: 'VpcClass',
+    namespaced: false,
+    shortNames: ['vclass'],
+    owner: 'network-admin',
+  },
+  VpcClaim: {
+    group: 'subnetes.io',
+    version: 'v1alpha1',
+    plural: 'vpcclaims',
+    kind: 'VpcClaim',
+    namespaced: true,
+    shortNames: ['vclaim'],
+    owner: 'tenant',
   },
   IP: {
     group: 'subnetes.io',
@@ -250,6 +270,22 @@ export const specDefaults: { readonly [K in KindName]: DefaultsTree } = {
       routerAdvertisements: { value: { mode: 'Disabled' }, fields: { mode: { value: 'Disabled' } } },
     },
   },
+  VpcClass: {
+    fields: {
+      subnet: {
+        fields: {
+          qos: { value: { marking: 'Allowed' }, fields: { marking: { value: 'Allowed' } } },
+          dhcp: {
+            value: { mode: 'Disabled', leaseSeconds: 3600 },
+            fields: { mode: { value: 'Disabled' }, leaseSeconds: { value: 3600 } },
+          },
+          retain: { value: 'Never' },
+        },
+      },
+      gateway: { fields: { placement: { value: { replicas: 2 }, fields: { replicas: { value: 2 } } } } },
+    },
+  },
+  VpcClaim: { value: {} },
   IP: { fields: { interface: { value: 'eth0' }, reclaimPolicy: { value: 'Retain' } } },
   Gateway: {
     fields: {
@@ -319,15 +355,19 @@ export const specDefaults: { readonly [K in KindName]: DefaultsTree } = {
 
 /** The names of all fields of each kind's spec, with blanks between them. */
 export const specFields: { readonly [K in KindName]: string } = {
-  Vpc: 'action blackhole cidrs clusterServices destination destinations endPort interface multicast name namespace nextHops nodeAttachment policyRoutes port ports priority protocol servicesForNodes source sources staticRoutes',
+  Vpc: 'action blackhole cidrs clusterServices destination destinations endPort forwarding interface multicast name namespace nextHops nodeAttachment policyRoutes port ports priority protocol servicesForNodes source sources staticRoutes',
   VpcPeering: 'cidrs cluster peer peerCidrs vpc',
   RemoteCluster:
     'clearTraffic key matchExpressions matchLabels mtu nodeSelector operator placement preferredNodes replicas secret server values',
   Subnet:
     'addressesPerNamespace allowFrom allowedNamespaces burst cidr cidrs default dhcp dnsServers egress evpn excludes from gateways ingress isolation key leaseSeconds limits marking matchExpressions matchLabels maxIntervalSeconds minIntervalSeconds mode mtu name namespaceSelector ntpServers operator physical podSelector pools priority providerNetwork qos ranges rate retain routerAddresses routerAdvertisements searchDomains selector snat snatAddresses snatExceptions subnet type values virtualIPs vlan vni vpc',
-  IP: 'addresses attachment destination device floating interface interfaces key kind mac matchExpressions matchLabels name nextHop node operator podSelector reclaimPolicy resource routes subnet target uid values vhostUser virtual volume',
+  VpcClass:
+    'addressesPerNamespace allowFrom burst cidr claims clusterServices dhcp dnsServers egress external failback gateway ingress interfaces ipv4Addresses key leaseSeconds limits marking matchExpressions matchLabels mode mtu name namespace nodeSelector ntpServers operator ownRanges peerings placement preferredNodes prefixLength qos ranges rate replicas retain searchDomains sharedVpc subnet subnets values vpc',
+  VpcClaim:
+    'addresses allocated allowFrom cidrs destination egress gateways key matchExpressions matchLabels name namespace nextHops operator peers podSelector prefixLength priority routes subnets uid values',
+  IP: 'addresses attachment burst destination device egress floating ingress interface interfaces key kind mac matchExpressions matchLabels name nextHop node operator podSelector qos rate reclaimPolicy resource routes subnet target uid values vhostUser virtual volume',
   Gateway:
-    'addresses bfd external failback floatingAddresses key matchExpressions matchLabels nextHops nodeSelector operator placement preferredNodes priority replicas subnet values vpc',
+    'addresses bfd burst egress external failback floatingAddresses ingress key matchExpressions matchLabels nextHops nodeSelector operator placement preferredNodes priority qos rate replicas subnet values vpc',
   Egress:
     'destinations gateways key matchExpressions matchLabels namespaceSelector operator podSelector priority snat snatAddresses values',
   NetworkAttachment:

@@ -121,8 +121,13 @@ const tree10: RuleTree = {
       message:
         "nextHops are not of the source's family: write IPv4 next hops for an IPv4 range, IPv6 next hops for an IPv6 range",
     },
+    {
+      rule: '!has(self.forwarding) || (has(self.destination) && has(self.nextHops))',
+      fieldPath: '.forwarding',
+      message: 'needs a destination and nextHops: write both, or remove forwarding',
+    },
   ],
-  fields: { name: tree5, destination: tree6, source: tree6, nextHops: tree8, blackhole: tree9 },
+  fields: { name: tree5, destination: tree6, source: tree6, nextHops: tree8, blackhole: tree9, forwarding: tree9 },
 };
 const tree11: RuleTree = {
   rules: [
@@ -646,6 +651,127 @@ const tree62: RuleTree = {
 const tree63: RuleTree = {
   rules: [
     {
+      rule: "!isCIDR(self.cidr) || (self.prefixLength >= cidr(self.cidr).prefixLength() && (self.cidr.contains(':') || self.prefixLength <= 29))",
+      fieldPath: '.prefixLength',
+      message: 'does not fit cidr: write at least the length of its prefix, and for IPv4 at most 29',
+    },
+  ],
+  fields: { cidr: tree1 },
+};
+const tree64: RuleTree = {
+  rules: [
+    {
+      rule: "self.all(a, self.all(b, a.cidr.contains(':') != b.cidr.contains(':') || a.prefixLength == b.prefixLength))",
+      message: 'has two sizes for one family: write the same prefixLength in both',
+    },
+  ],
+  items: tree63,
+};
+const tree65: RuleTree = { nullHint: true, fields: { clusterServices: tree19 } };
+const tree66: RuleTree = { nullHint: true, fields: { qos: tree51, dhcp: tree60, limits: tree48 } };
+const tree67: RuleTree = { fields: { subnet: tree17 } };
+const tree68: RuleTree = { nullHint: true, fields: { ingress: tree50, egress: tree50 } };
+const tree69: RuleTree = { nullHint: true, fields: { external: tree67, placement: tree33, qos: tree68 } };
+const tree70: RuleTree = {
+  rules: [
+    {
+      rule: '!has(self.sharedVpc) || !(has(self.ownRanges) || has(self.vpc) || has(self.gateway))',
+      fieldPath: '.sharedVpc',
+      message: "can't be used with ownRanges, vpc or gateway: remove them",
+    },
+    {
+      rule: '!has(self.allowFrom) || has(self.sharedVpc)',
+      fieldPath: '.allowFrom',
+      message: 'is only for a shared Vpc: write sharedVpc, or remove it',
+    },
+  ],
+  changes: [
+    {
+      rule: 'has(self.sharedVpc) == has(oldSelf.sharedVpc) && (!has(self.sharedVpc) || self.sharedVpc == oldSelf.sharedVpc)',
+      fieldPath: '.sharedVpc',
+      message: "can't be changed, because pods run in the networks of this class: create another VpcClass",
+    },
+    {
+      rule: 'has(self.interfaces) == has(oldSelf.interfaces) && (!has(self.interfaces) || self.interfaces == oldSelf.interfaces)',
+      fieldPath: '.interfaces',
+      message: "can't be changed, because pods run in the networks of this class: create another VpcClass",
+    },
+  ],
+  fields: {
+    ranges: tree64,
+    ownRanges: tree12,
+    vpc: tree65,
+    subnet: tree66,
+    gateway: tree69,
+    sharedVpc: tree17,
+    allowFrom: tree56,
+  },
+};
+const tree71: RuleTree = {
+  rules: [
+    {
+      rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
+      message: 'is not a name: write lower-case letters, digits and dashes, for example backup-1',
+      messageExpression:
+        "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\"",
+    },
+    {
+      rule: "!self.contains('--')",
+      message: "has two dashes in a row, which separate the parts of a Subnet's name: write one",
+    },
+  ],
+};
+const tree72: RuleTree = { items: tree5 };
+const tree73: RuleTree = {
+  rules: [
+    {
+      rule: '!has(self.cidrs) || !has(self.prefixLength)',
+      fieldPath: '.prefixLength',
+      message: "can't be used with cidrs: remove one of the two",
+    },
+  ],
+  fields: { name: tree71, podSelector: tree31, cidrs: tree39, allowFrom: tree72 },
+};
+const tree74: RuleTree = {
+  rules: [
+    {
+      rule: 'self.all(a, self.exists_one(b, b.name == a.name))',
+      message: 'holds two entries with the same name: give each its own',
+    },
+  ],
+  items: tree73,
+};
+const tree75: RuleTree = {
+  rules: [
+    {
+      rule: '!has(self.nextHops) || !has(self.destination) || !isCIDR(self.destination) || self.nextHops.all(h, !isIP(h) || ip(h).family() == cidr(self.destination).ip().family())',
+      message:
+        "nextHops are not of the destination's family: write IPv4 next hops for an IPv4 range, IPv6 next hops for an IPv6 range",
+    },
+  ],
+  fields: { name: tree5, destination: tree6, nextHops: tree8 },
+};
+const tree76: RuleTree = {
+  rules: [
+    {
+      rule: 'self.all(a, self.exists_one(b, b.destination == a.destination))',
+      message: 'has two routes to one destination: write one with all next hops',
+    },
+    {
+      rule: 'self.all(a, self.exists_one(b, b.name == a.name))',
+      message: 'holds two entries with the same name: give each its own',
+    },
+  ],
+  items: tree75,
+};
+const tree77: RuleTree = { items: tree36 };
+const tree78: RuleTree = { fields: { name: tree5, cidrs: tree39, gateways: tree77 } };
+const tree79: RuleTree = { items: tree78 };
+const tree80: RuleTree = { nullHint: true, fields: { subnets: tree79, addresses: tree77, peers: tree19 } };
+const tree81: RuleTree = { fields: { subnets: tree74, routes: tree76, peers: tree19, allocated: tree80 } };
+const tree82: RuleTree = {
+  rules: [
+    {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
       message: 'is not a name: write lower-case letters, digits and dashes, for example team-a',
       messageExpression:
@@ -659,7 +785,7 @@ const tree63: RuleTree = {
     },
   ],
 };
-const tree64: RuleTree = {
+const tree83: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z][a-z0-9._-]{0,14}$') && self != 'lo'",
@@ -669,8 +795,8 @@ const tree64: RuleTree = {
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another IP for the other interface" }],
 };
-const tree65: RuleTree = { nullHint: true, fields: { podSelector: tree46 } };
-const tree66: RuleTree = {
+const tree84: RuleTree = { nullHint: true, fields: { podSelector: tree46 } };
+const tree85: RuleTree = {
   rules: [
     {
       rule: 'self.size() < 2 || !self.all(a, isIP(a)) || ip(self[0]).family() != ip(self[1]).family()',
@@ -680,7 +806,7 @@ const tree66: RuleTree = {
   ],
   items: tree36,
 };
-const tree67: RuleTree = {
+const tree86: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[0-9a-f]{2}(:[0-9a-f]{2}){5}$')",
@@ -696,8 +822,8 @@ const tree67: RuleTree = {
     },
   ],
 };
-const tree68: RuleTree = { nullHint: true, fields: { name: tree24 } };
-const tree69: RuleTree = {
+const tree87: RuleTree = { nullHint: true, fields: { name: tree24 } };
+const tree88: RuleTree = {
   rules: [
     {
       rule: '!has(self.nextHop) || !isIP(self.nextHop) || !isCIDR(self.destination) || ip(self.nextHop).family() == cidr(self.destination).ip().family()',
@@ -708,16 +834,16 @@ const tree69: RuleTree = {
   ],
   fields: { destination: tree6, nextHop: tree36 },
 };
-const tree70: RuleTree = {
+const tree89: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.destination == a.destination))',
       message: 'has a destination twice: write each destination once',
     },
   ],
-  items: tree69,
+  items: tree88,
 };
-const tree71: RuleTree = {
+const tree90: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?/[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$')",
@@ -726,8 +852,8 @@ const tree71: RuleTree = {
     },
   ],
 };
-const tree72: RuleTree = { nullHint: true, fields: { volume: tree5 } };
-const tree73: RuleTree = {
+const tree91: RuleTree = { nullHint: true, fields: { volume: tree5 } };
+const tree92: RuleTree = {
   rules: [
     {
       rule: 'has(self.resource) != has(self.vhostUser)',
@@ -735,10 +861,10 @@ const tree73: RuleTree = {
     },
   ],
   nullHint: true,
-  fields: { resource: tree71, vhostUser: tree72 },
+  fields: { resource: tree90, vhostUser: tree91 },
 };
-const tree74: RuleTree = { nullHint: true, fields: { routes: tree70, device: tree73 } };
-const tree75: RuleTree = {
+const tree93: RuleTree = { nullHint: true, fields: { routes: tree89, device: tree92 } };
+const tree94: RuleTree = {
   rules: [
     {
       rule: '!has(self.virtual) || !(has(self.target) || has(self.floating) || has(self.mac))',
@@ -754,6 +880,16 @@ const tree75: RuleTree = {
       rule: "!has(self.floating) || self.reclaimPolicy == 'Retain'",
       fieldPath: '.reclaimPolicy',
       message: 'must be Retain for a floating address, which stays when its pod is deleted: remove reclaimPolicy',
+    },
+    {
+      rule: '!has(self.qos) || has(self.floating)',
+      fieldPath: '.qos',
+      message: 'is only for a floating address: remove it, and limit the pod with a QoSPolicy',
+    },
+    {
+      rule: "!has(self.target) || self.target.kind != 'IP' || (has(self.floating) && self.interface == 'eth0')",
+      fieldPath: '.target',
+      message: 'can be an IP only for a floating address: write floating: true, and leave interface out',
     },
   ],
   changes: [
@@ -789,18 +925,19 @@ const tree75: RuleTree = {
     },
   ],
   fields: {
-    subnet: tree63,
-    interface: tree64,
+    subnet: tree82,
+    interface: tree83,
     floating: tree9,
-    virtual: tree65,
-    addresses: tree66,
-    mac: tree67,
-    target: tree68,
+    virtual: tree84,
+    addresses: tree85,
+    mac: tree86,
+    target: tree87,
     node: tree24,
-    attachment: tree74,
+    attachment: tree93,
+    qos: tree68,
   },
 };
-const tree76: RuleTree = {
+const tree95: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
@@ -811,7 +948,7 @@ const tree76: RuleTree = {
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another Gateway in the other Vpc" }],
 };
-const tree77: RuleTree = {
+const tree96: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
@@ -822,13 +959,28 @@ const tree77: RuleTree = {
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another Gateway on the other Subnet" }],
 };
-const tree78: RuleTree = {
+const tree97: RuleTree = {
   rules: [{ rule: 'self.all(a, self.exists_one(b, b == a))', message: 'holds an address twice: write each once' }],
   items: tree36,
 };
-const tree79: RuleTree = { fields: { subnet: tree77, addresses: tree78, nextHops: tree8 } };
-const tree80: RuleTree = { fields: { vpc: tree76, external: tree79, placement: tree33 } };
-const tree81: RuleTree = {
+const tree98: RuleTree = { fields: { subnet: tree96, addresses: tree97, nextHops: tree8 } };
+const tree99: RuleTree = {
+  rules: [
+    {
+      rule: "!has(self.qos) || self.floatingAddresses != 'Distributed'",
+      fieldPath: '.qos',
+      message:
+        "can't be used with floatingAddresses: Distributed, because each node would allow the whole rate: remove one of the two",
+    },
+    {
+      rule: "!has(self.qos) || self.external.bfd != 'Enabled'",
+      fieldPath: '.qos',
+      message: "can't be used with external.bfd, because a full link would end the sessions: remove one of the two",
+    },
+  ],
+  fields: { vpc: tree95, external: tree98, placement: tree33, qos: tree68 },
+};
+const tree100: RuleTree = {
   rules: [
     {
       rule: "!has(self.snatAddresses) || self.snat == 'Enabled'",
@@ -844,7 +996,7 @@ const tree81: RuleTree = {
     snatAddresses: tree53,
   },
 };
-const tree82: RuleTree = {
+const tree101: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z][a-z0-9._-]{0,14}$') && self != 'lo'",
@@ -860,7 +1012,7 @@ const tree82: RuleTree = {
     },
   ],
 };
-const tree83: RuleTree = {
+const tree102: RuleTree = {
   rules: [
     {
       rule: "self.interface == 'eth0' || has(self.subnet)",
@@ -891,9 +1043,9 @@ const tree83: RuleTree = {
         'has vhostUser, and the program behind the socket sets its own routes from the start: remove routes and provision',
     },
   ],
-  fields: { podSelector: tree46, interface: tree82, subnet: tree17, routes: tree70, services: tree52, device: tree73 },
+  fields: { podSelector: tree46, interface: tree101, subnet: tree17, routes: tree89, services: tree52, device: tree92 },
 };
-const tree84: RuleTree = {
+const tree103: RuleTree = {
   rules: [
     { rule: 'has(self.rate) || has(self.dscp)', message: 'has no effect: write rate or dscp' },
     { rule: '!has(self.burst) || has(self.rate)', message: 'burst needs rate: add rate, or remove burst' },
@@ -901,7 +1053,7 @@ const tree84: RuleTree = {
   nullHint: true,
   fields: { rate: tree49, burst: tree49 },
 };
-const tree85: RuleTree = {
+const tree104: RuleTree = {
   rules: [
     {
       rule: 'has(self.cidrs) || has(self.ports)',
@@ -924,25 +1076,25 @@ const tree85: RuleTree = {
   ],
   fields: { name: tree5, cidrs: tree12, ports: tree14, rate: tree49, burst: tree49, unlimited: tree9 },
 };
-const tree86: RuleTree = {
+const tree105: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.name == a.name))',
       message: 'holds two rules of the same name: give each its own',
     },
   ],
-  items: tree85,
+  items: tree104,
 };
-const tree87: RuleTree = {
+const tree106: RuleTree = {
   rules: [
     {
       rule: 'has(self.ingress) || has(self.egress) || (has(self.rules) && self.rules.size() > 0)',
       message: 'has no effect: write at least one of ingress, egress and rules',
     },
   ],
-  fields: { podSelector: tree46, ingress: tree50, egress: tree84, rules: tree86 },
+  fields: { podSelector: tree46, ingress: tree50, egress: tree103, rules: tree105 },
 };
-const tree88: RuleTree = {
+const tree107: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z][a-z0-9._-]{0,14}$') && self != 'lo'",
@@ -951,8 +1103,8 @@ const tree88: RuleTree = {
     },
   ],
 };
-const tree89: RuleTree = { items: tree88 };
-const tree90: RuleTree = {
+const tree108: RuleTree = { items: tree107 };
+const tree109: RuleTree = {
   rules: [
     { rule: 'has(self.group) || has(self.cidr)', message: 'is empty: write group (a SecurityGroup) or cidr (a range)' },
     { rule: '!has(self.group) || !has(self.cidr)', message: 'has group and cidr: write two peers, one with each' },
@@ -964,8 +1116,8 @@ const tree90: RuleTree = {
   ],
   fields: { group: tree17, namespace: tree17, cidr: tree6 },
 };
-const tree91: RuleTree = { items: tree90 };
-const tree92: RuleTree = {
+const tree110: RuleTree = { items: tree109 };
+const tree111: RuleTree = {
   rules: [
     {
       rule: '!has(self.endPort) || has(self.port)',
@@ -982,18 +1134,18 @@ const tree92: RuleTree = {
     },
   ],
 };
-const tree93: RuleTree = { items: tree92 };
-const tree94: RuleTree = { fields: { name: tree5, peers: tree91, ports: tree93 } };
-const tree95: RuleTree = {
+const tree112: RuleTree = { items: tree111 };
+const tree113: RuleTree = { fields: { name: tree5, peers: tree110, ports: tree112 } };
+const tree114: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.name == a.name))',
       message: 'holds two entries with the same name: give each its own',
     },
   ],
-  items: tree94,
+  items: tree113,
 };
-const tree96: RuleTree = {
+const tree115: RuleTree = {
   rules: [
     {
       rule: 'has(self.podSelector) || has(self.ipSelector)',
@@ -1005,9 +1157,9 @@ const tree96: RuleTree = {
       message: 'interfaces are those of selected pods: write podSelector too, or remove interfaces',
     },
   ],
-  fields: { podSelector: tree31, interfaces: tree89, ipSelector: tree31, ingress: tree95, egress: tree95 },
+  fields: { podSelector: tree31, interfaces: tree108, ipSelector: tree31, ingress: tree114, egress: tree114 },
 };
-const tree97: RuleTree = {
+const tree116: RuleTree = {
   rules: [
     {
       rule: "self.matches('^mirror[0-9]{1,3}$')",
@@ -1015,9 +1167,9 @@ const tree97: RuleTree = {
     },
   ],
 };
-const tree98: RuleTree = { nullHint: true, fields: { name: tree97 } };
-const tree99: RuleTree = { nullHint: true, fields: { remote: tree36 } };
-const tree100: RuleTree = {
+const tree117: RuleTree = { nullHint: true, fields: { name: tree116 } };
+const tree118: RuleTree = { nullHint: true, fields: { remote: tree36 } };
+const tree119: RuleTree = {
   rules: [
     {
       rule: '[has(self.nodeInterface), has(self.pod), has(self.gre), has(self.erspan)].exists_one(x, x)',
@@ -1025,10 +1177,10 @@ const tree100: RuleTree = {
     },
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another session" }],
-  fields: { nodeInterface: tree98, pod: tree68, gre: tree99, erspan: tree99 },
+  fields: { nodeInterface: tree117, pod: tree87, gre: tree118, erspan: tree118 },
 };
-const tree101: RuleTree = { fields: { podSelector: tree46, sink: tree100 } };
-const tree102: RuleTree = {
+const tree120: RuleTree = { fields: { podSelector: tree46, sink: tree119 } };
+const tree121: RuleTree = {
   rules: [
     {
       rule: 'has(self.subnet) || has(self.cidrs) || has(self.ranges)',
@@ -1061,7 +1213,7 @@ const tree102: RuleTree = {
     limits: tree48,
   },
 };
-const tree103: RuleTree = {
+const tree122: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[A-Za-z0-9][A-Za-z0-9._-]{0,14}$') && self != 'lo'",
@@ -1070,7 +1222,7 @@ const tree103: RuleTree = {
     },
   ],
 };
-const tree104: RuleTree = {
+const tree123: RuleTree = {
   rules: [
     {
       rule: 'has(self.interface) != has(self.routed)',
@@ -1078,9 +1230,9 @@ const tree104: RuleTree = {
     },
     { rule: '!has(self.routed) || !has(self.shared)', message: 'is routed, so it has no NIC to share: remove shared' },
   ],
-  fields: { nodeSelector: tree31, interface: tree103, routed: tree9, shared: tree9 },
+  fields: { nodeSelector: tree31, interface: tree122, routed: tree9, shared: tree9 },
 };
-const tree105: RuleTree = {
+const tree124: RuleTree = {
   rules: [
     {
       rule: 'self.all(u, has(u.nodeSelector) || u == self[self.size() - 1])',
@@ -1098,10 +1250,10 @@ const tree105: RuleTree = {
       message: 'cannot change between NICs and routed: create another ProviderNetwork',
     },
   ],
-  items: tree104,
+  items: tree123,
 };
-const tree106: RuleTree = { fields: { uplinks: tree105 } };
-const tree107: RuleTree = {
+const tree125: RuleTree = { fields: { uplinks: tree124 } };
+const tree126: RuleTree = {
   rules: [
     {
       rule: 'self != 23456',
@@ -1109,7 +1261,7 @@ const tree107: RuleTree = {
     },
   ],
 };
-const tree108: RuleTree = {
+const tree127: RuleTree = {
   rules: [
     {
       rule: '(has(self.address) ? 1 : 0) + (has(self.interface) ? 1 : 0) + (has(self.defaultGateway) ? 1 : 0) == 1',
@@ -1131,18 +1283,18 @@ const tree108: RuleTree = {
       message: 'has no letter, so it reads as an address: write a NIC such as eth2, or use the field address',
     },
   ],
-  fields: { address: tree7, interface: tree103, asn: tree107 },
+  fields: { address: tree7, interface: tree122, asn: tree126 },
 };
-const tree109: RuleTree = {
+const tree128: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, (has(a.address) && has(b.address) && a.address == b.address) || (has(a.interface) && has(b.interface) && a.interface == b.interface) || (has(a.defaultGateway) && has(b.defaultGateway) && a.defaultGateway == b.defaultGateway)) || !(has(a.address) || has(a.interface) || has(a.defaultGateway)))',
       message: 'names a router twice: remove one of the entries',
     },
   ],
-  items: tree108,
+  items: tree127,
 };
-const tree110: RuleTree = {
+const tree129: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[-._A-Za-z0-9]+$')",
@@ -1151,7 +1303,7 @@ const tree110: RuleTree = {
     },
   ],
 };
-const tree111: RuleTree = {
+const tree130: RuleTree = {
   rules: [
     {
       rule: "self == 'no-export' || (self.matches('^(0|[1-9][0-9]{0,9})(:(0|[1-9][0-9]{0,9})){1,2}$') && self.split(':').all(n, int(n) <= (self.split(':').size() == 2 ? 65535 : 4294967295)))",
@@ -1160,8 +1312,8 @@ const tree111: RuleTree = {
     },
   ],
 };
-const tree112: RuleTree = { items: tree111 };
-const tree113: RuleTree = {
+const tree131: RuleTree = { items: tree130 };
+const tree132: RuleTree = {
   rules: [
     {
       rule: '(has(self.loadBalancerIPPool) ? 1 : 0) + (has(self.subnet) ? 1 : 0) + (has(self.cidr) ? 1 : 0) == 1',
@@ -1173,30 +1325,30 @@ const tree113: RuleTree = {
       message: 'needs subnet: remove it, because the addresses of Services are always announced one by one',
     },
   ],
-  fields: { loadBalancerIPPool: tree17, subnet: tree17, cidr: tree6, hostRoutes: tree9, communities: tree112 },
+  fields: { loadBalancerIPPool: tree17, subnet: tree17, cidr: tree6, hostRoutes: tree9, communities: tree131 },
 };
-const tree114: RuleTree = {
+const tree133: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, (has(a.loadBalancerIPPool) && has(b.loadBalancerIPPool) && a.loadBalancerIPPool == b.loadBalancerIPPool) || (has(a.subnet) && has(b.subnet) && a.subnet == b.subnet) || (has(a.cidr) && has(b.cidr) && a.cidr == b.cidr)) || !(has(a.loadBalancerIPPool) || has(a.subnet) || has(a.cidr)))',
       message: 'names a pool, Subnet or network twice: remove one of the entries',
     },
   ],
-  items: tree113,
+  items: tree132,
 };
-const tree115: RuleTree = {
+const tree134: RuleTree = {
   fields: {
     nodeSelector: tree31,
-    localASN: tree107,
-    routers: tree109,
-    passwordKey: tree110,
-    announce: tree114,
+    localASN: tree126,
+    routers: tree128,
+    passwordKey: tree129,
+    announce: tree133,
     learn: tree12,
   },
 };
-const tree116: RuleTree = { fields: { address: tree36 } };
-const tree117: RuleTree = { items: tree116 };
-const tree118: RuleTree = {
+const tree135: RuleTree = { fields: { address: tree36 } };
+const tree136: RuleTree = { items: tree135 };
+const tree137: RuleTree = {
   rules: [
     {
       rule: "self.protocol != 'NetFlow' || !has(self.sampling)",
@@ -1218,11 +1370,11 @@ const tree118: RuleTree = {
       message: 'sampling is at most 65535 with content: PolicyDecisions: write a smaller number',
     },
   ],
-  fields: { collectors: tree117, nodeSelector: tree31, vpcs: tree52 },
+  fields: { collectors: tree136, nodeSelector: tree31, vpcs: tree52 },
 };
-const tree119: RuleTree = { nullHint: true, fields: { address: tree36, externalAddress: tree36 } };
-const tree120: RuleTree = { fields: { name: tree17, interface: tree103, shared: tree9 } };
-const tree121: RuleTree = {
+const tree138: RuleTree = { nullHint: true, fields: { address: tree36, externalAddress: tree36 } };
+const tree139: RuleTree = { fields: { name: tree17, interface: tree122, shared: tree9 } };
+const tree140: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.interface == a.interface))',
@@ -1233,10 +1385,10 @@ const tree121: RuleTree = {
       message: 'holds two entries with the same name: give each its own',
     },
   ],
-  items: tree120,
+  items: tree139,
 };
-const tree122: RuleTree = { nullHint: true, fields: { localASN: tree107 } };
-const tree123: RuleTree = {
+const tree141: RuleTree = { nullHint: true, fields: { localASN: tree126 } };
+const tree142: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[0-9a-f]{4,8}:[0-9a-f]{2}:[01][0-9a-f][.][0-7]$')",
@@ -1244,7 +1396,7 @@ const tree123: RuleTree = {
     },
   ],
 };
-const tree124: RuleTree = {
+const tree143: RuleTree = {
   rules: [
     {
       rule: 'has(self.pciAddress) != has(self.interface)',
@@ -1256,10 +1408,10 @@ const tree124: RuleTree = {
     },
   ],
   nullHint: true,
-  fields: { pciAddress: tree123, interface: tree103 },
+  fields: { pciAddress: tree142, interface: tree122 },
 };
-const tree125: RuleTree = { nullHint: true, fields: { nic: tree124 } };
-const tree126: RuleTree = {
+const tree144: RuleTree = { nullHint: true, fields: { nic: tree143 } };
+const tree145: RuleTree = {
   rules: [
     {
       rule: '!has(self.dpdk) || !has(self.dpdk.nic) || (has(self.tunnel) && has(self.tunnel.address))',
@@ -1274,10 +1426,10 @@ const tree126: RuleTree = {
       message: 'dpdk and hardwareOffload: Enabled exclude each other: remove one of them',
     },
   ],
-  fields: { tunnel: tree119, providerNetworks: tree121, bgp: tree122, dpdk: tree125 },
+  fields: { tunnel: tree138, providerNetworks: tree140, bgp: tree141, dpdk: tree144 },
 };
-const tree127: RuleTree = { fields: { names: tree48, expired: tree48 } };
-const tree128: RuleTree = {
+const tree146: RuleTree = { fields: { names: tree48, expired: tree48 } };
+const tree147: RuleTree = {
   rules: [
     {
       rule: "!self.address.contains(':')",
@@ -1290,9 +1442,9 @@ const tree128: RuleTree = {
       message: 'has an IPv6 range, and the hybrid overlay has only IPv4: remove that range',
     },
   ],
-  fields: { name: tree5, address: tree36, mac: tree67, cidrs: tree12 },
+  fields: { name: tree5, address: tree36, mac: tree86, cidrs: tree12 },
 };
-const tree129: RuleTree = {
+const tree148: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.address == a.address))',
@@ -1303,9 +1455,9 @@ const tree129: RuleTree = {
       message: 'holds two entries with the same name: give each its own',
     },
   ],
-  items: tree128,
+  items: tree147,
 };
-const tree130: RuleTree = {
+const tree149: RuleTree = {
   rules: [
     {
       rule: 'has(self.agent) || has(self.endpoints)',
@@ -1332,9 +1484,9 @@ const tree130: RuleTree = {
     },
   ],
   nullHint: true,
-  fields: { subnet: tree17, endpoints: tree129 },
+  fields: { subnet: tree17, endpoints: tree148 },
 };
-const tree131: RuleTree = {
+const tree150: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
@@ -1351,10 +1503,10 @@ const tree131: RuleTree = {
     },
   ],
 };
-const tree132: RuleTree = { items: tree1 };
-const tree133: RuleTree = { fields: { service: tree18 } };
-const tree134: RuleTree = { fields: { collectors: tree12, namespaceSelector: tree31 } };
-const tree135: RuleTree = {
+const tree151: RuleTree = { items: tree1 };
+const tree152: RuleTree = { fields: { service: tree18 } };
+const tree153: RuleTree = { fields: { collectors: tree12, namespaceSelector: tree31 } };
+const tree154: RuleTree = {
   rules: [
     {
       rule: "self.matches('^(ssl|tcp):([A-Za-z0-9._-]+|\\\\[[0-9a-fA-F:.]+\\\\]):[0-9]{1,5}$') || self.matches('^unix:/[^ ]+$')",
@@ -1369,9 +1521,9 @@ const tree135: RuleTree = {
     },
   ],
 };
-const tree136: RuleTree = { items: tree135 };
-const tree137: RuleTree = { nullHint: true, fields: { northbound: tree136, southbound: tree136, tlsSecret: tree24 } };
-const tree138: RuleTree = {
+const tree155: RuleTree = { items: tree154 };
+const tree156: RuleTree = { nullHint: true, fields: { northbound: tree155, southbound: tree155, tlsSecret: tree24 } };
+const tree157: RuleTree = {
   rules: [
     {
       rule: '!has(self.podCidrs) || !(self.podCidrs + self.joinCidrs).all(c, isCIDR(c)) || self.podCidrs.all(a, self.joinCidrs.all(b, !cidr(a).containsCIDR(b) && !cidr(b).containsCIDR(a)))',
@@ -1402,19 +1554,19 @@ const tree138: RuleTree = {
     },
   ],
   fields: {
-    hybridOverlay: tree130,
-    clusterName: tree131,
+    hybridOverlay: tree149,
+    clusterName: tree150,
     podCidrs: tree2,
     joinCidrs: tree2,
     nodeLocalCidrs: tree12,
-    serviceCidrs: tree132,
+    serviceCidrs: tree151,
     clusterServices: tree19,
-    dns: tree133,
-    mirroring: tree134,
-    database: tree137,
+    dns: tree152,
+    mirroring: tree153,
+    database: tree156,
   },
 };
-const tree139: RuleTree = {
+const tree158: RuleTree = {
   rules: [
     { rule: 'has(self.pod) != has(self.from)', message: 'write exactly one of pod and from' },
     {
@@ -1425,13 +1577,13 @@ const tree139: RuleTree = {
   nullHint: true,
   fields: { pod: tree24, namespace: tree17, from: tree36, to: tree36 },
 };
-const tree140: RuleTree = {
+const tree159: RuleTree = {
   rules: [{ rule: 'has(self.sinceSeconds) || has(self.follow)', message: 'write follow: true, sinceSeconds, or both' }],
   nullHint: true,
   fields: { follow: tree9, namespace: tree17, pod: tree24, vpc: tree17 },
 };
-const tree141: RuleTree = { nullHint: true, fields: { namespace: tree17, name: tree24 } };
-const tree142: RuleTree = {
+const tree160: RuleTree = { nullHint: true, fields: { namespace: tree17, name: tree24 } };
+const tree161: RuleTree = {
   rules: [
     {
       rule: 'has(self.flows) ? !has(self.packet) && !has(self.object) : has(self.packet) != has(self.object)',
@@ -1439,7 +1591,7 @@ const tree142: RuleTree = {
     },
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another Inspection" }],
-  fields: { packet: tree139, flows: tree140, object: tree141 },
+  fields: { packet: tree158, flows: tree159, object: tree160 },
 };
 
 /** The CEL rules of each kind, at the place in the object where they are evaluated. */
@@ -1516,7 +1668,27 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
     ],
     fields: { spec: tree62 },
   },
-  IP: { fields: { spec: tree75 } },
+  VpcClass: {
+    rules: [
+      {
+        rule: 'self.metadata.name.size() <= 63',
+        message:
+          'the name has more than 63 characters, so no label could name this class: choose a short name, for example standard',
+      },
+    ],
+    fields: { spec: tree70 },
+  },
+  VpcClaim: {
+    rules: [
+      {
+        rule: "self.metadata.name.size() <= 63 && !self.metadata.name.contains('.') && !self.metadata.name.contains('--')",
+        message:
+          "the name has more than 63 characters, a dot or two dashes in a row, so it can't be a part of a Vpc's name: choose a short name, for example main",
+      },
+    ],
+    fields: { spec: tree81 },
+  },
+  IP: { fields: { spec: tree94 } },
   Gateway: {
     rules: [
       {
@@ -1525,11 +1697,11 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           'the name has more than 63 characters or a dot, so nothing could name this Gateway: choose a short name of letters, digits and dashes, for example edge',
       },
     ],
-    fields: { spec: tree80 },
+    fields: { spec: tree99 },
   },
-  Egress: { fields: { spec: tree81 } },
-  NetworkAttachment: { fields: { spec: tree83 } },
-  QoSPolicy: { fields: { spec: tree87 } },
+  Egress: { fields: { spec: tree100 } },
+  NetworkAttachment: { fields: { spec: tree102 } },
+  QoSPolicy: { fields: { spec: tree106 } },
   SecurityGroup: {
     rules: [
       {
@@ -1538,10 +1710,10 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           'the name has more than 63 characters or a dot, so no rule could name this SecurityGroup: choose a short name of letters, digits and dashes, for example db',
       },
     ],
-    fields: { spec: tree96 },
+    fields: { spec: tree115 },
   },
-  MirrorSession: { fields: { spec: tree101 } },
-  LoadBalancerIPPool: { fields: { spec: tree102 } },
+  MirrorSession: { fields: { spec: tree120 } },
+  LoadBalancerIPPool: { fields: { spec: tree121 } },
   ProviderNetwork: {
     rules: [
       {
@@ -1550,12 +1722,12 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           'the name has more than 63 characters or a dot, so nothing could name this ProviderNetwork: choose a short name of letters, digits and dashes, for example ext',
       },
     ],
-    fields: { spec: tree106 },
+    fields: { spec: tree125 },
   },
-  BGPPeer: { fields: { spec: tree115 } },
-  FlowExport: { fields: { spec: tree118 } },
-  NodeNetwork: { fields: { spec: tree126 } },
-  NodeNames: { fields: { spec: tree127 } },
+  BGPPeer: { fields: { spec: tree134 } },
+  FlowExport: { fields: { spec: tree137 } },
+  NodeNetwork: { fields: { spec: tree145 } },
+  NodeNames: { fields: { spec: tree146 } },
   NodeKey: {},
   NodeFlows: {},
   NetworkConfig: {
@@ -1565,7 +1737,7 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
         message: 'the name of the only NetworkConfig is default: write metadata.name: default',
       },
     ],
-    fields: { spec: tree138 },
+    fields: { spec: tree157 },
   },
-  Inspection: { fields: { spec: tree142 } },
+  Inspection: { fields: { spec: tree161 } },
 };

@@ -69,6 +69,10 @@ export interface VpcStaticRoute {
    * Drops the packets.
    */
   readonly blackhole?: true;
+  /**
+   * Lets the pod or machine that has a next hop receive for the destination and send from it; the next hop must be in an IP that a user wrote.
+   */
+  readonly forwarding?: true;
 }
 
 /**
@@ -1070,6 +1074,454 @@ export interface SubnetShadowedNamespace {
 }
 
 /**
+ * The desired state, written by the network admin.
+ */
+export interface VpcClassSpec {
+  /**
+   * Where automatic ranges come from; each Subnet gets one of each family in this list.
+   */
+  readonly ranges: readonly VpcClassRange[];
+  /**
+   * Where teams may choose ranges themselves, also the same ones; absent means nowhere.
+   */
+  readonly ownRanges?: readonly string[];
+  /**
+   * What one namespace may have; a lower limit takes nothing away.
+   */
+  readonly limits: VpcClassLimits;
+  /**
+   * Fields that are copied into each Vpc.
+   */
+  readonly vpc?: VpcClassVpc;
+  /**
+   * Fields that are copied into each Subnet.
+   */
+  readonly subnet?: VpcClassSubnet;
+  /**
+   * Fields that are copied into the Gateway of each claim; absent means that claims have no Gateway.
+   */
+  readonly gateway?: VpcClassGateway;
+  /**
+   * The Vpc that gets the Subnets of all claims, each closed to the others; absent means a Vpc for each claim.
+   */
+  readonly sharedVpc?: string;
+  /**
+   * Who else may open connections into the Subnets in a shared Vpc.
+   */
+  readonly allowFrom?: readonly SubnetPeer[];
+  /**
+   * Additional: eth0 stays where it is, and the Subnets serve NetworkAttachments; absent means All.
+   */
+  readonly interfaces?: 'All' | 'Additional';
+}
+
+/**
+ * A supply of automatic ranges.
+ */
+export interface VpcClassRange {
+  /**
+   * The network that is divided.
+   */
+  readonly cidr: string;
+  /**
+   * The size of an automatic range.
+   */
+  readonly prefixLength: number;
+}
+
+/**
+ * What one namespace may have; a lower limit takes nothing away.
+ */
+export interface VpcClassLimits {
+  /**
+   * VpcClaims.
+   */
+  readonly claims: number;
+  /**
+   * Subnets of all its claims.
+   */
+  readonly subnets: number;
+  /**
+   * The sum of the sizes of their IPv4 ranges.
+   */
+  readonly ipv4Addresses: number;
+  /**
+   * Entries in peers of all its claims; absent means none.
+   */
+  readonly peerings?: number;
+}
+
+/**
+ * Fields that are copied into each Vpc.
+ */
+export interface VpcClassVpc {
+  /**
+   * The Services of the cluster that pods reach, such as DNS; absent means those of the NetworkConfig.
+   */
+  readonly clusterServices?: readonly ServiceName[];
+}
+
+/**
+ * Fields that are copied into each Subnet.
+ */
+export interface VpcClassSubnet {
+  /**
+   * The highest rate of each pod, with or without a QoSPolicy, and whether QoSPolicies may mark packets. Default: {"marking":"Allowed"}.
+   */
+  readonly qos: SubnetQoS;
+  /**
+   * Answers DHCPv4 and DHCPv6 requests of virtual machines and of pods that ask. Default: {"mode":"Disabled","leaseSeconds":3600}.
+   */
+  readonly dhcp: SubnetDhcp;
+  /**
+   * Who keeps addresses without a running pod: members of a StatefulSet until it is deleted or scaled below them, or a stopped virtual machine until it is deleted. Default: "Never".
+   */
+  readonly retain: 'Never' | 'StatefulSets' | 'VirtualMachines' | 'StatefulSetsAndVirtualMachines';
+  /**
+   * The MTU of pods' interfaces; absent means what the tunnel between the nodes leaves.
+   */
+  readonly mtu?: number;
+  /**
+   * Quotas of this Subnet.
+   */
+  readonly limits?: SubnetLimits;
+}
+
+/**
+ * Fields that are copied into the Gateway of each claim; absent means that claims have no Gateway.
+ */
+export interface VpcClassGateway {
+  /**
+   * The outside of each Gateway.
+   */
+  readonly external: VpcClassExternal;
+  /**
+   * Which nodes may carry the traffic; they must also be Ready, allow gateways and be connected to the physical network. Default: {"replicas":2}.
+   */
+  readonly placement: GatewayPlacement;
+  /**
+   * Rates for the traffic with the outside; absent means no limit.
+   */
+  readonly qos?: OutsideQoS;
+}
+
+/**
+ * The outside of each Gateway.
+ */
+export interface VpcClassExternal {
+  /**
+   * The External Subnet; a Gateway that exists stays on its own.
+   */
+  readonly subnet: string;
+}
+
+/**
+ * Which nodes may carry the traffic; they must also be Ready, allow gateways and be connected to the physical network.
+ */
+export interface GatewayPlacement {
+  /**
+   * Selects nodes by their labels; absent means all.
+   */
+  readonly nodeSelector?: LabelSelector;
+  /**
+   * The number of nodes that can carry the traffic, the active one included. Default: 2.
+   */
+  readonly replicas: number;
+  /**
+   * The preferred nodes, the most preferred first.
+   */
+  readonly preferredNodes?: readonly string[];
+  /**
+   * Always: the Gateway moves to a more preferred node as soon as that qualifies; Never: it stays on its node until that fails, is cordoned or no longer qualifies; absent means Always.
+   */
+  readonly failback?: 'Always' | 'Never';
+}
+
+/**
+ * Rates for the traffic with the outside; absent means no limit.
+ */
+export interface OutsideQoS {
+  /**
+   * The limit for what comes from outside.
+   */
+  readonly ingress?: OutsideRateLimit;
+  /**
+   * The limit for what leaves.
+   */
+  readonly egress?: OutsideRateLimit;
+}
+
+/**
+ * The limit for what comes from outside.
+ */
+export interface OutsideRateLimit {
+  /**
+   * Bits per second.
+   */
+  readonly rate: string;
+  /**
+   * Bits that may pass at once; absent means half a second of the rate.
+   */
+  readonly burst?: string;
+}
+
+/**
+ * The observed state, written by the controller.
+ */
+export interface VpcClassStatus {
+  /**
+   * Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+   */
+  readonly conditions?: readonly Condition[];
+  /**
+   * The metadata.generation that the status speaks of; -1 before the first report.
+   */
+  readonly observedGeneration?: number;
+  /**
+   * The number of granted claims.
+   */
+  readonly claims?: number;
+  /**
+   * The ranges of the claims that were deleted last; they are given out after all others.
+   */
+  readonly released?: readonly string[];
+}
+
+/**
+ * The desired state, written by the team.
+ */
+export interface VpcClaimSpec {
+  /**
+   * The Subnets; absent means one, named pods, for all pods and with the way out of the class.
+   */
+  readonly subnets?: readonly VpcClaimSubnet[];
+  /**
+   * Routes to pods or machines that forward, such as a VPN.
+   */
+  readonly routes?: readonly VpcClaimRoute[];
+  /**
+   * The VpcClaims to connect with; a peering is in force while both name each other.
+   */
+  readonly peers?: readonly VpcClaimPeer[];
+  /**
+   * The controller's choices, kept here so that a backup has them; what a user writes is a request.
+   */
+  readonly allocated?: VpcClaimAllocated;
+}
+
+/**
+ * One Subnet of a VpcClaim.
+ */
+export interface VpcClaimSubnet {
+  /**
+   * The Subnet gets the name NAMESPACE--CLAIM--NAME.
+   */
+  readonly name: string;
+  /**
+   * The pods that get eth0 here; absent means that only IPs and NetworkAttachments use the Subnet.
+   */
+  readonly podSelector?: LabelSelector;
+  /**
+   * Of several Subnets that select a pod, the one with the smallest number gets it; absent means 500.
+   */
+  readonly priority?: number;
+  /**
+   * The size of the automatic IPv4 range, which can grow later; absent means that of the class.
+   */
+  readonly prefixLength?: number;
+  /**
+   * Own ranges inside ownRanges of the class, one of each family at most; absent means automatic ranges.
+   */
+  readonly cidrs?: readonly string[];
+  /**
+   * Gateway: pods leave through the claim's Gateway; None: nothing leaves, and no floating address leads here; absent means that pods leave only by a floating address, or by their node in a shared Vpc.
+   */
+  readonly egress?: 'Gateway' | 'None';
+  /**
+   * The other Subnets of the claim that may open connections into this one; absent means no restriction inside the claim.
+   */
+  readonly allowFrom?: readonly string[];
+}
+
+/**
+ * A route of a VpcClaim.
+ */
+export interface VpcClaimRoute {
+  /**
+   * The name of the route.
+   */
+  readonly name: string;
+  /**
+   * The network behind the next hops.
+   */
+  readonly destination: string;
+  /**
+   * The routers that the packets go to.
+   */
+  readonly nextHops: readonly string[];
+}
+
+/**
+ * Another VpcClaim.
+ */
+export interface VpcClaimPeer {
+  /**
+   * Its namespace.
+   */
+  readonly namespace: string;
+  /**
+   * Its name.
+   */
+  readonly name: string;
+  /**
+   * Its metadata.uid; absent means the first VpcClaim of this name that the controller sees.
+   */
+  readonly uid?: string;
+}
+
+/**
+ * The controller's choices, kept here so that a backup has them; what a user writes is a request.
+ */
+export interface VpcClaimAllocated {
+  /**
+   * The ranges of each Subnet.
+   */
+  readonly subnets?: readonly VpcClaimRanges[];
+  /**
+   * The Gateway's addresses; a new Gateway gets them if they are free.
+   */
+  readonly addresses?: readonly string[];
+  /**
+   * The identities to which consent was given.
+   */
+  readonly peers?: readonly VpcClaimPeer[];
+}
+
+/**
+ * The ranges of one Subnet of a VpcClaim.
+ */
+export interface VpcClaimRanges {
+  /**
+   * The name of the entry in subnets.
+   */
+  readonly name: string;
+  /**
+   * One range of each family.
+   */
+  readonly cidrs: readonly string[];
+  /**
+   * The router's address in each range; absent means the first one.
+   */
+  readonly gateways?: readonly string[];
+}
+
+/**
+ * The observed state, written by the controller.
+ */
+export interface VpcClaimStatus {
+  /**
+   * Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+   */
+  readonly conditions?: readonly Condition[];
+  /**
+   * The metadata.generation that the status speaks of; -1 before the first report.
+   */
+  readonly observedGeneration?: number;
+  /**
+   * The VpcClass.
+   */
+  readonly class?: string;
+  /**
+   * The name of the Vpc.
+   */
+  readonly vpc?: string;
+  /**
+   * The Subnets of the namespace and its limit, for kubectl get.
+   */
+  readonly subnetsUsed?: string;
+  /**
+   * The first range and the number of the others, for kubectl get.
+   */
+  readonly ranges?: string;
+  /**
+   * The Subnets.
+   */
+  readonly subnets?: readonly VpcClaimSubnetStatus[];
+  /**
+   * The External Subnet for floating addresses.
+   */
+  readonly externalSubnet?: string;
+  /**
+   * The addresses with which pods leave.
+   */
+  readonly addresses?: readonly string[];
+  /**
+   * What one namespace may have; a lower limit takes nothing away.
+   */
+  readonly limits?: VpcClassLimits;
+  /**
+   * What was accepted last; it stays in force while an edit is refused.
+   */
+  readonly granted?: VpcClaimGrant;
+}
+
+/**
+ * One Subnet of the claim.
+ */
+export interface VpcClaimSubnetStatus {
+  /**
+   * The name of the entry.
+   */
+  readonly name: string;
+  /**
+   * The name for IPs and NetworkAttachments.
+   */
+  readonly subnet: string;
+  /**
+   * Its ranges.
+   */
+  readonly cidrs: readonly string[];
+  /**
+   * The router's addresses.
+   */
+  readonly gateways?: readonly string[];
+  /**
+   * How many addresses of one family there are, as decimal text.
+   */
+  readonly ipv4?: AddressUsage;
+  /**
+   * How many addresses of one family there are, as decimal text.
+   */
+  readonly ipv6?: AddressUsage;
+}
+
+/**
+ * What was accepted last; it stays in force while an edit is refused.
+ */
+export interface VpcClaimGrant {
+  /**
+   * The VpcClass.
+   */
+  readonly class: string;
+  /**
+   * The ranges of each Subnet.
+   */
+  readonly ranges: readonly VpcClaimRanges[];
+  /**
+   * The Subnets; absent means one, named pods, for all pods and with the way out of the class.
+   */
+  readonly subnets?: readonly VpcClaimSubnet[];
+  /**
+   * Routes to pods or machines that forward, such as a VPN.
+   */
+  readonly routes?: readonly VpcClaimRoute[];
+  /**
+   * The VpcClaims to connect with; a peering is in force while both name each other.
+   */
+  readonly peers?: readonly VpcClaimPeer[];
+}
+
+/**
  * The desired state, written by the user, or by the controller for its own objects.
  */
 export interface IPSpec {
@@ -1113,6 +1565,10 @@ export interface IPSpec {
    * How the pod gets this interface; only the controller writes it.
    */
   readonly attachment?: IPAttachment;
+  /**
+   * Rates for the traffic of a floating address with the outside; absent means no limit.
+   */
+  readonly qos?: OutsideQoS;
 }
 
 /**
@@ -1130,9 +1586,9 @@ export interface IPVirtual {
  */
 export interface IPTarget {
   /**
-   * The kind of the target; only the controller writes Service, Gateway and Subnet.
+   * The kind of the target; only the controller writes Service, Gateway and Subnet; IP is a virtual IP as the target of a floating address.
    */
-  readonly kind: 'Pod' | 'VirtualMachine' | 'Service' | 'Gateway' | 'Subnet';
+  readonly kind: 'Pod' | 'VirtualMachine' | 'Service' | 'Gateway' | 'Subnet' | 'IP';
   /**
    * Its name, in the namespace of this IP; it need not exist yet.
    */
@@ -1333,6 +1789,10 @@ export interface GatewaySpec {
    * Which nodes may carry the traffic; they must also be Ready, allow gateways and be connected to the physical network. Default: {"replicas":2}.
    */
   readonly placement: GatewayPlacement;
+  /**
+   * Rates for all that passes the Gateway, with its floating addresses and Services; absent means no limit.
+   */
+  readonly qos?: OutsideQoS;
 }
 
 /**
@@ -1355,28 +1815,6 @@ export interface GatewayExternal {
    * Whether the Gateway monitors these routers with BFD and avoids one that does not answer; they must have BFD sessions with the first address of the Gateway. Default: "Disabled".
    */
   readonly bfd: 'Enabled' | 'Disabled';
-}
-
-/**
- * Which nodes may carry the traffic; they must also be Ready, allow gateways and be connected to the physical network.
- */
-export interface GatewayPlacement {
-  /**
-   * Selects nodes by their labels; absent means all.
-   */
-  readonly nodeSelector?: LabelSelector;
-  /**
-   * The number of nodes that can carry the traffic, the active one included. Default: 2.
-   */
-  readonly replicas: number;
-  /**
-   * The preferred nodes, the most preferred first.
-   */
-  readonly preferredNodes?: readonly string[];
-  /**
-   * Always: the Gateway moves to a more preferred node as soon as that qualifies; Never: it stays on its node until that fails, is cordoned or no longer qualifies; absent means Always.
-   */
-  readonly failback?: 'Always' | 'Never';
 }
 
 /**
@@ -3714,6 +4152,12 @@ export type RemoteCluster = Resource<'RemoteCluster', RemoteClusterSpec, RemoteC
 /** A network in a Vpc: its address ranges, the pods that it serves, and its rules for access and egress. */
 export type Subnet = Resource<'Subnet', SubnetSpec, SubnetStatus>;
 
+/** The ranges, limits and settings of the networks that teams create with VpcClaims, in namespaces whose label subnetes.io/vpc-class names this class. */
+export type VpcClass = Resource<'VpcClass', VpcClassSpec, VpcClassStatus>;
+
+/** A team's own network, within the VpcClass of its namespace; an empty one is a Vpc with one Subnet for all pods. */
+export type VpcClaim = Resource<'VpcClaim', VpcClaimSpec, VpcClaimStatus>;
+
 /** The addresses of one interface of a pod or virtual machine: created by the controller for each pod, or by a user to fix or reserve addresses. Or a floating address, by which a pod is reached from outside its Vpc. */
 export type IP = Resource<'IP', IPSpec, IPStatus>;
 
@@ -3771,6 +4215,8 @@ export interface Kinds {
   readonly VpcPeering: VpcPeering;
   readonly RemoteCluster: RemoteCluster;
   readonly Subnet: Subnet;
+  readonly VpcClass: VpcClass;
+  readonly VpcClaim: VpcClaim;
   readonly IP: IP;
   readonly Gateway: Gateway;
   readonly Egress: Egress;

@@ -39,6 +39,7 @@ const schema11 = {
                 items: { type: 'string', maxLength: 64 },
               },
               blackhole: { type: 'boolean' },
+              forwarding: { type: 'boolean' },
             },
             required: ['name'],
             additionalProperties: false,
@@ -455,7 +456,8 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                       key3 === 'destination' ||
                       key3 === 'source' ||
                       key3 === 'nextHops' ||
-                      key3 === 'blackhole'
+                      key3 === 'blackhole' ||
+                      key3 === 'forwarding'
                     )
                   ) {
                     const err18 = {
@@ -707,8 +709,25 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
+                if (data9.forwarding !== undefined) {
+                  if (typeof data9.forwarding !== 'boolean') {
+                    const err32 = {
+                      instancePath: instancePath + '/spec/staticRoutes/' + i1 + '/forwarding',
+                      schemaPath: '#/properties/spec/properties/staticRoutes/items/properties/forwarding/type',
+                      keyword: 'type',
+                      params: { type: 'boolean' },
+                      message: 'must be boolean',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err32];
+                    } else {
+                      vErrors.push(err32);
+                    }
+                    errors++;
+                  }
+                }
               } else {
-                const err32 = {
+                const err33 = {
                   instancePath: instancePath + '/spec/staticRoutes/' + i1,
                   schemaPath: '#/properties/spec/properties/staticRoutes/items/type',
                   keyword: 'type',
@@ -716,15 +735,15 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err32];
+                  vErrors = [err33];
                 } else {
-                  vErrors.push(err32);
+                  vErrors.push(err33);
                 }
                 errors++;
               }
             }
           } else {
-            const err33 = {
+            const err34 = {
               instancePath: instancePath + '/spec/staticRoutes',
               schemaPath: '#/properties/spec/properties/staticRoutes/type',
               keyword: 'type',
@@ -732,18 +751,18 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err33];
+              vErrors = [err34];
             } else {
-              vErrors.push(err33);
+              vErrors.push(err34);
             }
             errors++;
           }
         }
         if (data3.policyRoutes !== undefined) {
-          const data16 = data3.policyRoutes;
-          if (Array.isArray(data16)) {
-            if (data16.length > 64) {
-              const err34 = {
+          const data17 = data3.policyRoutes;
+          if (Array.isArray(data17)) {
+            if (data17.length > 64) {
+              const err35 = {
                 instancePath: instancePath + '/spec/policyRoutes',
                 schemaPath: '#/properties/spec/properties/policyRoutes/maxItems',
                 keyword: 'maxItems',
@@ -751,38 +770,23 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have more than 64 items',
               };
               if (vErrors === null) {
-                vErrors = [err34];
+                vErrors = [err35];
               } else {
-                vErrors.push(err34);
+                vErrors.push(err35);
               }
               errors++;
             }
-            const len3 = data16.length;
+            const len3 = data17.length;
             for (let i4 = 0; i4 < len3; i4++) {
-              const data17 = data16[i4];
-              if (data17 && typeof data17 == 'object' && !Array.isArray(data17)) {
-                if (data17.name === undefined) {
-                  const err35 = {
+              const data18 = data17[i4];
+              if (data18 && typeof data18 == 'object' && !Array.isArray(data18)) {
+                if (data18.name === undefined) {
+                  const err36 = {
                     instancePath: instancePath + '/spec/policyRoutes/' + i4,
                     schemaPath: '#/properties/spec/properties/policyRoutes/items/required',
                     keyword: 'required',
                     params: { missingProperty: 'name' },
                     message: "must have required property '" + 'name' + "'",
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err35];
-                  } else {
-                    vErrors.push(err35);
-                  }
-                  errors++;
-                }
-                if (data17.priority === undefined) {
-                  const err36 = {
-                    instancePath: instancePath + '/spec/policyRoutes/' + i4,
-                    schemaPath: '#/properties/spec/properties/policyRoutes/items/required',
-                    keyword: 'required',
-                    params: { missingProperty: 'priority' },
-                    message: "must have required property '" + 'priority' + "'",
                   };
                   if (vErrors === null) {
                     vErrors = [err36];
@@ -791,13 +795,13 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data17.action === undefined) {
+                if (data18.priority === undefined) {
                   const err37 = {
                     instancePath: instancePath + '/spec/policyRoutes/' + i4,
                     schemaPath: '#/properties/spec/properties/policyRoutes/items/required',
                     keyword: 'required',
-                    params: { missingProperty: 'action' },
-                    message: "must have required property '" + 'action' + "'",
+                    params: { missingProperty: 'priority' },
+                    message: "must have required property '" + 'priority' + "'",
                   };
                   if (vErrors === null) {
                     vErrors = [err37];
@@ -806,7 +810,22 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                for (const key4 in data17) {
+                if (data18.action === undefined) {
+                  const err38 = {
+                    instancePath: instancePath + '/spec/policyRoutes/' + i4,
+                    schemaPath: '#/properties/spec/properties/policyRoutes/items/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'action' },
+                    message: "must have required property '" + 'action' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err38];
+                  } else {
+                    vErrors.push(err38);
+                  }
+                  errors++;
+                }
+                for (const key4 in data18) {
                   if (
                     !(
                       key4 === 'name' ||
@@ -818,7 +837,7 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                       key4 === 'nextHops'
                     )
                   ) {
-                    const err38 = {
+                    const err39 = {
                       instancePath: instancePath + '/spec/policyRoutes/' + i4,
                       schemaPath: '#/properties/spec/properties/policyRoutes/items/additionalProperties',
                       keyword: 'additionalProperties',
@@ -826,18 +845,18 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
-                      vErrors = [err38];
+                      vErrors = [err39];
                     } else {
-                      vErrors.push(err38);
+                      vErrors.push(err39);
                     }
                     errors++;
                   }
                 }
-                if (data17.name !== undefined) {
-                  const data18 = data17.name;
-                  if (typeof data18 === 'string') {
-                    if (data18.length > 63) {
-                      const err39 = {
+                if (data18.name !== undefined) {
+                  const data19 = data18.name;
+                  if (typeof data19 === 'string') {
+                    if (data19.length > 63) {
+                      const err40 = {
                         instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/name',
                         schemaPath: '#/properties/spec/properties/policyRoutes/items/properties/name/maxLength',
                         keyword: 'maxLength',
@@ -845,37 +864,19 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 63 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err39];
+                        vErrors = [err40];
                       } else {
-                        vErrors.push(err39);
+                        vErrors.push(err40);
                       }
                       errors++;
                     }
                   } else {
-                    const err40 = {
+                    const err41 = {
                       instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/name',
                       schemaPath: '#/properties/spec/properties/policyRoutes/items/properties/name/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err40];
-                    } else {
-                      vErrors.push(err40);
-                    }
-                    errors++;
-                  }
-                }
-                if (data17.priority !== undefined) {
-                  const data19 = data17.priority;
-                  if (!(typeof data19 == 'number' && !(data19 % 1) && !isNaN(data19) && isFinite(data19))) {
-                    const err41 = {
-                      instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/priority',
-                      schemaPath: '#/properties/spec/properties/policyRoutes/items/properties/priority/type',
-                      keyword: 'type',
-                      params: { type: 'integer' },
-                      message: 'must be integer',
                     };
                     if (vErrors === null) {
                       vErrors = [err41];
@@ -884,29 +885,32 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                     }
                     errors++;
                   }
-                  if (typeof data19 == 'number' && isFinite(data19)) {
-                    if (data19 > 1000 || isNaN(data19)) {
-                      const err42 = {
+                }
+                if (data18.priority !== undefined) {
+                  const data20 = data18.priority;
+                  if (!(typeof data20 == 'number' && !(data20 % 1) && !isNaN(data20) && isFinite(data20))) {
+                    const err42 = {
+                      instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/priority',
+                      schemaPath: '#/properties/spec/properties/policyRoutes/items/properties/priority/type',
+                      keyword: 'type',
+                      params: { type: 'integer' },
+                      message: 'must be integer',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err42];
+                    } else {
+                      vErrors.push(err42);
+                    }
+                    errors++;
+                  }
+                  if (typeof data20 == 'number' && isFinite(data20)) {
+                    if (data20 > 1000 || isNaN(data20)) {
+                      const err43 = {
                         instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/priority',
                         schemaPath: '#/properties/spec/properties/policyRoutes/items/properties/priority/maximum',
                         keyword: 'maximum',
                         params: { comparison: '<=', limit: 1000 },
                         message: 'must be <= 1000',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err42];
-                      } else {
-                        vErrors.push(err42);
-                      }
-                      errors++;
-                    }
-                    if (data19 < 0 || isNaN(data19)) {
-                      const err43 = {
-                        instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/priority',
-                        schemaPath: '#/properties/spec/properties/policyRoutes/items/properties/priority/minimum',
-                        keyword: 'minimum',
-                        params: { comparison: '>=', limit: 0 },
-                        message: 'must be >= 0',
                       };
                       if (vErrors === null) {
                         vErrors = [err43];
@@ -915,18 +919,13 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                       }
                       errors++;
                     }
-                  }
-                }
-                if (data17.sources !== undefined) {
-                  const data20 = data17.sources;
-                  if (Array.isArray(data20)) {
-                    if (data20.length > 16) {
+                    if (data20 < 0 || isNaN(data20)) {
                       const err44 = {
-                        instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/sources',
-                        schemaPath: '#/properties/spec/properties/policyRoutes/items/properties/sources/maxItems',
-                        keyword: 'maxItems',
-                        params: { limit: 16 },
-                        message: 'must NOT have more than 16 items',
+                        instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/priority',
+                        schemaPath: '#/properties/spec/properties/policyRoutes/items/properties/priority/minimum',
+                        keyword: 'minimum',
+                        params: { comparison: '>=', limit: 0 },
+                        message: 'must be >= 0',
                       };
                       if (vErrors === null) {
                         vErrors = [err44];
@@ -935,13 +934,18 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                       }
                       errors++;
                     }
-                    if (data20.length < 1) {
+                  }
+                }
+                if (data18.sources !== undefined) {
+                  const data21 = data18.sources;
+                  if (Array.isArray(data21)) {
+                    if (data21.length > 16) {
                       const err45 = {
                         instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/sources',
-                        schemaPath: '#/properties/spec/properties/policyRoutes/items/properties/sources/minItems',
-                        keyword: 'minItems',
-                        params: { limit: 1 },
-                        message: 'must NOT have fewer than 1 items',
+                        schemaPath: '#/properties/spec/properties/policyRoutes/items/properties/sources/maxItems',
+                        keyword: 'maxItems',
+                        params: { limit: 16 },
+                        message: 'must NOT have more than 16 items',
                       };
                       if (vErrors === null) {
                         vErrors = [err45];
@@ -950,12 +954,27 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                       }
                       errors++;
                     }
-                    const len4 = data20.length;
+                    if (data21.length < 1) {
+                      const err46 = {
+                        instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/sources',
+                        schemaPath: '#/properties/spec/properties/policyRoutes/items/properties/sources/minItems',
+                        keyword: 'minItems',
+                        params: { limit: 1 },
+                        message: 'must NOT have fewer than 1 items',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err46];
+                      } else {
+                        vErrors.push(err46);
+                      }
+                      errors++;
+                    }
+                    const len4 = data21.length;
                     for (let i5 = 0; i5 < len4; i5++) {
-                      const data21 = data20[i5];
-                      if (typeof data21 === 'string') {
-                        if (data21.length > 64) {
-                          const err46 = {
+                      const data22 = data21[i5];
+                      if (typeof data22 === 'string') {
+                        if (data22.length > 64) {
+                          const err47 = {
                             instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/sources/' + i5,
                             schemaPath:
                               '#/properties/spec/properties/policyRoutes/items/properties/sources/items/maxLength',
@@ -964,14 +983,14 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 64 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err46];
+                            vErrors = [err47];
                           } else {
-                            vErrors.push(err46);
+                            vErrors.push(err47);
                           }
                           errors++;
                         }
                       } else {
-                        const err47 = {
+                        const err48 = {
                           instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/sources/' + i5,
                           schemaPath: '#/properties/spec/properties/policyRoutes/items/properties/sources/items/type',
                           keyword: 'type',
@@ -979,25 +998,25 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be string',
                         };
                         if (vErrors === null) {
-                          vErrors = [err47];
+                          vErrors = [err48];
                         } else {
-                          vErrors.push(err47);
+                          vErrors.push(err48);
                         }
                         errors++;
                       }
                     }
-                    let i6 = data20.length;
+                    let i6 = data21.length;
                     let j1;
                     if (i6 > 1) {
                       const indices1 = {};
                       for (; i6--; ) {
-                        const item1 = data20[i6];
+                        const item1 = data21[i6];
                         if (typeof item1 !== 'string') {
                           continue;
                         }
                         if (typeof indices1[item1] == 'number') {
                           j1 = indices1[item1];
-                          const err48 = {
+                          const err49 = {
                             instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/sources',
                             schemaPath:
                               '#/properties/spec/properties/policyRoutes/items/properties/sources/uniqueItems',
@@ -1006,9 +1025,9 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have duplicate items (items ## ' + j1 + ' and ' + i6 + ' are identical)',
                           };
                           if (vErrors === null) {
-                            vErrors = [err48];
+                            vErrors = [err49];
                           } else {
-                            vErrors.push(err48);
+                            vErrors.push(err49);
                           }
                           errors++;
                           break;
@@ -1017,7 +1036,7 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                       }
                     }
                   } else {
-                    const err49 = {
+                    const err50 = {
                       instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/sources',
                       schemaPath: '#/properties/spec/properties/policyRoutes/items/properties/sources/type',
                       keyword: 'type',
@@ -1025,38 +1044,23 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be array',
                     };
                     if (vErrors === null) {
-                      vErrors = [err49];
+                      vErrors = [err50];
                     } else {
-                      vErrors.push(err49);
+                      vErrors.push(err50);
                     }
                     errors++;
                   }
                 }
-                if (data17.destinations !== undefined) {
-                  const data22 = data17.destinations;
-                  if (Array.isArray(data22)) {
-                    if (data22.length > 16) {
-                      const err50 = {
+                if (data18.destinations !== undefined) {
+                  const data23 = data18.destinations;
+                  if (Array.isArray(data23)) {
+                    if (data23.length > 16) {
+                      const err51 = {
                         instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/destinations',
                         schemaPath: '#/properties/spec/properties/policyRoutes/items/properties/destinations/maxItems',
                         keyword: 'maxItems',
                         params: { limit: 16 },
                         message: 'must NOT have more than 16 items',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err50];
-                      } else {
-                        vErrors.push(err50);
-                      }
-                      errors++;
-                    }
-                    if (data22.length < 1) {
-                      const err51 = {
-                        instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/destinations',
-                        schemaPath: '#/properties/spec/properties/policyRoutes/items/properties/destinations/minItems',
-                        keyword: 'minItems',
-                        params: { limit: 1 },
-                        message: 'must NOT have fewer than 1 items',
                       };
                       if (vErrors === null) {
                         vErrors = [err51];
@@ -1065,12 +1069,27 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                       }
                       errors++;
                     }
-                    const len5 = data22.length;
+                    if (data23.length < 1) {
+                      const err52 = {
+                        instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/destinations',
+                        schemaPath: '#/properties/spec/properties/policyRoutes/items/properties/destinations/minItems',
+                        keyword: 'minItems',
+                        params: { limit: 1 },
+                        message: 'must NOT have fewer than 1 items',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err52];
+                      } else {
+                        vErrors.push(err52);
+                      }
+                      errors++;
+                    }
+                    const len5 = data23.length;
                     for (let i7 = 0; i7 < len5; i7++) {
-                      const data23 = data22[i7];
-                      if (typeof data23 === 'string') {
-                        if (data23.length > 64) {
-                          const err52 = {
+                      const data24 = data23[i7];
+                      if (typeof data24 === 'string') {
+                        if (data24.length > 64) {
+                          const err53 = {
                             instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/destinations/' + i7,
                             schemaPath:
                               '#/properties/spec/properties/policyRoutes/items/properties/destinations/items/maxLength',
@@ -1079,14 +1098,14 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 64 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err52];
+                            vErrors = [err53];
                           } else {
-                            vErrors.push(err52);
+                            vErrors.push(err53);
                           }
                           errors++;
                         }
                       } else {
-                        const err53 = {
+                        const err54 = {
                           instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/destinations/' + i7,
                           schemaPath:
                             '#/properties/spec/properties/policyRoutes/items/properties/destinations/items/type',
@@ -1095,25 +1114,25 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be string',
                         };
                         if (vErrors === null) {
-                          vErrors = [err53];
+                          vErrors = [err54];
                         } else {
-                          vErrors.push(err53);
+                          vErrors.push(err54);
                         }
                         errors++;
                       }
                     }
-                    let i8 = data22.length;
+                    let i8 = data23.length;
                     let j2;
                     if (i8 > 1) {
                       const indices2 = {};
                       for (; i8--; ) {
-                        const item2 = data22[i8];
+                        const item2 = data23[i8];
                         if (typeof item2 !== 'string') {
                           continue;
                         }
                         if (typeof indices2[item2] == 'number') {
                           j2 = indices2[item2];
-                          const err54 = {
+                          const err55 = {
                             instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/destinations',
                             schemaPath:
                               '#/properties/spec/properties/policyRoutes/items/properties/destinations/uniqueItems',
@@ -1122,9 +1141,9 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have duplicate items (items ## ' + j2 + ' and ' + i8 + ' are identical)',
                           };
                           if (vErrors === null) {
-                            vErrors = [err54];
+                            vErrors = [err55];
                           } else {
-                            vErrors.push(err54);
+                            vErrors.push(err55);
                           }
                           errors++;
                           break;
@@ -1133,7 +1152,7 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                       }
                     }
                   } else {
-                    const err55 = {
+                    const err56 = {
                       instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/destinations',
                       schemaPath: '#/properties/spec/properties/policyRoutes/items/properties/destinations/type',
                       keyword: 'type',
@@ -1141,38 +1160,23 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be array',
                     };
                     if (vErrors === null) {
-                      vErrors = [err55];
+                      vErrors = [err56];
                     } else {
-                      vErrors.push(err55);
+                      vErrors.push(err56);
                     }
                     errors++;
                   }
                 }
-                if (data17.ports !== undefined) {
-                  const data24 = data17.ports;
-                  if (Array.isArray(data24)) {
-                    if (data24.length > 16) {
-                      const err56 = {
+                if (data18.ports !== undefined) {
+                  const data25 = data18.ports;
+                  if (Array.isArray(data25)) {
+                    if (data25.length > 16) {
+                      const err57 = {
                         instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/ports',
                         schemaPath: '#/properties/spec/properties/policyRoutes/items/properties/ports/maxItems',
                         keyword: 'maxItems',
                         params: { limit: 16 },
                         message: 'must NOT have more than 16 items',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err56];
-                      } else {
-                        vErrors.push(err56);
-                      }
-                      errors++;
-                    }
-                    if (data24.length < 1) {
-                      const err57 = {
-                        instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/ports',
-                        schemaPath: '#/properties/spec/properties/policyRoutes/items/properties/ports/minItems',
-                        keyword: 'minItems',
-                        params: { limit: 1 },
-                        message: 'must NOT have fewer than 1 items',
                       };
                       if (vErrors === null) {
                         vErrors = [err57];
@@ -1181,12 +1185,27 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                       }
                       errors++;
                     }
-                    const len6 = data24.length;
+                    if (data25.length < 1) {
+                      const err58 = {
+                        instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/ports',
+                        schemaPath: '#/properties/spec/properties/policyRoutes/items/properties/ports/minItems',
+                        keyword: 'minItems',
+                        params: { limit: 1 },
+                        message: 'must NOT have fewer than 1 items',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err58];
+                      } else {
+                        vErrors.push(err58);
+                      }
+                      errors++;
+                    }
+                    const len6 = data25.length;
                     for (let i9 = 0; i9 < len6; i9++) {
-                      const data25 = data24[i9];
-                      if (data25 && typeof data25 == 'object' && !Array.isArray(data25)) {
-                        if (data25.protocol === undefined) {
-                          const err58 = {
+                      const data26 = data25[i9];
+                      if (data26 && typeof data26 == 'object' && !Array.isArray(data26)) {
+                        if (data26.protocol === undefined) {
+                          const err59 = {
                             instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/ports/' + i9,
                             schemaPath:
                               '#/properties/spec/properties/policyRoutes/items/properties/ports/items/required',
@@ -1195,15 +1214,15 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                             message: "must have required property '" + 'protocol' + "'",
                           };
                           if (vErrors === null) {
-                            vErrors = [err58];
+                            vErrors = [err59];
                           } else {
-                            vErrors.push(err58);
+                            vErrors.push(err59);
                           }
                           errors++;
                         }
-                        for (const key5 in data25) {
+                        for (const key5 in data26) {
                           if (!(key5 === 'protocol' || key5 === 'port' || key5 === 'endPort')) {
-                            const err59 = {
+                            const err60 = {
                               instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/ports/' + i9,
                               schemaPath:
                                 '#/properties/spec/properties/policyRoutes/items/properties/ports/items/additionalProperties',
@@ -1212,17 +1231,17 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must NOT have additional properties',
                             };
                             if (vErrors === null) {
-                              vErrors = [err59];
+                              vErrors = [err60];
                             } else {
-                              vErrors.push(err59);
+                              vErrors.push(err60);
                             }
                             errors++;
                           }
                         }
-                        if (data25.protocol !== undefined) {
-                          const data26 = data25.protocol;
-                          if (typeof data26 !== 'string') {
-                            const err60 = {
+                        if (data26.protocol !== undefined) {
+                          const data27 = data26.protocol;
+                          if (typeof data27 !== 'string') {
+                            const err61 = {
                               instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/ports/' + i9 + '/protocol',
                               schemaPath:
                                 '#/properties/spec/properties/policyRoutes/items/properties/ports/items/properties/protocol/type',
@@ -1231,14 +1250,14 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err60];
+                              vErrors = [err61];
                             } else {
-                              vErrors.push(err60);
+                              vErrors.push(err61);
                             }
                             errors++;
                           }
-                          if (!(data26 === 'TCP' || data26 === 'UDP' || data26 === 'SCTP')) {
-                            const err61 = {
+                          if (!(data27 === 'TCP' || data27 === 'UDP' || data27 === 'SCTP')) {
+                            const err62 = {
                               instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/ports/' + i9 + '/protocol',
                               schemaPath:
                                 '#/properties/spec/properties/policyRoutes/items/properties/ports/items/properties/protocol/enum',
@@ -1251,17 +1270,17 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be equal to one of the allowed values',
                             };
                             if (vErrors === null) {
-                              vErrors = [err61];
+                              vErrors = [err62];
                             } else {
-                              vErrors.push(err61);
+                              vErrors.push(err62);
                             }
                             errors++;
                           }
                         }
-                        if (data25.port !== undefined) {
-                          const data27 = data25.port;
-                          if (!(typeof data27 == 'number' && !(data27 % 1) && !isNaN(data27) && isFinite(data27))) {
-                            const err62 = {
+                        if (data26.port !== undefined) {
+                          const data28 = data26.port;
+                          if (!(typeof data28 == 'number' && !(data28 % 1) && !isNaN(data28) && isFinite(data28))) {
+                            const err63 = {
                               instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/ports/' + i9 + '/port',
                               schemaPath:
                                 '#/properties/spec/properties/policyRoutes/items/properties/ports/items/properties/port/type',
@@ -1270,15 +1289,15 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be integer',
                             };
                             if (vErrors === null) {
-                              vErrors = [err62];
+                              vErrors = [err63];
                             } else {
-                              vErrors.push(err62);
+                              vErrors.push(err63);
                             }
                             errors++;
                           }
-                          if (typeof data27 == 'number' && isFinite(data27)) {
-                            if (data27 > 65535 || isNaN(data27)) {
-                              const err63 = {
+                          if (typeof data28 == 'number' && isFinite(data28)) {
+                            if (data28 > 65535 || isNaN(data28)) {
+                              const err64 = {
                                 instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/ports/' + i9 + '/port',
                                 schemaPath:
                                   '#/properties/spec/properties/policyRoutes/items/properties/ports/items/properties/port/maximum',
@@ -1287,14 +1306,14 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must be <= 65535',
                               };
                               if (vErrors === null) {
-                                vErrors = [err63];
+                                vErrors = [err64];
                               } else {
-                                vErrors.push(err63);
+                                vErrors.push(err64);
                               }
                               errors++;
                             }
-                            if (data27 < 1 || isNaN(data27)) {
-                              const err64 = {
+                            if (data28 < 1 || isNaN(data28)) {
+                              const err65 = {
                                 instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/ports/' + i9 + '/port',
                                 schemaPath:
                                   '#/properties/spec/properties/policyRoutes/items/properties/ports/items/properties/port/minimum',
@@ -1303,18 +1322,18 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must be >= 1',
                               };
                               if (vErrors === null) {
-                                vErrors = [err64];
+                                vErrors = [err65];
                               } else {
-                                vErrors.push(err64);
+                                vErrors.push(err65);
                               }
                               errors++;
                             }
                           }
                         }
-                        if (data25.endPort !== undefined) {
-                          const data28 = data25.endPort;
-                          if (!(typeof data28 == 'number' && !(data28 % 1) && !isNaN(data28) && isFinite(data28))) {
-                            const err65 = {
+                        if (data26.endPort !== undefined) {
+                          const data29 = data26.endPort;
+                          if (!(typeof data29 == 'number' && !(data29 % 1) && !isNaN(data29) && isFinite(data29))) {
+                            const err66 = {
                               instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/ports/' + i9 + '/endPort',
                               schemaPath:
                                 '#/properties/spec/properties/policyRoutes/items/properties/ports/items/properties/endPort/type',
@@ -1323,15 +1342,15 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be integer',
                             };
                             if (vErrors === null) {
-                              vErrors = [err65];
+                              vErrors = [err66];
                             } else {
-                              vErrors.push(err65);
+                              vErrors.push(err66);
                             }
                             errors++;
                           }
-                          if (typeof data28 == 'number' && isFinite(data28)) {
-                            if (data28 > 65535 || isNaN(data28)) {
-                              const err66 = {
+                          if (typeof data29 == 'number' && isFinite(data29)) {
+                            if (data29 > 65535 || isNaN(data29)) {
+                              const err67 = {
                                 instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/ports/' + i9 + '/endPort',
                                 schemaPath:
                                   '#/properties/spec/properties/policyRoutes/items/properties/ports/items/properties/endPort/maximum',
@@ -1340,14 +1359,14 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must be <= 65535',
                               };
                               if (vErrors === null) {
-                                vErrors = [err66];
+                                vErrors = [err67];
                               } else {
-                                vErrors.push(err66);
+                                vErrors.push(err67);
                               }
                               errors++;
                             }
-                            if (data28 < 1 || isNaN(data28)) {
-                              const err67 = {
+                            if (data29 < 1 || isNaN(data29)) {
+                              const err68 = {
                                 instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/ports/' + i9 + '/endPort',
                                 schemaPath:
                                   '#/properties/spec/properties/policyRoutes/items/properties/ports/items/properties/endPort/minimum',
@@ -1356,16 +1375,16 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must be >= 1',
                               };
                               if (vErrors === null) {
-                                vErrors = [err67];
+                                vErrors = [err68];
                               } else {
-                                vErrors.push(err67);
+                                vErrors.push(err68);
                               }
                               errors++;
                             }
                           }
                         }
                       } else {
-                        const err68 = {
+                        const err69 = {
                           instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/ports/' + i9,
                           schemaPath: '#/properties/spec/properties/policyRoutes/items/properties/ports/items/type',
                           keyword: 'type',
@@ -1373,38 +1392,20 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be object',
                         };
                         if (vErrors === null) {
-                          vErrors = [err68];
+                          vErrors = [err69];
                         } else {
-                          vErrors.push(err68);
+                          vErrors.push(err69);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err69 = {
+                    const err70 = {
                       instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/ports',
                       schemaPath: '#/properties/spec/properties/policyRoutes/items/properties/ports/type',
                       keyword: 'type',
                       params: { type: 'array' },
                       message: 'must be array',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err69];
-                    } else {
-                      vErrors.push(err69);
-                    }
-                    errors++;
-                  }
-                }
-                if (data17.action !== undefined) {
-                  const data29 = data17.action;
-                  if (typeof data29 !== 'string') {
-                    const err70 = {
-                      instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/action',
-                      schemaPath: '#/properties/spec/properties/policyRoutes/items/properties/action/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
                     };
                     if (vErrors === null) {
                       vErrors = [err70];
@@ -1413,8 +1414,26 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                     }
                     errors++;
                   }
-                  if (!(data29 === 'Allow' || data29 === 'Drop' || data29 === 'Reroute')) {
+                }
+                if (data18.action !== undefined) {
+                  const data30 = data18.action;
+                  if (typeof data30 !== 'string') {
                     const err71 = {
+                      instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/action',
+                      schemaPath: '#/properties/spec/properties/policyRoutes/items/properties/action/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err71];
+                    } else {
+                      vErrors.push(err71);
+                    }
+                    errors++;
+                  }
+                  if (!(data30 === 'Allow' || data30 === 'Drop' || data30 === 'Reroute')) {
+                    const err72 = {
                       instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/action',
                       schemaPath: '#/properties/spec/properties/policyRoutes/items/properties/action/enum',
                       keyword: 'enum',
@@ -1424,38 +1443,23 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be equal to one of the allowed values',
                     };
                     if (vErrors === null) {
-                      vErrors = [err71];
+                      vErrors = [err72];
                     } else {
-                      vErrors.push(err71);
+                      vErrors.push(err72);
                     }
                     errors++;
                   }
                 }
-                if (data17.nextHops !== undefined) {
-                  const data30 = data17.nextHops;
-                  if (Array.isArray(data30)) {
-                    if (data30.length > 8) {
-                      const err72 = {
+                if (data18.nextHops !== undefined) {
+                  const data31 = data18.nextHops;
+                  if (Array.isArray(data31)) {
+                    if (data31.length > 8) {
+                      const err73 = {
                         instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/nextHops',
                         schemaPath: '#/properties/spec/properties/policyRoutes/items/properties/nextHops/maxItems',
                         keyword: 'maxItems',
                         params: { limit: 8 },
                         message: 'must NOT have more than 8 items',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err72];
-                      } else {
-                        vErrors.push(err72);
-                      }
-                      errors++;
-                    }
-                    if (data30.length < 1) {
-                      const err73 = {
-                        instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/nextHops',
-                        schemaPath: '#/properties/spec/properties/policyRoutes/items/properties/nextHops/minItems',
-                        keyword: 'minItems',
-                        params: { limit: 1 },
-                        message: 'must NOT have fewer than 1 items',
                       };
                       if (vErrors === null) {
                         vErrors = [err73];
@@ -1464,12 +1468,27 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                       }
                       errors++;
                     }
-                    const len7 = data30.length;
+                    if (data31.length < 1) {
+                      const err74 = {
+                        instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/nextHops',
+                        schemaPath: '#/properties/spec/properties/policyRoutes/items/properties/nextHops/minItems',
+                        keyword: 'minItems',
+                        params: { limit: 1 },
+                        message: 'must NOT have fewer than 1 items',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err74];
+                      } else {
+                        vErrors.push(err74);
+                      }
+                      errors++;
+                    }
+                    const len7 = data31.length;
                     for (let i10 = 0; i10 < len7; i10++) {
-                      const data31 = data30[i10];
-                      if (typeof data31 === 'string') {
-                        if (data31.length > 64) {
-                          const err74 = {
+                      const data32 = data31[i10];
+                      if (typeof data32 === 'string') {
+                        if (data32.length > 64) {
+                          const err75 = {
                             instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/nextHops/' + i10,
                             schemaPath:
                               '#/properties/spec/properties/policyRoutes/items/properties/nextHops/items/maxLength',
@@ -1478,14 +1497,14 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 64 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err74];
+                            vErrors = [err75];
                           } else {
-                            vErrors.push(err74);
+                            vErrors.push(err75);
                           }
                           errors++;
                         }
                       } else {
-                        const err75 = {
+                        const err76 = {
                           instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/nextHops/' + i10,
                           schemaPath: '#/properties/spec/properties/policyRoutes/items/properties/nextHops/items/type',
                           keyword: 'type',
@@ -1493,25 +1512,25 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be string',
                         };
                         if (vErrors === null) {
-                          vErrors = [err75];
+                          vErrors = [err76];
                         } else {
-                          vErrors.push(err75);
+                          vErrors.push(err76);
                         }
                         errors++;
                       }
                     }
-                    let i11 = data30.length;
+                    let i11 = data31.length;
                     let j3;
                     if (i11 > 1) {
                       const indices3 = {};
                       for (; i11--; ) {
-                        const item3 = data30[i11];
+                        const item3 = data31[i11];
                         if (typeof item3 !== 'string') {
                           continue;
                         }
                         if (typeof indices3[item3] == 'number') {
                           j3 = indices3[item3];
-                          const err76 = {
+                          const err77 = {
                             instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/nextHops',
                             schemaPath:
                               '#/properties/spec/properties/policyRoutes/items/properties/nextHops/uniqueItems',
@@ -1521,9 +1540,9 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                               'must NOT have duplicate items (items ## ' + j3 + ' and ' + i11 + ' are identical)',
                           };
                           if (vErrors === null) {
-                            vErrors = [err76];
+                            vErrors = [err77];
                           } else {
-                            vErrors.push(err76);
+                            vErrors.push(err77);
                           }
                           errors++;
                           break;
@@ -1532,7 +1551,7 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                       }
                     }
                   } else {
-                    const err77 = {
+                    const err78 = {
                       instancePath: instancePath + '/spec/policyRoutes/' + i4 + '/nextHops',
                       schemaPath: '#/properties/spec/properties/policyRoutes/items/properties/nextHops/type',
                       keyword: 'type',
@@ -1540,15 +1559,15 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be array',
                     };
                     if (vErrors === null) {
-                      vErrors = [err77];
+                      vErrors = [err78];
                     } else {
-                      vErrors.push(err77);
+                      vErrors.push(err78);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err78 = {
+                const err79 = {
                   instancePath: instancePath + '/spec/policyRoutes/' + i4,
                   schemaPath: '#/properties/spec/properties/policyRoutes/items/type',
                   keyword: 'type',
@@ -1556,15 +1575,15 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err78];
+                  vErrors = [err79];
                 } else {
-                  vErrors.push(err78);
+                  vErrors.push(err79);
                 }
                 errors++;
               }
             }
           } else {
-            const err79 = {
+            const err80 = {
               instancePath: instancePath + '/spec/policyRoutes',
               schemaPath: '#/properties/spec/properties/policyRoutes/type',
               keyword: 'type',
@@ -1572,18 +1591,18 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err79];
+              vErrors = [err80];
             } else {
-              vErrors.push(err79);
+              vErrors.push(err80);
             }
             errors++;
           }
         }
         if (data3.clusterServices !== undefined) {
-          const data32 = data3.clusterServices;
-          if (Array.isArray(data32)) {
-            if (data32.length > 16) {
-              const err80 = {
+          const data33 = data3.clusterServices;
+          if (Array.isArray(data33)) {
+            if (data33.length > 16) {
+              const err81 = {
                 instancePath: instancePath + '/spec/clusterServices',
                 schemaPath: '#/properties/spec/properties/clusterServices/maxItems',
                 keyword: 'maxItems',
@@ -1591,38 +1610,23 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have more than 16 items',
               };
               if (vErrors === null) {
-                vErrors = [err80];
+                vErrors = [err81];
               } else {
-                vErrors.push(err80);
+                vErrors.push(err81);
               }
               errors++;
             }
-            const len8 = data32.length;
+            const len8 = data33.length;
             for (let i12 = 0; i12 < len8; i12++) {
-              const data33 = data32[i12];
-              if (data33 && typeof data33 == 'object' && !Array.isArray(data33)) {
-                if (data33.namespace === undefined) {
-                  const err81 = {
+              const data34 = data33[i12];
+              if (data34 && typeof data34 == 'object' && !Array.isArray(data34)) {
+                if (data34.namespace === undefined) {
+                  const err82 = {
                     instancePath: instancePath + '/spec/clusterServices/' + i12,
                     schemaPath: '#/properties/spec/properties/clusterServices/items/required',
                     keyword: 'required',
                     params: { missingProperty: 'namespace' },
                     message: "must have required property '" + 'namespace' + "'",
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err81];
-                  } else {
-                    vErrors.push(err81);
-                  }
-                  errors++;
-                }
-                if (data33.name === undefined) {
-                  const err82 = {
-                    instancePath: instancePath + '/spec/clusterServices/' + i12,
-                    schemaPath: '#/properties/spec/properties/clusterServices/items/required',
-                    keyword: 'required',
-                    params: { missingProperty: 'name' },
-                    message: "must have required property '" + 'name' + "'",
                   };
                   if (vErrors === null) {
                     vErrors = [err82];
@@ -1631,9 +1635,24 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                for (const key6 in data33) {
+                if (data34.name === undefined) {
+                  const err83 = {
+                    instancePath: instancePath + '/spec/clusterServices/' + i12,
+                    schemaPath: '#/properties/spec/properties/clusterServices/items/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'name' },
+                    message: "must have required property '" + 'name' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err83];
+                  } else {
+                    vErrors.push(err83);
+                  }
+                  errors++;
+                }
+                for (const key6 in data34) {
                   if (!(key6 === 'namespace' || key6 === 'name')) {
-                    const err83 = {
+                    const err84 = {
                       instancePath: instancePath + '/spec/clusterServices/' + i12,
                       schemaPath: '#/properties/spec/properties/clusterServices/items/additionalProperties',
                       keyword: 'additionalProperties',
@@ -1641,18 +1660,18 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
-                      vErrors = [err83];
+                      vErrors = [err84];
                     } else {
-                      vErrors.push(err83);
+                      vErrors.push(err84);
                     }
                     errors++;
                   }
                 }
-                if (data33.namespace !== undefined) {
-                  const data34 = data33.namespace;
-                  if (typeof data34 === 'string') {
-                    if (data34.length > 63) {
-                      const err84 = {
+                if (data34.namespace !== undefined) {
+                  const data35 = data34.namespace;
+                  if (typeof data35 === 'string') {
+                    if (data35.length > 63) {
+                      const err85 = {
                         instancePath: instancePath + '/spec/clusterServices/' + i12 + '/namespace',
                         schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/maxLength',
                         keyword: 'maxLength',
@@ -1660,14 +1679,14 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 63 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err84];
+                        vErrors = [err85];
                       } else {
-                        vErrors.push(err84);
+                        vErrors.push(err85);
                       }
                       errors++;
                     }
                   } else {
-                    const err85 = {
+                    const err86 = {
                       instancePath: instancePath + '/spec/clusterServices/' + i12 + '/namespace',
                       schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/type',
                       keyword: 'type',
@@ -1675,18 +1694,18 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err85];
+                      vErrors = [err86];
                     } else {
-                      vErrors.push(err85);
+                      vErrors.push(err86);
                     }
                     errors++;
                   }
                 }
-                if (data33.name !== undefined) {
-                  const data35 = data33.name;
-                  if (typeof data35 === 'string') {
-                    if (data35.length > 63) {
-                      const err86 = {
+                if (data34.name !== undefined) {
+                  const data36 = data34.name;
+                  if (typeof data36 === 'string') {
+                    if (data36.length > 63) {
+                      const err87 = {
                         instancePath: instancePath + '/spec/clusterServices/' + i12 + '/name',
                         schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/maxLength',
                         keyword: 'maxLength',
@@ -1694,14 +1713,14 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 63 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err86];
+                        vErrors = [err87];
                       } else {
-                        vErrors.push(err86);
+                        vErrors.push(err87);
                       }
                       errors++;
                     }
                   } else {
-                    const err87 = {
+                    const err88 = {
                       instancePath: instancePath + '/spec/clusterServices/' + i12 + '/name',
                       schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/type',
                       keyword: 'type',
@@ -1709,15 +1728,15 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err87];
+                      vErrors = [err88];
                     } else {
-                      vErrors.push(err87);
+                      vErrors.push(err88);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err88 = {
+                const err89 = {
                   instancePath: instancePath + '/spec/clusterServices/' + i12,
                   schemaPath: '#/properties/spec/properties/clusterServices/items/type',
                   keyword: 'type',
@@ -1725,15 +1744,15 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err88];
+                  vErrors = [err89];
                 } else {
-                  vErrors.push(err88);
+                  vErrors.push(err89);
                 }
                 errors++;
               }
             }
           } else {
-            const err89 = {
+            const err90 = {
               instancePath: instancePath + '/spec/clusterServices',
               schemaPath: '#/properties/spec/properties/clusterServices/type',
               keyword: 'type',
@@ -1741,18 +1760,18 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err89];
+              vErrors = [err90];
             } else {
-              vErrors.push(err89);
+              vErrors.push(err90);
             }
             errors++;
           }
         }
         if (data3.servicesForNodes !== undefined) {
-          const data36 = data3.servicesForNodes;
-          if (Array.isArray(data36)) {
-            if (data36.length > 16) {
-              const err90 = {
+          const data37 = data3.servicesForNodes;
+          if (Array.isArray(data37)) {
+            if (data37.length > 16) {
+              const err91 = {
                 instancePath: instancePath + '/spec/servicesForNodes',
                 schemaPath: '#/properties/spec/properties/servicesForNodes/maxItems',
                 keyword: 'maxItems',
@@ -1760,38 +1779,23 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have more than 16 items',
               };
               if (vErrors === null) {
-                vErrors = [err90];
+                vErrors = [err91];
               } else {
-                vErrors.push(err90);
+                vErrors.push(err91);
               }
               errors++;
             }
-            const len9 = data36.length;
+            const len9 = data37.length;
             for (let i13 = 0; i13 < len9; i13++) {
-              const data37 = data36[i13];
-              if (data37 && typeof data37 == 'object' && !Array.isArray(data37)) {
-                if (data37.namespace === undefined) {
-                  const err91 = {
+              const data38 = data37[i13];
+              if (data38 && typeof data38 == 'object' && !Array.isArray(data38)) {
+                if (data38.namespace === undefined) {
+                  const err92 = {
                     instancePath: instancePath + '/spec/servicesForNodes/' + i13,
                     schemaPath: '#/properties/spec/properties/servicesForNodes/items/required',
                     keyword: 'required',
                     params: { missingProperty: 'namespace' },
                     message: "must have required property '" + 'namespace' + "'",
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err91];
-                  } else {
-                    vErrors.push(err91);
-                  }
-                  errors++;
-                }
-                if (data37.name === undefined) {
-                  const err92 = {
-                    instancePath: instancePath + '/spec/servicesForNodes/' + i13,
-                    schemaPath: '#/properties/spec/properties/servicesForNodes/items/required',
-                    keyword: 'required',
-                    params: { missingProperty: 'name' },
-                    message: "must have required property '" + 'name' + "'",
                   };
                   if (vErrors === null) {
                     vErrors = [err92];
@@ -1800,9 +1804,24 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                for (const key7 in data37) {
+                if (data38.name === undefined) {
+                  const err93 = {
+                    instancePath: instancePath + '/spec/servicesForNodes/' + i13,
+                    schemaPath: '#/properties/spec/properties/servicesForNodes/items/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'name' },
+                    message: "must have required property '" + 'name' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err93];
+                  } else {
+                    vErrors.push(err93);
+                  }
+                  errors++;
+                }
+                for (const key7 in data38) {
                   if (!(key7 === 'namespace' || key7 === 'name')) {
-                    const err93 = {
+                    const err94 = {
                       instancePath: instancePath + '/spec/servicesForNodes/' + i13,
                       schemaPath: '#/properties/spec/properties/servicesForNodes/items/additionalProperties',
                       keyword: 'additionalProperties',
@@ -1810,18 +1829,18 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
-                      vErrors = [err93];
+                      vErrors = [err94];
                     } else {
-                      vErrors.push(err93);
+                      vErrors.push(err94);
                     }
                     errors++;
                   }
                 }
-                if (data37.namespace !== undefined) {
-                  const data38 = data37.namespace;
-                  if (typeof data38 === 'string') {
-                    if (data38.length > 63) {
-                      const err94 = {
+                if (data38.namespace !== undefined) {
+                  const data39 = data38.namespace;
+                  if (typeof data39 === 'string') {
+                    if (data39.length > 63) {
+                      const err95 = {
                         instancePath: instancePath + '/spec/servicesForNodes/' + i13 + '/namespace',
                         schemaPath:
                           '#/properties/spec/properties/servicesForNodes/items/properties/namespace/maxLength',
@@ -1830,14 +1849,14 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 63 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err94];
+                        vErrors = [err95];
                       } else {
-                        vErrors.push(err94);
+                        vErrors.push(err95);
                       }
                       errors++;
                     }
                   } else {
-                    const err95 = {
+                    const err96 = {
                       instancePath: instancePath + '/spec/servicesForNodes/' + i13 + '/namespace',
                       schemaPath: '#/properties/spec/properties/servicesForNodes/items/properties/namespace/type',
                       keyword: 'type',
@@ -1845,18 +1864,18 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err95];
+                      vErrors = [err96];
                     } else {
-                      vErrors.push(err95);
+                      vErrors.push(err96);
                     }
                     errors++;
                   }
                 }
-                if (data37.name !== undefined) {
-                  const data39 = data37.name;
-                  if (typeof data39 === 'string') {
-                    if (data39.length > 63) {
-                      const err96 = {
+                if (data38.name !== undefined) {
+                  const data40 = data38.name;
+                  if (typeof data40 === 'string') {
+                    if (data40.length > 63) {
+                      const err97 = {
                         instancePath: instancePath + '/spec/servicesForNodes/' + i13 + '/name',
                         schemaPath: '#/properties/spec/properties/servicesForNodes/items/properties/name/maxLength',
                         keyword: 'maxLength',
@@ -1864,14 +1883,14 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 63 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err96];
+                        vErrors = [err97];
                       } else {
-                        vErrors.push(err96);
+                        vErrors.push(err97);
                       }
                       errors++;
                     }
                   } else {
-                    const err97 = {
+                    const err98 = {
                       instancePath: instancePath + '/spec/servicesForNodes/' + i13 + '/name',
                       schemaPath: '#/properties/spec/properties/servicesForNodes/items/properties/name/type',
                       keyword: 'type',
@@ -1879,15 +1898,15 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err97];
+                      vErrors = [err98];
                     } else {
-                      vErrors.push(err97);
+                      vErrors.push(err98);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err98 = {
+                const err99 = {
                   instancePath: instancePath + '/spec/servicesForNodes/' + i13,
                   schemaPath: '#/properties/spec/properties/servicesForNodes/items/type',
                   keyword: 'type',
@@ -1895,38 +1914,20 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err98];
+                  vErrors = [err99];
                 } else {
-                  vErrors.push(err98);
+                  vErrors.push(err99);
                 }
                 errors++;
               }
             }
           } else {
-            const err99 = {
+            const err100 = {
               instancePath: instancePath + '/spec/servicesForNodes',
               schemaPath: '#/properties/spec/properties/servicesForNodes/type',
               keyword: 'type',
               params: { type: 'array' },
               message: 'must be array',
-            };
-            if (vErrors === null) {
-              vErrors = [err99];
-            } else {
-              vErrors.push(err99);
-            }
-            errors++;
-          }
-        }
-        if (data3.multicast !== undefined) {
-          const data40 = data3.multicast;
-          if (typeof data40 !== 'string') {
-            const err100 = {
-              instancePath: instancePath + '/spec/multicast',
-              schemaPath: '#/properties/spec/properties/multicast/type',
-              keyword: 'type',
-              params: { type: 'string' },
-              message: 'must be string',
             };
             if (vErrors === null) {
               vErrors = [err100];
@@ -1935,13 +1936,16 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
             }
             errors++;
           }
-          if (!(data40 === 'Flooded' || data40 === 'Joined')) {
+        }
+        if (data3.multicast !== undefined) {
+          const data41 = data3.multicast;
+          if (typeof data41 !== 'string') {
             const err101 = {
               instancePath: instancePath + '/spec/multicast',
-              schemaPath: '#/properties/spec/properties/multicast/enum',
-              keyword: 'enum',
-              params: { allowedValues: schema11.properties.spec.properties.multicast.enum },
-              message: 'must be equal to one of the allowed values',
+              schemaPath: '#/properties/spec/properties/multicast/type',
+              keyword: 'type',
+              params: { type: 'string' },
+              message: 'must be string',
             };
             if (vErrors === null) {
               vErrors = [err101];
@@ -1950,29 +1954,26 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
             }
             errors++;
           }
+          if (!(data41 === 'Flooded' || data41 === 'Joined')) {
+            const err102 = {
+              instancePath: instancePath + '/spec/multicast',
+              schemaPath: '#/properties/spec/properties/multicast/enum',
+              keyword: 'enum',
+              params: { allowedValues: schema11.properties.spec.properties.multicast.enum },
+              message: 'must be equal to one of the allowed values',
+            };
+            if (vErrors === null) {
+              vErrors = [err102];
+            } else {
+              vErrors.push(err102);
+            }
+            errors++;
+          }
         }
       } else {
-        const err102 = {
+        const err103 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
-          keyword: 'type',
-          params: { type: 'object' },
-          message: 'must be object',
-        };
-        if (vErrors === null) {
-          vErrors = [err102];
-        } else {
-          vErrors.push(err102);
-        }
-        errors++;
-      }
-    }
-    if (data.status !== undefined) {
-      const data41 = data.status;
-      if (!(data41 && typeof data41 == 'object' && !Array.isArray(data41))) {
-        const err103 = {
-          instancePath: instancePath + '/status',
-          schemaPath: '#/properties/status/type',
           keyword: 'type',
           params: { type: 'object' },
           message: 'must be object',
@@ -1985,8 +1986,26 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
         errors++;
       }
     }
+    if (data.status !== undefined) {
+      const data42 = data.status;
+      if (!(data42 && typeof data42 == 'object' && !Array.isArray(data42))) {
+        const err104 = {
+          instancePath: instancePath + '/status',
+          schemaPath: '#/properties/status/type',
+          keyword: 'type',
+          params: { type: 'object' },
+          message: 'must be object',
+        };
+        if (vErrors === null) {
+          vErrors = [err104];
+        } else {
+          vErrors.push(err104);
+        }
+        errors++;
+      }
+    }
   } else {
-    const err104 = {
+    const err105 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -1994,9 +2013,9 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err104];
+      vErrors = [err105];
     } else {
-      vErrors.push(err104);
+      vErrors.push(err105);
     }
     errors++;
   }
@@ -9376,8 +9395,5715 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
   return errors === 0;
 }
 
-export const validateIP = validate14;
+export const validateVpcClass = validate14;
 const schema15 = {
+  $id: 'VpcClass',
+  type: 'object',
+  required: ['spec'],
+  properties: {
+    apiVersion: { const: 'subnetes.io/v1alpha1' },
+    kind: { const: 'VpcClass' },
+    metadata: { type: 'object' },
+    spec: {
+      type: 'object',
+      properties: {
+        ranges: {
+          type: 'array',
+          minItems: 1,
+          maxItems: 8,
+          items: {
+            type: 'object',
+            properties: {
+              cidr: { type: 'string', maxLength: 64 },
+              prefixLength: { type: 'integer', minimum: 8, maximum: 120 },
+            },
+            required: ['cidr', 'prefixLength'],
+            additionalProperties: false,
+          },
+        },
+        ownRanges: { type: 'array', minItems: 1, maxItems: 8, items: { type: 'string', maxLength: 64 } },
+        limits: {
+          type: 'object',
+          properties: {
+            claims: { type: 'integer', minimum: 0, maximum: 1000 },
+            subnets: { type: 'integer', minimum: 0, maximum: 1000 },
+            ipv4Addresses: { type: 'integer', minimum: 0, maximum: 16777216 },
+            peerings: { type: 'integer', minimum: 0, maximum: 1000 },
+          },
+          required: ['claims', 'subnets', 'ipv4Addresses'],
+          additionalProperties: false,
+        },
+        vpc: {
+          type: 'object',
+          properties: {
+            clusterServices: {
+              type: 'array',
+              maxItems: 16,
+              items: {
+                type: 'object',
+                properties: { namespace: { type: 'string', maxLength: 63 }, name: { type: 'string', maxLength: 63 } },
+                required: ['namespace', 'name'],
+                additionalProperties: false,
+              },
+            },
+          },
+          required: [],
+          additionalProperties: false,
+        },
+        subnet: {
+          type: 'object',
+          properties: {
+            qos: {
+              type: 'object',
+              properties: {
+                ingress: {
+                  type: 'object',
+                  properties: { rate: { type: 'string', maxLength: 32 }, burst: { type: 'string', maxLength: 32 } },
+                  required: ['rate'],
+                  additionalProperties: false,
+                },
+                egress: {
+                  type: 'object',
+                  properties: { rate: { type: 'string', maxLength: 32 }, burst: { type: 'string', maxLength: 32 } },
+                  required: ['rate'],
+                  additionalProperties: false,
+                },
+                marking: { type: 'string', enum: ['Allowed', 'Denied'] },
+              },
+              required: ['marking'],
+              additionalProperties: false,
+            },
+            dhcp: {
+              type: 'object',
+              properties: {
+                mode: { type: 'string', enum: ['Enabled', 'Disabled'] },
+                leaseSeconds: { type: 'integer', minimum: 60, maximum: 31536000 },
+                dnsServers: { type: 'array', maxItems: 4, items: { type: 'string', maxLength: 64 } },
+                searchDomains: { type: 'array', maxItems: 8, items: { type: 'string', maxLength: 253 } },
+                ntpServers: { type: 'array', maxItems: 4, items: { type: 'string', maxLength: 64 } },
+              },
+              required: ['mode', 'leaseSeconds'],
+              additionalProperties: false,
+            },
+            retain: {
+              type: 'string',
+              enum: ['Never', 'StatefulSets', 'VirtualMachines', 'StatefulSetsAndVirtualMachines'],
+            },
+            mtu: { type: 'integer', minimum: 1280, maximum: 9216 },
+            limits: {
+              type: 'object',
+              properties: { addressesPerNamespace: { type: 'integer', minimum: 1, maximum: 1000000 } },
+              required: [],
+              additionalProperties: false,
+            },
+          },
+          required: ['qos', 'dhcp', 'retain'],
+          additionalProperties: false,
+        },
+        gateway: {
+          type: 'object',
+          properties: {
+            external: {
+              type: 'object',
+              properties: { subnet: { type: 'string', maxLength: 63 } },
+              required: ['subnet'],
+              additionalProperties: false,
+            },
+            placement: {
+              type: 'object',
+              properties: {
+                nodeSelector: {
+                  type: 'object',
+                  properties: {
+                    matchLabels: {
+                      type: 'object',
+                      maxProperties: 32,
+                      additionalProperties: { type: 'string', maxLength: 63 },
+                    },
+                    matchExpressions: {
+                      type: 'array',
+                      maxItems: 16,
+                      items: {
+                        type: 'object',
+                        properties: {
+                          key: { type: 'string', maxLength: 317 },
+                          operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                          values: { type: 'array', maxItems: 32, items: { type: 'string', maxLength: 63 } },
+                        },
+                        required: ['key', 'operator'],
+                        additionalProperties: false,
+                      },
+                    },
+                  },
+                  required: [],
+                  additionalProperties: false,
+                },
+                replicas: { type: 'integer', minimum: 1, maximum: 5 },
+                preferredNodes: { type: 'array', maxItems: 5, items: { type: 'string', maxLength: 253 } },
+                failback: { type: 'string', enum: ['Always', 'Never'] },
+              },
+              required: ['replicas'],
+              additionalProperties: false,
+            },
+            qos: {
+              type: 'object',
+              properties: {
+                ingress: {
+                  type: 'object',
+                  properties: { rate: { type: 'string', maxLength: 32 }, burst: { type: 'string', maxLength: 32 } },
+                  required: ['rate'],
+                  additionalProperties: false,
+                },
+                egress: {
+                  type: 'object',
+                  properties: { rate: { type: 'string', maxLength: 32 }, burst: { type: 'string', maxLength: 32 } },
+                  required: ['rate'],
+                  additionalProperties: false,
+                },
+              },
+              required: [],
+              additionalProperties: false,
+            },
+          },
+          required: ['external', 'placement'],
+          additionalProperties: false,
+        },
+        sharedVpc: { type: 'string', maxLength: 63 },
+        allowFrom: {
+          type: 'array',
+          maxItems: 16,
+          items: {
+            type: 'object',
+            properties: { subnet: { type: 'string', maxLength: 63 }, cidr: { type: 'string', maxLength: 64 } },
+            required: [],
+            additionalProperties: false,
+          },
+        },
+        interfaces: { type: 'string', enum: ['All', 'Additional'] },
+      },
+      required: ['ranges', 'limits'],
+      additionalProperties: false,
+    },
+    status: { type: 'object' },
+  },
+  additionalProperties: false,
+};
+
+function validate14(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+  /*# sourceURL="VpcClass" */
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == 'object' && !Array.isArray(data)) {
+    if (data.spec === undefined) {
+      const err0 = {
+        instancePath,
+        schemaPath: '#/required',
+        keyword: 'required',
+        params: { missingProperty: 'spec' },
+        message: "must have required property '" + 'spec' + "'",
+      };
+      if (vErrors === null) {
+        vErrors = [err0];
+      } else {
+        vErrors.push(err0);
+      }
+      errors++;
+    }
+    for (const key0 in data) {
+      if (!(key0 === 'apiVersion' || key0 === 'kind' || key0 === 'metadata' || key0 === 'spec' || key0 === 'status')) {
+        const err1 = {
+          instancePath,
+          schemaPath: '#/additionalProperties',
+          keyword: 'additionalProperties',
+          params: { additionalProperty: key0 },
+          message: 'must NOT have additional properties',
+        };
+        if (vErrors === null) {
+          vErrors = [err1];
+        } else {
+          vErrors.push(err1);
+        }
+        errors++;
+      }
+    }
+    if (data.apiVersion !== undefined) {
+      if ('subnetes.io/v1alpha1' !== data.apiVersion) {
+        const err2 = {
+          instancePath: instancePath + '/apiVersion',
+          schemaPath: '#/properties/apiVersion/const',
+          keyword: 'const',
+          params: { allowedValue: 'subnetes.io/v1alpha1' },
+          message: 'must be equal to constant',
+        };
+        if (vErrors === null) {
+          vErrors = [err2];
+        } else {
+          vErrors.push(err2);
+        }
+        errors++;
+      }
+    }
+    if (data.kind !== undefined) {
+      if ('VpcClass' !== data.kind) {
+        const err3 = {
+          instancePath: instancePath + '/kind',
+          schemaPath: '#/properties/kind/const',
+          keyword: 'const',
+          params: { allowedValue: 'VpcClass' },
+          message: 'must be equal to constant',
+        };
+        if (vErrors === null) {
+          vErrors = [err3];
+        } else {
+          vErrors.push(err3);
+        }
+        errors++;
+      }
+    }
+    if (data.metadata !== undefined) {
+      const data2 = data.metadata;
+      if (!(data2 && typeof data2 == 'object' && !Array.isArray(data2))) {
+        const err4 = {
+          instancePath: instancePath + '/metadata',
+          schemaPath: '#/properties/metadata/type',
+          keyword: 'type',
+          params: { type: 'object' },
+          message: 'must be object',
+        };
+        if (vErrors === null) {
+          vErrors = [err4];
+        } else {
+          vErrors.push(err4);
+        }
+        errors++;
+      }
+    }
+    if (data.spec !== undefined) {
+      const data3 = data.spec;
+      if (data3 && typeof data3 == 'object' && !Array.isArray(data3)) {
+        if (data3.ranges === undefined) {
+          const err5 = {
+            instancePath: instancePath + '/spec',
+            schemaPath: '#/properties/spec/required',
+            keyword: 'required',
+            params: { missingProperty: 'ranges' },
+            message: "must have required property '" + 'ranges' + "'",
+          };
+          if (vErrors === null) {
+            vErrors = [err5];
+          } else {
+            vErrors.push(err5);
+          }
+          errors++;
+        }
+        if (data3.limits === undefined) {
+          const err6 = {
+            instancePath: instancePath + '/spec',
+            schemaPath: '#/properties/spec/required',
+            keyword: 'required',
+            params: { missingProperty: 'limits' },
+            message: "must have required property '" + 'limits' + "'",
+          };
+          if (vErrors === null) {
+            vErrors = [err6];
+          } else {
+            vErrors.push(err6);
+          }
+          errors++;
+        }
+        for (const key1 in data3) {
+          if (!func2.call(schema15.properties.spec.properties, key1)) {
+            const err7 = {
+              instancePath: instancePath + '/spec',
+              schemaPath: '#/properties/spec/additionalProperties',
+              keyword: 'additionalProperties',
+              params: { additionalProperty: key1 },
+              message: 'must NOT have additional properties',
+            };
+            if (vErrors === null) {
+              vErrors = [err7];
+            } else {
+              vErrors.push(err7);
+            }
+            errors++;
+          }
+        }
+        if (data3.ranges !== undefined) {
+          const data4 = data3.ranges;
+          if (Array.isArray(data4)) {
+            if (data4.length > 8) {
+              const err8 = {
+                instancePath: instancePath + '/spec/ranges',
+                schemaPath: '#/properties/spec/properties/ranges/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 8 },
+                message: 'must NOT have more than 8 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err8];
+              } else {
+                vErrors.push(err8);
+              }
+              errors++;
+            }
+            if (data4.length < 1) {
+              const err9 = {
+                instancePath: instancePath + '/spec/ranges',
+                schemaPath: '#/properties/spec/properties/ranges/minItems',
+                keyword: 'minItems',
+                params: { limit: 1 },
+                message: 'must NOT have fewer than 1 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err9];
+              } else {
+                vErrors.push(err9);
+              }
+              errors++;
+            }
+            const len0 = data4.length;
+            for (let i0 = 0; i0 < len0; i0++) {
+              const data5 = data4[i0];
+              if (data5 && typeof data5 == 'object' && !Array.isArray(data5)) {
+                if (data5.cidr === undefined) {
+                  const err10 = {
+                    instancePath: instancePath + '/spec/ranges/' + i0,
+                    schemaPath: '#/properties/spec/properties/ranges/items/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'cidr' },
+                    message: "must have required property '" + 'cidr' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err10];
+                  } else {
+                    vErrors.push(err10);
+                  }
+                  errors++;
+                }
+                if (data5.prefixLength === undefined) {
+                  const err11 = {
+                    instancePath: instancePath + '/spec/ranges/' + i0,
+                    schemaPath: '#/properties/spec/properties/ranges/items/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'prefixLength' },
+                    message: "must have required property '" + 'prefixLength' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err11];
+                  } else {
+                    vErrors.push(err11);
+                  }
+                  errors++;
+                }
+                for (const key2 in data5) {
+                  if (!(key2 === 'cidr' || key2 === 'prefixLength')) {
+                    const err12 = {
+                      instancePath: instancePath + '/spec/ranges/' + i0,
+                      schemaPath: '#/properties/spec/properties/ranges/items/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key2 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err12];
+                    } else {
+                      vErrors.push(err12);
+                    }
+                    errors++;
+                  }
+                }
+                if (data5.cidr !== undefined) {
+                  const data6 = data5.cidr;
+                  if (typeof data6 === 'string') {
+                    if (data6.length > 64) {
+                      const err13 = {
+                        instancePath: instancePath + '/spec/ranges/' + i0 + '/cidr',
+                        schemaPath: '#/properties/spec/properties/ranges/items/properties/cidr/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 64 },
+                        message: 'must NOT have more than 64 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err13];
+                      } else {
+                        vErrors.push(err13);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err14 = {
+                      instancePath: instancePath + '/spec/ranges/' + i0 + '/cidr',
+                      schemaPath: '#/properties/spec/properties/ranges/items/properties/cidr/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err14];
+                    } else {
+                      vErrors.push(err14);
+                    }
+                    errors++;
+                  }
+                }
+                if (data5.prefixLength !== undefined) {
+                  const data7 = data5.prefixLength;
+                  if (!(typeof data7 == 'number' && !(data7 % 1) && !isNaN(data7) && isFinite(data7))) {
+                    const err15 = {
+                      instancePath: instancePath + '/spec/ranges/' + i0 + '/prefixLength',
+                      schemaPath: '#/properties/spec/properties/ranges/items/properties/prefixLength/type',
+                      keyword: 'type',
+                      params: { type: 'integer' },
+                      message: 'must be integer',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err15];
+                    } else {
+                      vErrors.push(err15);
+                    }
+                    errors++;
+                  }
+                  if (typeof data7 == 'number' && isFinite(data7)) {
+                    if (data7 > 120 || isNaN(data7)) {
+                      const err16 = {
+                        instancePath: instancePath + '/spec/ranges/' + i0 + '/prefixLength',
+                        schemaPath: '#/properties/spec/properties/ranges/items/properties/prefixLength/maximum',
+                        keyword: 'maximum',
+                        params: { comparison: '<=', limit: 120 },
+                        message: 'must be <= 120',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err16];
+                      } else {
+                        vErrors.push(err16);
+                      }
+                      errors++;
+                    }
+                    if (data7 < 8 || isNaN(data7)) {
+                      const err17 = {
+                        instancePath: instancePath + '/spec/ranges/' + i0 + '/prefixLength',
+                        schemaPath: '#/properties/spec/properties/ranges/items/properties/prefixLength/minimum',
+                        keyword: 'minimum',
+                        params: { comparison: '>=', limit: 8 },
+                        message: 'must be >= 8',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err17];
+                      } else {
+                        vErrors.push(err17);
+                      }
+                      errors++;
+                    }
+                  }
+                }
+              } else {
+                const err18 = {
+                  instancePath: instancePath + '/spec/ranges/' + i0,
+                  schemaPath: '#/properties/spec/properties/ranges/items/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err18];
+                } else {
+                  vErrors.push(err18);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err19 = {
+              instancePath: instancePath + '/spec/ranges',
+              schemaPath: '#/properties/spec/properties/ranges/type',
+              keyword: 'type',
+              params: { type: 'array' },
+              message: 'must be array',
+            };
+            if (vErrors === null) {
+              vErrors = [err19];
+            } else {
+              vErrors.push(err19);
+            }
+            errors++;
+          }
+        }
+        if (data3.ownRanges !== undefined) {
+          const data8 = data3.ownRanges;
+          if (Array.isArray(data8)) {
+            if (data8.length > 8) {
+              const err20 = {
+                instancePath: instancePath + '/spec/ownRanges',
+                schemaPath: '#/properties/spec/properties/ownRanges/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 8 },
+                message: 'must NOT have more than 8 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err20];
+              } else {
+                vErrors.push(err20);
+              }
+              errors++;
+            }
+            if (data8.length < 1) {
+              const err21 = {
+                instancePath: instancePath + '/spec/ownRanges',
+                schemaPath: '#/properties/spec/properties/ownRanges/minItems',
+                keyword: 'minItems',
+                params: { limit: 1 },
+                message: 'must NOT have fewer than 1 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err21];
+              } else {
+                vErrors.push(err21);
+              }
+              errors++;
+            }
+            const len1 = data8.length;
+            for (let i1 = 0; i1 < len1; i1++) {
+              const data9 = data8[i1];
+              if (typeof data9 === 'string') {
+                if (data9.length > 64) {
+                  const err22 = {
+                    instancePath: instancePath + '/spec/ownRanges/' + i1,
+                    schemaPath: '#/properties/spec/properties/ownRanges/items/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 64 },
+                    message: 'must NOT have more than 64 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err22];
+                  } else {
+                    vErrors.push(err22);
+                  }
+                  errors++;
+                }
+              } else {
+                const err23 = {
+                  instancePath: instancePath + '/spec/ownRanges/' + i1,
+                  schemaPath: '#/properties/spec/properties/ownRanges/items/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err23];
+                } else {
+                  vErrors.push(err23);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err24 = {
+              instancePath: instancePath + '/spec/ownRanges',
+              schemaPath: '#/properties/spec/properties/ownRanges/type',
+              keyword: 'type',
+              params: { type: 'array' },
+              message: 'must be array',
+            };
+            if (vErrors === null) {
+              vErrors = [err24];
+            } else {
+              vErrors.push(err24);
+            }
+            errors++;
+          }
+        }
+        if (data3.limits !== undefined) {
+          const data10 = data3.limits;
+          if (data10 && typeof data10 == 'object' && !Array.isArray(data10)) {
+            if (data10.claims === undefined) {
+              const err25 = {
+                instancePath: instancePath + '/spec/limits',
+                schemaPath: '#/properties/spec/properties/limits/required',
+                keyword: 'required',
+                params: { missingProperty: 'claims' },
+                message: "must have required property '" + 'claims' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err25];
+              } else {
+                vErrors.push(err25);
+              }
+              errors++;
+            }
+            if (data10.subnets === undefined) {
+              const err26 = {
+                instancePath: instancePath + '/spec/limits',
+                schemaPath: '#/properties/spec/properties/limits/required',
+                keyword: 'required',
+                params: { missingProperty: 'subnets' },
+                message: "must have required property '" + 'subnets' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err26];
+              } else {
+                vErrors.push(err26);
+              }
+              errors++;
+            }
+            if (data10.ipv4Addresses === undefined) {
+              const err27 = {
+                instancePath: instancePath + '/spec/limits',
+                schemaPath: '#/properties/spec/properties/limits/required',
+                keyword: 'required',
+                params: { missingProperty: 'ipv4Addresses' },
+                message: "must have required property '" + 'ipv4Addresses' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err27];
+              } else {
+                vErrors.push(err27);
+              }
+              errors++;
+            }
+            for (const key3 in data10) {
+              if (!(key3 === 'claims' || key3 === 'subnets' || key3 === 'ipv4Addresses' || key3 === 'peerings')) {
+                const err28 = {
+                  instancePath: instancePath + '/spec/limits',
+                  schemaPath: '#/properties/spec/properties/limits/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key3 },
+                  message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err28];
+                } else {
+                  vErrors.push(err28);
+                }
+                errors++;
+              }
+            }
+            if (data10.claims !== undefined) {
+              const data11 = data10.claims;
+              if (!(typeof data11 == 'number' && !(data11 % 1) && !isNaN(data11) && isFinite(data11))) {
+                const err29 = {
+                  instancePath: instancePath + '/spec/limits/claims',
+                  schemaPath: '#/properties/spec/properties/limits/properties/claims/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err29];
+                } else {
+                  vErrors.push(err29);
+                }
+                errors++;
+              }
+              if (typeof data11 == 'number' && isFinite(data11)) {
+                if (data11 > 1000 || isNaN(data11)) {
+                  const err30 = {
+                    instancePath: instancePath + '/spec/limits/claims',
+                    schemaPath: '#/properties/spec/properties/limits/properties/claims/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 1000 },
+                    message: 'must be <= 1000',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err30];
+                  } else {
+                    vErrors.push(err30);
+                  }
+                  errors++;
+                }
+                if (data11 < 0 || isNaN(data11)) {
+                  const err31 = {
+                    instancePath: instancePath + '/spec/limits/claims',
+                    schemaPath: '#/properties/spec/properties/limits/properties/claims/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 0 },
+                    message: 'must be >= 0',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err31];
+                  } else {
+                    vErrors.push(err31);
+                  }
+                  errors++;
+                }
+              }
+            }
+            if (data10.subnets !== undefined) {
+              const data12 = data10.subnets;
+              if (!(typeof data12 == 'number' && !(data12 % 1) && !isNaN(data12) && isFinite(data12))) {
+                const err32 = {
+                  instancePath: instancePath + '/spec/limits/subnets',
+                  schemaPath: '#/properties/spec/properties/limits/properties/subnets/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err32];
+                } else {
+                  vErrors.push(err32);
+                }
+                errors++;
+              }
+              if (typeof data12 == 'number' && isFinite(data12)) {
+                if (data12 > 1000 || isNaN(data12)) {
+                  const err33 = {
+                    instancePath: instancePath + '/spec/limits/subnets',
+                    schemaPath: '#/properties/spec/properties/limits/properties/subnets/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 1000 },
+                    message: 'must be <= 1000',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err33];
+                  } else {
+                    vErrors.push(err33);
+                  }
+                  errors++;
+                }
+                if (data12 < 0 || isNaN(data12)) {
+                  const err34 = {
+                    instancePath: instancePath + '/spec/limits/subnets',
+                    schemaPath: '#/properties/spec/properties/limits/properties/subnets/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 0 },
+                    message: 'must be >= 0',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err34];
+                  } else {
+                    vErrors.push(err34);
+                  }
+                  errors++;
+                }
+              }
+            }
+            if (data10.ipv4Addresses !== undefined) {
+              const data13 = data10.ipv4Addresses;
+              if (!(typeof data13 == 'number' && !(data13 % 1) && !isNaN(data13) && isFinite(data13))) {
+                const err35 = {
+                  instancePath: instancePath + '/spec/limits/ipv4Addresses',
+                  schemaPath: '#/properties/spec/properties/limits/properties/ipv4Addresses/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err35];
+                } else {
+                  vErrors.push(err35);
+                }
+                errors++;
+              }
+              if (typeof data13 == 'number' && isFinite(data13)) {
+                if (data13 > 16777216 || isNaN(data13)) {
+                  const err36 = {
+                    instancePath: instancePath + '/spec/limits/ipv4Addresses',
+                    schemaPath: '#/properties/spec/properties/limits/properties/ipv4Addresses/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 16777216 },
+                    message: 'must be <= 16777216',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err36];
+                  } else {
+                    vErrors.push(err36);
+                  }
+                  errors++;
+                }
+                if (data13 < 0 || isNaN(data13)) {
+                  const err37 = {
+                    instancePath: instancePath + '/spec/limits/ipv4Addresses',
+                    schemaPath: '#/properties/spec/properties/limits/properties/ipv4Addresses/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 0 },
+                    message: 'must be >= 0',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err37];
+                  } else {
+                    vErrors.push(err37);
+                  }
+                  errors++;
+                }
+              }
+            }
+            if (data10.peerings !== undefined) {
+              const data14 = data10.peerings;
+              if (!(typeof data14 == 'number' && !(data14 % 1) && !isNaN(data14) && isFinite(data14))) {
+                const err38 = {
+                  instancePath: instancePath + '/spec/limits/peerings',
+                  schemaPath: '#/properties/spec/properties/limits/properties/peerings/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err38];
+                } else {
+                  vErrors.push(err38);
+                }
+                errors++;
+              }
+              if (typeof data14 == 'number' && isFinite(data14)) {
+                if (data14 > 1000 || isNaN(data14)) {
+                  const err39 = {
+                    instancePath: instancePath + '/spec/limits/peerings',
+                    schemaPath: '#/properties/spec/properties/limits/properties/peerings/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 1000 },
+                    message: 'must be <= 1000',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err39];
+                  } else {
+                    vErrors.push(err39);
+                  }
+                  errors++;
+                }
+                if (data14 < 0 || isNaN(data14)) {
+                  const err40 = {
+                    instancePath: instancePath + '/spec/limits/peerings',
+                    schemaPath: '#/properties/spec/properties/limits/properties/peerings/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 0 },
+                    message: 'must be >= 0',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err40];
+                  } else {
+                    vErrors.push(err40);
+                  }
+                  errors++;
+                }
+              }
+            }
+          } else {
+            const err41 = {
+              instancePath: instancePath + '/spec/limits',
+              schemaPath: '#/properties/spec/properties/limits/type',
+              keyword: 'type',
+              params: { type: 'object' },
+              message: 'must be object',
+            };
+            if (vErrors === null) {
+              vErrors = [err41];
+            } else {
+              vErrors.push(err41);
+            }
+            errors++;
+          }
+        }
+        if (data3.vpc !== undefined) {
+          const data15 = data3.vpc;
+          if (data15 && typeof data15 == 'object' && !Array.isArray(data15)) {
+            for (const key4 in data15) {
+              if (!(key4 === 'clusterServices')) {
+                const err42 = {
+                  instancePath: instancePath + '/spec/vpc',
+                  schemaPath: '#/properties/spec/properties/vpc/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key4 },
+                  message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err42];
+                } else {
+                  vErrors.push(err42);
+                }
+                errors++;
+              }
+            }
+            if (data15.clusterServices !== undefined) {
+              const data16 = data15.clusterServices;
+              if (Array.isArray(data16)) {
+                if (data16.length > 16) {
+                  const err43 = {
+                    instancePath: instancePath + '/spec/vpc/clusterServices',
+                    schemaPath: '#/properties/spec/properties/vpc/properties/clusterServices/maxItems',
+                    keyword: 'maxItems',
+                    params: { limit: 16 },
+                    message: 'must NOT have more than 16 items',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err43];
+                  } else {
+                    vErrors.push(err43);
+                  }
+                  errors++;
+                }
+                const len2 = data16.length;
+                for (let i2 = 0; i2 < len2; i2++) {
+                  const data17 = data16[i2];
+                  if (data17 && typeof data17 == 'object' && !Array.isArray(data17)) {
+                    if (data17.namespace === undefined) {
+                      const err44 = {
+                        instancePath: instancePath + '/spec/vpc/clusterServices/' + i2,
+                        schemaPath: '#/properties/spec/properties/vpc/properties/clusterServices/items/required',
+                        keyword: 'required',
+                        params: { missingProperty: 'namespace' },
+                        message: "must have required property '" + 'namespace' + "'",
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err44];
+                      } else {
+                        vErrors.push(err44);
+                      }
+                      errors++;
+                    }
+                    if (data17.name === undefined) {
+                      const err45 = {
+                        instancePath: instancePath + '/spec/vpc/clusterServices/' + i2,
+                        schemaPath: '#/properties/spec/properties/vpc/properties/clusterServices/items/required',
+                        keyword: 'required',
+                        params: { missingProperty: 'name' },
+                        message: "must have required property '" + 'name' + "'",
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err45];
+                      } else {
+                        vErrors.push(err45);
+                      }
+                      errors++;
+                    }
+                    for (const key5 in data17) {
+                      if (!(key5 === 'namespace' || key5 === 'name')) {
+                        const err46 = {
+                          instancePath: instancePath + '/spec/vpc/clusterServices/' + i2,
+                          schemaPath:
+                            '#/properties/spec/properties/vpc/properties/clusterServices/items/additionalProperties',
+                          keyword: 'additionalProperties',
+                          params: { additionalProperty: key5 },
+                          message: 'must NOT have additional properties',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err46];
+                        } else {
+                          vErrors.push(err46);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data17.namespace !== undefined) {
+                      const data18 = data17.namespace;
+                      if (typeof data18 === 'string') {
+                        if (data18.length > 63) {
+                          const err47 = {
+                            instancePath: instancePath + '/spec/vpc/clusterServices/' + i2 + '/namespace',
+                            schemaPath:
+                              '#/properties/spec/properties/vpc/properties/clusterServices/items/properties/namespace/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 63 },
+                            message: 'must NOT have more than 63 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err47];
+                          } else {
+                            vErrors.push(err47);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err48 = {
+                          instancePath: instancePath + '/spec/vpc/clusterServices/' + i2 + '/namespace',
+                          schemaPath:
+                            '#/properties/spec/properties/vpc/properties/clusterServices/items/properties/namespace/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err48];
+                        } else {
+                          vErrors.push(err48);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data17.name !== undefined) {
+                      const data19 = data17.name;
+                      if (typeof data19 === 'string') {
+                        if (data19.length > 63) {
+                          const err49 = {
+                            instancePath: instancePath + '/spec/vpc/clusterServices/' + i2 + '/name',
+                            schemaPath:
+                              '#/properties/spec/properties/vpc/properties/clusterServices/items/properties/name/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 63 },
+                            message: 'must NOT have more than 63 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err49];
+                          } else {
+                            vErrors.push(err49);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err50 = {
+                          instancePath: instancePath + '/spec/vpc/clusterServices/' + i2 + '/name',
+                          schemaPath:
+                            '#/properties/spec/properties/vpc/properties/clusterServices/items/properties/name/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err50];
+                        } else {
+                          vErrors.push(err50);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err51 = {
+                      instancePath: instancePath + '/spec/vpc/clusterServices/' + i2,
+                      schemaPath: '#/properties/spec/properties/vpc/properties/clusterServices/items/type',
+                      keyword: 'type',
+                      params: { type: 'object' },
+                      message: 'must be object',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err51];
+                    } else {
+                      vErrors.push(err51);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err52 = {
+                  instancePath: instancePath + '/spec/vpc/clusterServices',
+                  schemaPath: '#/properties/spec/properties/vpc/properties/clusterServices/type',
+                  keyword: 'type',
+                  params: { type: 'array' },
+                  message: 'must be array',
+                };
+                if (vErrors === null) {
+                  vErrors = [err52];
+                } else {
+                  vErrors.push(err52);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err53 = {
+              instancePath: instancePath + '/spec/vpc',
+              schemaPath: '#/properties/spec/properties/vpc/type',
+              keyword: 'type',
+              params: { type: 'object' },
+              message: 'must be object',
+            };
+            if (vErrors === null) {
+              vErrors = [err53];
+            } else {
+              vErrors.push(err53);
+            }
+            errors++;
+          }
+        }
+        if (data3.subnet !== undefined) {
+          const data20 = data3.subnet;
+          if (data20 && typeof data20 == 'object' && !Array.isArray(data20)) {
+            if (data20.qos === undefined) {
+              const err54 = {
+                instancePath: instancePath + '/spec/subnet',
+                schemaPath: '#/properties/spec/properties/subnet/required',
+                keyword: 'required',
+                params: { missingProperty: 'qos' },
+                message: "must have required property '" + 'qos' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err54];
+              } else {
+                vErrors.push(err54);
+              }
+              errors++;
+            }
+            if (data20.dhcp === undefined) {
+              const err55 = {
+                instancePath: instancePath + '/spec/subnet',
+                schemaPath: '#/properties/spec/properties/subnet/required',
+                keyword: 'required',
+                params: { missingProperty: 'dhcp' },
+                message: "must have required property '" + 'dhcp' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err55];
+              } else {
+                vErrors.push(err55);
+              }
+              errors++;
+            }
+            if (data20.retain === undefined) {
+              const err56 = {
+                instancePath: instancePath + '/spec/subnet',
+                schemaPath: '#/properties/spec/properties/subnet/required',
+                keyword: 'required',
+                params: { missingProperty: 'retain' },
+                message: "must have required property '" + 'retain' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err56];
+              } else {
+                vErrors.push(err56);
+              }
+              errors++;
+            }
+            for (const key6 in data20) {
+              if (!(key6 === 'qos' || key6 === 'dhcp' || key6 === 'retain' || key6 === 'mtu' || key6 === 'limits')) {
+                const err57 = {
+                  instancePath: instancePath + '/spec/subnet',
+                  schemaPath: '#/properties/spec/properties/subnet/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key6 },
+                  message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err57];
+                } else {
+                  vErrors.push(err57);
+                }
+                errors++;
+              }
+            }
+            if (data20.qos !== undefined) {
+              const data21 = data20.qos;
+              if (data21 && typeof data21 == 'object' && !Array.isArray(data21)) {
+                if (data21.marking === undefined) {
+                  const err58 = {
+                    instancePath: instancePath + '/spec/subnet/qos',
+                    schemaPath: '#/properties/spec/properties/subnet/properties/qos/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'marking' },
+                    message: "must have required property '" + 'marking' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err58];
+                  } else {
+                    vErrors.push(err58);
+                  }
+                  errors++;
+                }
+                for (const key7 in data21) {
+                  if (!(key7 === 'ingress' || key7 === 'egress' || key7 === 'marking')) {
+                    const err59 = {
+                      instancePath: instancePath + '/spec/subnet/qos',
+                      schemaPath: '#/properties/spec/properties/subnet/properties/qos/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key7 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err59];
+                    } else {
+                      vErrors.push(err59);
+                    }
+                    errors++;
+                  }
+                }
+                if (data21.ingress !== undefined) {
+                  const data22 = data21.ingress;
+                  if (data22 && typeof data22 == 'object' && !Array.isArray(data22)) {
+                    if (data22.rate === undefined) {
+                      const err60 = {
+                        instancePath: instancePath + '/spec/subnet/qos/ingress',
+                        schemaPath: '#/properties/spec/properties/subnet/properties/qos/properties/ingress/required',
+                        keyword: 'required',
+                        params: { missingProperty: 'rate' },
+                        message: "must have required property '" + 'rate' + "'",
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err60];
+                      } else {
+                        vErrors.push(err60);
+                      }
+                      errors++;
+                    }
+                    for (const key8 in data22) {
+                      if (!(key8 === 'rate' || key8 === 'burst')) {
+                        const err61 = {
+                          instancePath: instancePath + '/spec/subnet/qos/ingress',
+                          schemaPath:
+                            '#/properties/spec/properties/subnet/properties/qos/properties/ingress/additionalProperties',
+                          keyword: 'additionalProperties',
+                          params: { additionalProperty: key8 },
+                          message: 'must NOT have additional properties',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err61];
+                        } else {
+                          vErrors.push(err61);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data22.rate !== undefined) {
+                      const data23 = data22.rate;
+                      if (typeof data23 === 'string') {
+                        if (data23.length > 32) {
+                          const err62 = {
+                            instancePath: instancePath + '/spec/subnet/qos/ingress/rate',
+                            schemaPath:
+                              '#/properties/spec/properties/subnet/properties/qos/properties/ingress/properties/rate/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err62];
+                          } else {
+                            vErrors.push(err62);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err63 = {
+                          instancePath: instancePath + '/spec/subnet/qos/ingress/rate',
+                          schemaPath:
+                            '#/properties/spec/properties/subnet/properties/qos/properties/ingress/properties/rate/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err63];
+                        } else {
+                          vErrors.push(err63);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data22.burst !== undefined) {
+                      const data24 = data22.burst;
+                      if (typeof data24 === 'string') {
+                        if (data24.length > 32) {
+                          const err64 = {
+                            instancePath: instancePath + '/spec/subnet/qos/ingress/burst',
+                            schemaPath:
+                              '#/properties/spec/properties/subnet/properties/qos/properties/ingress/properties/burst/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err64];
+                          } else {
+                            vErrors.push(err64);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err65 = {
+                          instancePath: instancePath + '/spec/subnet/qos/ingress/burst',
+                          schemaPath:
+                            '#/properties/spec/properties/subnet/properties/qos/properties/ingress/properties/burst/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err65];
+                        } else {
+                          vErrors.push(err65);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err66 = {
+                      instancePath: instancePath + '/spec/subnet/qos/ingress',
+                      schemaPath: '#/properties/spec/properties/subnet/properties/qos/properties/ingress/type',
+                      keyword: 'type',
+                      params: { type: 'object' },
+                      message: 'must be object',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err66];
+                    } else {
+                      vErrors.push(err66);
+                    }
+                    errors++;
+                  }
+                }
+                if (data21.egress !== undefined) {
+                  const data25 = data21.egress;
+                  if (data25 && typeof data25 == 'object' && !Array.isArray(data25)) {
+                    if (data25.rate === undefined) {
+                      const err67 = {
+                        instancePath: instancePath + '/spec/subnet/qos/egress',
+                        schemaPath: '#/properties/spec/properties/subnet/properties/qos/properties/egress/required',
+                        keyword: 'required',
+                        params: { missingProperty: 'rate' },
+                        message: "must have required property '" + 'rate' + "'",
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err67];
+                      } else {
+                        vErrors.push(err67);
+                      }
+                      errors++;
+                    }
+                    for (const key9 in data25) {
+                      if (!(key9 === 'rate' || key9 === 'burst')) {
+                        const err68 = {
+                          instancePath: instancePath + '/spec/subnet/qos/egress',
+                          schemaPath:
+                            '#/properties/spec/properties/subnet/properties/qos/properties/egress/additionalProperties',
+                          keyword: 'additionalProperties',
+                          params: { additionalProperty: key9 },
+                          message: 'must NOT have additional properties',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err68];
+                        } else {
+                          vErrors.push(err68);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data25.rate !== undefined) {
+                      const data26 = data25.rate;
+                      if (typeof data26 === 'string') {
+                        if (data26.length > 32) {
+                          const err69 = {
+                            instancePath: instancePath + '/spec/subnet/qos/egress/rate',
+                            schemaPath:
+                              '#/properties/spec/properties/subnet/properties/qos/properties/egress/properties/rate/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err69];
+                          } else {
+                            vErrors.push(err69);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err70 = {
+                          instancePath: instancePath + '/spec/subnet/qos/egress/rate',
+                          schemaPath:
+                            '#/properties/spec/properties/subnet/properties/qos/properties/egress/properties/rate/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err70];
+                        } else {
+                          vErrors.push(err70);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data25.burst !== undefined) {
+                      const data27 = data25.burst;
+                      if (typeof data27 === 'string') {
+                        if (data27.length > 32) {
+                          const err71 = {
+                            instancePath: instancePath + '/spec/subnet/qos/egress/burst',
+                            schemaPath:
+                              '#/properties/spec/properties/subnet/properties/qos/properties/egress/properties/burst/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err71];
+                          } else {
+                            vErrors.push(err71);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err72 = {
+                          instancePath: instancePath + '/spec/subnet/qos/egress/burst',
+                          schemaPath:
+                            '#/properties/spec/properties/subnet/properties/qos/properties/egress/properties/burst/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err72];
+                        } else {
+                          vErrors.push(err72);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err73 = {
+                      instancePath: instancePath + '/spec/subnet/qos/egress',
+                      schemaPath: '#/properties/spec/properties/subnet/properties/qos/properties/egress/type',
+                      keyword: 'type',
+                      params: { type: 'object' },
+                      message: 'must be object',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err73];
+                    } else {
+                      vErrors.push(err73);
+                    }
+                    errors++;
+                  }
+                }
+                if (data21.marking !== undefined) {
+                  const data28 = data21.marking;
+                  if (typeof data28 !== 'string') {
+                    const err74 = {
+                      instancePath: instancePath + '/spec/subnet/qos/marking',
+                      schemaPath: '#/properties/spec/properties/subnet/properties/qos/properties/marking/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err74];
+                    } else {
+                      vErrors.push(err74);
+                    }
+                    errors++;
+                  }
+                  if (!(data28 === 'Allowed' || data28 === 'Denied')) {
+                    const err75 = {
+                      instancePath: instancePath + '/spec/subnet/qos/marking',
+                      schemaPath: '#/properties/spec/properties/subnet/properties/qos/properties/marking/enum',
+                      keyword: 'enum',
+                      params: {
+                        allowedValues:
+                          schema15.properties.spec.properties.subnet.properties.qos.properties.marking.enum,
+                      },
+                      message: 'must be equal to one of the allowed values',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err75];
+                    } else {
+                      vErrors.push(err75);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err76 = {
+                  instancePath: instancePath + '/spec/subnet/qos',
+                  schemaPath: '#/properties/spec/properties/subnet/properties/qos/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err76];
+                } else {
+                  vErrors.push(err76);
+                }
+                errors++;
+              }
+            }
+            if (data20.dhcp !== undefined) {
+              const data29 = data20.dhcp;
+              if (data29 && typeof data29 == 'object' && !Array.isArray(data29)) {
+                if (data29.mode === undefined) {
+                  const err77 = {
+                    instancePath: instancePath + '/spec/subnet/dhcp',
+                    schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'mode' },
+                    message: "must have required property '" + 'mode' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err77];
+                  } else {
+                    vErrors.push(err77);
+                  }
+                  errors++;
+                }
+                if (data29.leaseSeconds === undefined) {
+                  const err78 = {
+                    instancePath: instancePath + '/spec/subnet/dhcp',
+                    schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'leaseSeconds' },
+                    message: "must have required property '" + 'leaseSeconds' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err78];
+                  } else {
+                    vErrors.push(err78);
+                  }
+                  errors++;
+                }
+                for (const key10 in data29) {
+                  if (
+                    !(
+                      key10 === 'mode' ||
+                      key10 === 'leaseSeconds' ||
+                      key10 === 'dnsServers' ||
+                      key10 === 'searchDomains' ||
+                      key10 === 'ntpServers'
+                    )
+                  ) {
+                    const err79 = {
+                      instancePath: instancePath + '/spec/subnet/dhcp',
+                      schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key10 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err79];
+                    } else {
+                      vErrors.push(err79);
+                    }
+                    errors++;
+                  }
+                }
+                if (data29.mode !== undefined) {
+                  const data30 = data29.mode;
+                  if (typeof data30 !== 'string') {
+                    const err80 = {
+                      instancePath: instancePath + '/spec/subnet/dhcp/mode',
+                      schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/properties/mode/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err80];
+                    } else {
+                      vErrors.push(err80);
+                    }
+                    errors++;
+                  }
+                  if (!(data30 === 'Enabled' || data30 === 'Disabled')) {
+                    const err81 = {
+                      instancePath: instancePath + '/spec/subnet/dhcp/mode',
+                      schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/properties/mode/enum',
+                      keyword: 'enum',
+                      params: {
+                        allowedValues: schema15.properties.spec.properties.subnet.properties.dhcp.properties.mode.enum,
+                      },
+                      message: 'must be equal to one of the allowed values',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err81];
+                    } else {
+                      vErrors.push(err81);
+                    }
+                    errors++;
+                  }
+                }
+                if (data29.leaseSeconds !== undefined) {
+                  const data31 = data29.leaseSeconds;
+                  if (!(typeof data31 == 'number' && !(data31 % 1) && !isNaN(data31) && isFinite(data31))) {
+                    const err82 = {
+                      instancePath: instancePath + '/spec/subnet/dhcp/leaseSeconds',
+                      schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/properties/leaseSeconds/type',
+                      keyword: 'type',
+                      params: { type: 'integer' },
+                      message: 'must be integer',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err82];
+                    } else {
+                      vErrors.push(err82);
+                    }
+                    errors++;
+                  }
+                  if (typeof data31 == 'number' && isFinite(data31)) {
+                    if (data31 > 31536000 || isNaN(data31)) {
+                      const err83 = {
+                        instancePath: instancePath + '/spec/subnet/dhcp/leaseSeconds',
+                        schemaPath:
+                          '#/properties/spec/properties/subnet/properties/dhcp/properties/leaseSeconds/maximum',
+                        keyword: 'maximum',
+                        params: { comparison: '<=', limit: 31536000 },
+                        message: 'must be <= 31536000',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err83];
+                      } else {
+                        vErrors.push(err83);
+                      }
+                      errors++;
+                    }
+                    if (data31 < 60 || isNaN(data31)) {
+                      const err84 = {
+                        instancePath: instancePath + '/spec/subnet/dhcp/leaseSeconds',
+                        schemaPath:
+                          '#/properties/spec/properties/subnet/properties/dhcp/properties/leaseSeconds/minimum',
+                        keyword: 'minimum',
+                        params: { comparison: '>=', limit: 60 },
+                        message: 'must be >= 60',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err84];
+                      } else {
+                        vErrors.push(err84);
+                      }
+                      errors++;
+                    }
+                  }
+                }
+                if (data29.dnsServers !== undefined) {
+                  const data32 = data29.dnsServers;
+                  if (Array.isArray(data32)) {
+                    if (data32.length > 4) {
+                      const err85 = {
+                        instancePath: instancePath + '/spec/subnet/dhcp/dnsServers',
+                        schemaPath:
+                          '#/properties/spec/properties/subnet/properties/dhcp/properties/dnsServers/maxItems',
+                        keyword: 'maxItems',
+                        params: { limit: 4 },
+                        message: 'must NOT have more than 4 items',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err85];
+                      } else {
+                        vErrors.push(err85);
+                      }
+                      errors++;
+                    }
+                    const len3 = data32.length;
+                    for (let i3 = 0; i3 < len3; i3++) {
+                      const data33 = data32[i3];
+                      if (typeof data33 === 'string') {
+                        if (data33.length > 64) {
+                          const err86 = {
+                            instancePath: instancePath + '/spec/subnet/dhcp/dnsServers/' + i3,
+                            schemaPath:
+                              '#/properties/spec/properties/subnet/properties/dhcp/properties/dnsServers/items/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 64 },
+                            message: 'must NOT have more than 64 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err86];
+                          } else {
+                            vErrors.push(err86);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err87 = {
+                          instancePath: instancePath + '/spec/subnet/dhcp/dnsServers/' + i3,
+                          schemaPath:
+                            '#/properties/spec/properties/subnet/properties/dhcp/properties/dnsServers/items/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err87];
+                        } else {
+                          vErrors.push(err87);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err88 = {
+                      instancePath: instancePath + '/spec/subnet/dhcp/dnsServers',
+                      schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/properties/dnsServers/type',
+                      keyword: 'type',
+                      params: { type: 'array' },
+                      message: 'must be array',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err88];
+                    } else {
+                      vErrors.push(err88);
+                    }
+                    errors++;
+                  }
+                }
+                if (data29.searchDomains !== undefined) {
+                  const data34 = data29.searchDomains;
+                  if (Array.isArray(data34)) {
+                    if (data34.length > 8) {
+                      const err89 = {
+                        instancePath: instancePath + '/spec/subnet/dhcp/searchDomains',
+                        schemaPath:
+                          '#/properties/spec/properties/subnet/properties/dhcp/properties/searchDomains/maxItems',
+                        keyword: 'maxItems',
+                        params: { limit: 8 },
+                        message: 'must NOT have more than 8 items',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err89];
+                      } else {
+                        vErrors.push(err89);
+                      }
+                      errors++;
+                    }
+                    const len4 = data34.length;
+                    for (let i4 = 0; i4 < len4; i4++) {
+                      const data35 = data34[i4];
+                      if (typeof data35 === 'string') {
+                        if (data35.length > 253) {
+                          const err90 = {
+                            instancePath: instancePath + '/spec/subnet/dhcp/searchDomains/' + i4,
+                            schemaPath:
+                              '#/properties/spec/properties/subnet/properties/dhcp/properties/searchDomains/items/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 253 },
+                            message: 'must NOT have more than 253 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err90];
+                          } else {
+                            vErrors.push(err90);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err91 = {
+                          instancePath: instancePath + '/spec/subnet/dhcp/searchDomains/' + i4,
+                          schemaPath:
+                            '#/properties/spec/properties/subnet/properties/dhcp/properties/searchDomains/items/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err91];
+                        } else {
+                          vErrors.push(err91);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err92 = {
+                      instancePath: instancePath + '/spec/subnet/dhcp/searchDomains',
+                      schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/properties/searchDomains/type',
+                      keyword: 'type',
+                      params: { type: 'array' },
+                      message: 'must be array',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err92];
+                    } else {
+                      vErrors.push(err92);
+                    }
+                    errors++;
+                  }
+                }
+                if (data29.ntpServers !== undefined) {
+                  const data36 = data29.ntpServers;
+                  if (Array.isArray(data36)) {
+                    if (data36.length > 4) {
+                      const err93 = {
+                        instancePath: instancePath + '/spec/subnet/dhcp/ntpServers',
+                        schemaPath:
+                          '#/properties/spec/properties/subnet/properties/dhcp/properties/ntpServers/maxItems',
+                        keyword: 'maxItems',
+                        params: { limit: 4 },
+                        message: 'must NOT have more than 4 items',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err93];
+                      } else {
+                        vErrors.push(err93);
+                      }
+                      errors++;
+                    }
+                    const len5 = data36.length;
+                    for (let i5 = 0; i5 < len5; i5++) {
+                      const data37 = data36[i5];
+                      if (typeof data37 === 'string') {
+                        if (data37.length > 64) {
+                          const err94 = {
+                            instancePath: instancePath + '/spec/subnet/dhcp/ntpServers/' + i5,
+                            schemaPath:
+                              '#/properties/spec/properties/subnet/properties/dhcp/properties/ntpServers/items/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 64 },
+                            message: 'must NOT have more than 64 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err94];
+                          } else {
+                            vErrors.push(err94);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err95 = {
+                          instancePath: instancePath + '/spec/subnet/dhcp/ntpServers/' + i5,
+                          schemaPath:
+                            '#/properties/spec/properties/subnet/properties/dhcp/properties/ntpServers/items/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err95];
+                        } else {
+                          vErrors.push(err95);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err96 = {
+                      instancePath: instancePath + '/spec/subnet/dhcp/ntpServers',
+                      schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/properties/ntpServers/type',
+                      keyword: 'type',
+                      params: { type: 'array' },
+                      message: 'must be array',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err96];
+                    } else {
+                      vErrors.push(err96);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err97 = {
+                  instancePath: instancePath + '/spec/subnet/dhcp',
+                  schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err97];
+                } else {
+                  vErrors.push(err97);
+                }
+                errors++;
+              }
+            }
+            if (data20.retain !== undefined) {
+              const data38 = data20.retain;
+              if (typeof data38 !== 'string') {
+                const err98 = {
+                  instancePath: instancePath + '/spec/subnet/retain',
+                  schemaPath: '#/properties/spec/properties/subnet/properties/retain/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err98];
+                } else {
+                  vErrors.push(err98);
+                }
+                errors++;
+              }
+              if (
+                !(
+                  data38 === 'Never' ||
+                  data38 === 'StatefulSets' ||
+                  data38 === 'VirtualMachines' ||
+                  data38 === 'StatefulSetsAndVirtualMachines'
+                )
+              ) {
+                const err99 = {
+                  instancePath: instancePath + '/spec/subnet/retain',
+                  schemaPath: '#/properties/spec/properties/subnet/properties/retain/enum',
+                  keyword: 'enum',
+                  params: { allowedValues: schema15.properties.spec.properties.subnet.properties.retain.enum },
+                  message: 'must be equal to one of the allowed values',
+                };
+                if (vErrors === null) {
+                  vErrors = [err99];
+                } else {
+                  vErrors.push(err99);
+                }
+                errors++;
+              }
+            }
+            if (data20.mtu !== undefined) {
+              const data39 = data20.mtu;
+              if (!(typeof data39 == 'number' && !(data39 % 1) && !isNaN(data39) && isFinite(data39))) {
+                const err100 = {
+                  instancePath: instancePath + '/spec/subnet/mtu',
+                  schemaPath: '#/properties/spec/properties/subnet/properties/mtu/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err100];
+                } else {
+                  vErrors.push(err100);
+                }
+                errors++;
+              }
+              if (typeof data39 == 'number' && isFinite(data39)) {
+                if (data39 > 9216 || isNaN(data39)) {
+                  const err101 = {
+                    instancePath: instancePath + '/spec/subnet/mtu',
+                    schemaPath: '#/properties/spec/properties/subnet/properties/mtu/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 9216 },
+                    message: 'must be <= 9216',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err101];
+                  } else {
+                    vErrors.push(err101);
+                  }
+                  errors++;
+                }
+                if (data39 < 1280 || isNaN(data39)) {
+                  const err102 = {
+                    instancePath: instancePath + '/spec/subnet/mtu',
+                    schemaPath: '#/properties/spec/properties/subnet/properties/mtu/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 1280 },
+                    message: 'must be >= 1280',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err102];
+                  } else {
+                    vErrors.push(err102);
+                  }
+                  errors++;
+                }
+              }
+            }
+            if (data20.limits !== undefined) {
+              const data40 = data20.limits;
+              if (data40 && typeof data40 == 'object' && !Array.isArray(data40)) {
+                for (const key11 in data40) {
+                  if (!(key11 === 'addressesPerNamespace')) {
+                    const err103 = {
+                      instancePath: instancePath + '/spec/subnet/limits',
+                      schemaPath: '#/properties/spec/properties/subnet/properties/limits/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key11 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err103];
+                    } else {
+                      vErrors.push(err103);
+                    }
+                    errors++;
+                  }
+                }
+                if (data40.addressesPerNamespace !== undefined) {
+                  const data41 = data40.addressesPerNamespace;
+                  if (!(typeof data41 == 'number' && !(data41 % 1) && !isNaN(data41) && isFinite(data41))) {
+                    const err104 = {
+                      instancePath: instancePath + '/spec/subnet/limits/addressesPerNamespace',
+                      schemaPath:
+                        '#/properties/spec/properties/subnet/properties/limits/properties/addressesPerNamespace/type',
+                      keyword: 'type',
+                      params: { type: 'integer' },
+                      message: 'must be integer',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err104];
+                    } else {
+                      vErrors.push(err104);
+                    }
+                    errors++;
+                  }
+                  if (typeof data41 == 'number' && isFinite(data41)) {
+                    if (data41 > 1000000 || isNaN(data41)) {
+                      const err105 = {
+                        instancePath: instancePath + '/spec/subnet/limits/addressesPerNamespace',
+                        schemaPath:
+                          '#/properties/spec/properties/subnet/properties/limits/properties/addressesPerNamespace/maximum',
+                        keyword: 'maximum',
+                        params: { comparison: '<=', limit: 1000000 },
+                        message: 'must be <= 1000000',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err105];
+                      } else {
+                        vErrors.push(err105);
+                      }
+                      errors++;
+                    }
+                    if (data41 < 1 || isNaN(data41)) {
+                      const err106 = {
+                        instancePath: instancePath + '/spec/subnet/limits/addressesPerNamespace',
+                        schemaPath:
+                          '#/properties/spec/properties/subnet/properties/limits/properties/addressesPerNamespace/minimum',
+                        keyword: 'minimum',
+                        params: { comparison: '>=', limit: 1 },
+                        message: 'must be >= 1',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err106];
+                      } else {
+                        vErrors.push(err106);
+                      }
+                      errors++;
+                    }
+                  }
+                }
+              } else {
+                const err107 = {
+                  instancePath: instancePath + '/spec/subnet/limits',
+                  schemaPath: '#/properties/spec/properties/subnet/properties/limits/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err107];
+                } else {
+                  vErrors.push(err107);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err108 = {
+              instancePath: instancePath + '/spec/subnet',
+              schemaPath: '#/properties/spec/properties/subnet/type',
+              keyword: 'type',
+              params: { type: 'object' },
+              message: 'must be object',
+            };
+            if (vErrors === null) {
+              vErrors = [err108];
+            } else {
+              vErrors.push(err108);
+            }
+            errors++;
+          }
+        }
+        if (data3.gateway !== undefined) {
+          const data42 = data3.gateway;
+          if (data42 && typeof data42 == 'object' && !Array.isArray(data42)) {
+            if (data42.external === undefined) {
+              const err109 = {
+                instancePath: instancePath + '/spec/gateway',
+                schemaPath: '#/properties/spec/properties/gateway/required',
+                keyword: 'required',
+                params: { missingProperty: 'external' },
+                message: "must have required property '" + 'external' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err109];
+              } else {
+                vErrors.push(err109);
+              }
+              errors++;
+            }
+            if (data42.placement === undefined) {
+              const err110 = {
+                instancePath: instancePath + '/spec/gateway',
+                schemaPath: '#/properties/spec/properties/gateway/required',
+                keyword: 'required',
+                params: { missingProperty: 'placement' },
+                message: "must have required property '" + 'placement' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err110];
+              } else {
+                vErrors.push(err110);
+              }
+              errors++;
+            }
+            for (const key12 in data42) {
+              if (!(key12 === 'external' || key12 === 'placement' || key12 === 'qos')) {
+                const err111 = {
+                  instancePath: instancePath + '/spec/gateway',
+                  schemaPath: '#/properties/spec/properties/gateway/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key12 },
+                  message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err111];
+                } else {
+                  vErrors.push(err111);
+                }
+                errors++;
+              }
+            }
+            if (data42.external !== undefined) {
+              const data43 = data42.external;
+              if (data43 && typeof data43 == 'object' && !Array.isArray(data43)) {
+                if (data43.subnet === undefined) {
+                  const err112 = {
+                    instancePath: instancePath + '/spec/gateway/external',
+                    schemaPath: '#/properties/spec/properties/gateway/properties/external/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'subnet' },
+                    message: "must have required property '" + 'subnet' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err112];
+                  } else {
+                    vErrors.push(err112);
+                  }
+                  errors++;
+                }
+                for (const key13 in data43) {
+                  if (!(key13 === 'subnet')) {
+                    const err113 = {
+                      instancePath: instancePath + '/spec/gateway/external',
+                      schemaPath: '#/properties/spec/properties/gateway/properties/external/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key13 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err113];
+                    } else {
+                      vErrors.push(err113);
+                    }
+                    errors++;
+                  }
+                }
+                if (data43.subnet !== undefined) {
+                  const data44 = data43.subnet;
+                  if (typeof data44 === 'string') {
+                    if (data44.length > 63) {
+                      const err114 = {
+                        instancePath: instancePath + '/spec/gateway/external/subnet',
+                        schemaPath:
+                          '#/properties/spec/properties/gateway/properties/external/properties/subnet/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err114];
+                      } else {
+                        vErrors.push(err114);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err115 = {
+                      instancePath: instancePath + '/spec/gateway/external/subnet',
+                      schemaPath: '#/properties/spec/properties/gateway/properties/external/properties/subnet/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err115];
+                    } else {
+                      vErrors.push(err115);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err116 = {
+                  instancePath: instancePath + '/spec/gateway/external',
+                  schemaPath: '#/properties/spec/properties/gateway/properties/external/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err116];
+                } else {
+                  vErrors.push(err116);
+                }
+                errors++;
+              }
+            }
+            if (data42.placement !== undefined) {
+              const data45 = data42.placement;
+              if (data45 && typeof data45 == 'object' && !Array.isArray(data45)) {
+                if (data45.replicas === undefined) {
+                  const err117 = {
+                    instancePath: instancePath + '/spec/gateway/placement',
+                    schemaPath: '#/properties/spec/properties/gateway/properties/placement/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'replicas' },
+                    message: "must have required property '" + 'replicas' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err117];
+                  } else {
+                    vErrors.push(err117);
+                  }
+                  errors++;
+                }
+                for (const key14 in data45) {
+                  if (
+                    !(
+                      key14 === 'nodeSelector' ||
+                      key14 === 'replicas' ||
+                      key14 === 'preferredNodes' ||
+                      key14 === 'failback'
+                    )
+                  ) {
+                    const err118 = {
+                      instancePath: instancePath + '/spec/gateway/placement',
+                      schemaPath: '#/properties/spec/properties/gateway/properties/placement/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key14 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err118];
+                    } else {
+                      vErrors.push(err118);
+                    }
+                    errors++;
+                  }
+                }
+                if (data45.nodeSelector !== undefined) {
+                  const data46 = data45.nodeSelector;
+                  if (data46 && typeof data46 == 'object' && !Array.isArray(data46)) {
+                    for (const key15 in data46) {
+                      if (!(key15 === 'matchLabels' || key15 === 'matchExpressions')) {
+                        const err119 = {
+                          instancePath: instancePath + '/spec/gateway/placement/nodeSelector',
+                          schemaPath:
+                            '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/additionalProperties',
+                          keyword: 'additionalProperties',
+                          params: { additionalProperty: key15 },
+                          message: 'must NOT have additional properties',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err119];
+                        } else {
+                          vErrors.push(err119);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data46.matchLabels !== undefined) {
+                      const data47 = data46.matchLabels;
+                      if (data47 && typeof data47 == 'object' && !Array.isArray(data47)) {
+                        if (Object.keys(data47).length > 32) {
+                          const err120 = {
+                            instancePath: instancePath + '/spec/gateway/placement/nodeSelector/matchLabels',
+                            schemaPath:
+                              '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchLabels/maxProperties',
+                            keyword: 'maxProperties',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 properties',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err120];
+                          } else {
+                            vErrors.push(err120);
+                          }
+                          errors++;
+                        }
+                        for (const key16 in data47) {
+                          const data48 = data47[key16];
+                          if (typeof data48 === 'string') {
+                            if (data48.length > 63) {
+                              const err121 = {
+                                instancePath:
+                                  instancePath +
+                                  '/spec/gateway/placement/nodeSelector/matchLabels/' +
+                                  key16.replace(/~/g, '~0').replace(/\//g, '~1'),
+                                schemaPath:
+                                  '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchLabels/additionalProperties/maxLength',
+                                keyword: 'maxLength',
+                                params: { limit: 63 },
+                                message: 'must NOT have more than 63 characters',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err121];
+                              } else {
+                                vErrors.push(err121);
+                              }
+                              errors++;
+                            }
+                          } else {
+                            const err122 = {
+                              instancePath:
+                                instancePath +
+                                '/spec/gateway/placement/nodeSelector/matchLabels/' +
+                                key16.replace(/~/g, '~0').replace(/\//g, '~1'),
+                              schemaPath:
+                                '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchLabels/additionalProperties/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err122];
+                            } else {
+                              vErrors.push(err122);
+                            }
+                            errors++;
+                          }
+                        }
+                      } else {
+                        const err123 = {
+                          instancePath: instancePath + '/spec/gateway/placement/nodeSelector/matchLabels',
+                          schemaPath:
+                            '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchLabels/type',
+                          keyword: 'type',
+                          params: { type: 'object' },
+                          message: 'must be object',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err123];
+                        } else {
+                          vErrors.push(err123);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data46.matchExpressions !== undefined) {
+                      const data49 = data46.matchExpressions;
+                      if (Array.isArray(data49)) {
+                        if (data49.length > 16) {
+                          const err124 = {
+                            instancePath: instancePath + '/spec/gateway/placement/nodeSelector/matchExpressions',
+                            schemaPath:
+                              '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/maxItems',
+                            keyword: 'maxItems',
+                            params: { limit: 16 },
+                            message: 'must NOT have more than 16 items',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err124];
+                          } else {
+                            vErrors.push(err124);
+                          }
+                          errors++;
+                        }
+                        const len6 = data49.length;
+                        for (let i6 = 0; i6 < len6; i6++) {
+                          const data50 = data49[i6];
+                          if (data50 && typeof data50 == 'object' && !Array.isArray(data50)) {
+                            if (data50.key === undefined) {
+                              const err125 = {
+                                instancePath:
+                                  instancePath + '/spec/gateway/placement/nodeSelector/matchExpressions/' + i6,
+                                schemaPath:
+                                  '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/required',
+                                keyword: 'required',
+                                params: { missingProperty: 'key' },
+                                message: "must have required property '" + 'key' + "'",
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err125];
+                              } else {
+                                vErrors.push(err125);
+                              }
+                              errors++;
+                            }
+                            if (data50.operator === undefined) {
+                              const err126 = {
+                                instancePath:
+                                  instancePath + '/spec/gateway/placement/nodeSelector/matchExpressions/' + i6,
+                                schemaPath:
+                                  '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/required',
+                                keyword: 'required',
+                                params: { missingProperty: 'operator' },
+                                message: "must have required property '" + 'operator' + "'",
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err126];
+                              } else {
+                                vErrors.push(err126);
+                              }
+                              errors++;
+                            }
+                            for (const key17 in data50) {
+                              if (!(key17 === 'key' || key17 === 'operator' || key17 === 'values')) {
+                                const err127 = {
+                                  instancePath:
+                                    instancePath + '/spec/gateway/placement/nodeSelector/matchExpressions/' + i6,
+                                  schemaPath:
+                                    '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/additionalProperties',
+                                  keyword: 'additionalProperties',
+                                  params: { additionalProperty: key17 },
+                                  message: 'must NOT have additional properties',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err127];
+                                } else {
+                                  vErrors.push(err127);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data50.key !== undefined) {
+                              const data51 = data50.key;
+                              if (typeof data51 === 'string') {
+                                if (data51.length > 317) {
+                                  const err128 = {
+                                    instancePath:
+                                      instancePath +
+                                      '/spec/gateway/placement/nodeSelector/matchExpressions/' +
+                                      i6 +
+                                      '/key',
+                                    schemaPath:
+                                      '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/key/maxLength',
+                                    keyword: 'maxLength',
+                                    params: { limit: 317 },
+                                    message: 'must NOT have more than 317 characters',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err128];
+                                  } else {
+                                    vErrors.push(err128);
+                                  }
+                                  errors++;
+                                }
+                              } else {
+                                const err129 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/gateway/placement/nodeSelector/matchExpressions/' +
+                                    i6 +
+                                    '/key',
+                                  schemaPath:
+                                    '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/key/type',
+                                  keyword: 'type',
+                                  params: { type: 'string' },
+                                  message: 'must be string',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err129];
+                                } else {
+                                  vErrors.push(err129);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data50.operator !== undefined) {
+                              const data52 = data50.operator;
+                              if (typeof data52 !== 'string') {
+                                const err130 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/gateway/placement/nodeSelector/matchExpressions/' +
+                                    i6 +
+                                    '/operator',
+                                  schemaPath:
+                                    '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/operator/type',
+                                  keyword: 'type',
+                                  params: { type: 'string' },
+                                  message: 'must be string',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err130];
+                                } else {
+                                  vErrors.push(err130);
+                                }
+                                errors++;
+                              }
+                              if (
+                                !(
+                                  data52 === 'In' ||
+                                  data52 === 'NotIn' ||
+                                  data52 === 'Exists' ||
+                                  data52 === 'DoesNotExist'
+                                )
+                              ) {
+                                const err131 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/gateway/placement/nodeSelector/matchExpressions/' +
+                                    i6 +
+                                    '/operator',
+                                  schemaPath:
+                                    '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/operator/enum',
+                                  keyword: 'enum',
+                                  params: {
+                                    allowedValues:
+                                      schema15.properties.spec.properties.gateway.properties.placement.properties
+                                        .nodeSelector.properties.matchExpressions.items.properties.operator.enum,
+                                  },
+                                  message: 'must be equal to one of the allowed values',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err131];
+                                } else {
+                                  vErrors.push(err131);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data50.values !== undefined) {
+                              const data53 = data50.values;
+                              if (Array.isArray(data53)) {
+                                if (data53.length > 32) {
+                                  const err132 = {
+                                    instancePath:
+                                      instancePath +
+                                      '/spec/gateway/placement/nodeSelector/matchExpressions/' +
+                                      i6 +
+                                      '/values',
+                                    schemaPath:
+                                      '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/values/maxItems',
+                                    keyword: 'maxItems',
+                                    params: { limit: 32 },
+                                    message: 'must NOT have more than 32 items',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err132];
+                                  } else {
+                                    vErrors.push(err132);
+                                  }
+                                  errors++;
+                                }
+                                const len7 = data53.length;
+                                for (let i7 = 0; i7 < len7; i7++) {
+                                  const data54 = data53[i7];
+                                  if (typeof data54 === 'string') {
+                                    if (data54.length > 63) {
+                                      const err133 = {
+                                        instancePath:
+                                          instancePath +
+                                          '/spec/gateway/placement/nodeSelector/matchExpressions/' +
+                                          i6 +
+                                          '/values/' +
+                                          i7,
+                                        schemaPath:
+                                          '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/values/items/maxLength',
+                                        keyword: 'maxLength',
+                                        params: { limit: 63 },
+                                        message: 'must NOT have more than 63 characters',
+                                      };
+                                      if (vErrors === null) {
+                                        vErrors = [err133];
+                                      } else {
+                                        vErrors.push(err133);
+                                      }
+                                      errors++;
+                                    }
+                                  } else {
+                                    const err134 = {
+                                      instancePath:
+                                        instancePath +
+                                        '/spec/gateway/placement/nodeSelector/matchExpressions/' +
+                                        i6 +
+                                        '/values/' +
+                                        i7,
+                                      schemaPath:
+                                        '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/values/items/type',
+                                      keyword: 'type',
+                                      params: { type: 'string' },
+                                      message: 'must be string',
+                                    };
+                                    if (vErrors === null) {
+                                      vErrors = [err134];
+                                    } else {
+                                      vErrors.push(err134);
+                                    }
+                                    errors++;
+                                  }
+                                }
+                              } else {
+                                const err135 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/gateway/placement/nodeSelector/matchExpressions/' +
+                                    i6 +
+                                    '/values',
+                                  schemaPath:
+                                    '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/values/type',
+                                  keyword: 'type',
+                                  params: { type: 'array' },
+                                  message: 'must be array',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err135];
+                                } else {
+                                  vErrors.push(err135);
+                                }
+                                errors++;
+                              }
+                            }
+                          } else {
+                            const err136 = {
+                              instancePath:
+                                instancePath + '/spec/gateway/placement/nodeSelector/matchExpressions/' + i6,
+                              schemaPath:
+                                '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/type',
+                              keyword: 'type',
+                              params: { type: 'object' },
+                              message: 'must be object',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err136];
+                            } else {
+                              vErrors.push(err136);
+                            }
+                            errors++;
+                          }
+                        }
+                      } else {
+                        const err137 = {
+                          instancePath: instancePath + '/spec/gateway/placement/nodeSelector/matchExpressions',
+                          schemaPath:
+                            '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/type',
+                          keyword: 'type',
+                          params: { type: 'array' },
+                          message: 'must be array',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err137];
+                        } else {
+                          vErrors.push(err137);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err138 = {
+                      instancePath: instancePath + '/spec/gateway/placement/nodeSelector',
+                      schemaPath:
+                        '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/type',
+                      keyword: 'type',
+                      params: { type: 'object' },
+                      message: 'must be object',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err138];
+                    } else {
+                      vErrors.push(err138);
+                    }
+                    errors++;
+                  }
+                }
+                if (data45.replicas !== undefined) {
+                  const data55 = data45.replicas;
+                  if (!(typeof data55 == 'number' && !(data55 % 1) && !isNaN(data55) && isFinite(data55))) {
+                    const err139 = {
+                      instancePath: instancePath + '/spec/gateway/placement/replicas',
+                      schemaPath: '#/properties/spec/properties/gateway/properties/placement/properties/replicas/type',
+                      keyword: 'type',
+                      params: { type: 'integer' },
+                      message: 'must be integer',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err139];
+                    } else {
+                      vErrors.push(err139);
+                    }
+                    errors++;
+                  }
+                  if (typeof data55 == 'number' && isFinite(data55)) {
+                    if (data55 > 5 || isNaN(data55)) {
+                      const err140 = {
+                        instancePath: instancePath + '/spec/gateway/placement/replicas',
+                        schemaPath:
+                          '#/properties/spec/properties/gateway/properties/placement/properties/replicas/maximum',
+                        keyword: 'maximum',
+                        params: { comparison: '<=', limit: 5 },
+                        message: 'must be <= 5',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err140];
+                      } else {
+                        vErrors.push(err140);
+                      }
+                      errors++;
+                    }
+                    if (data55 < 1 || isNaN(data55)) {
+                      const err141 = {
+                        instancePath: instancePath + '/spec/gateway/placement/replicas',
+                        schemaPath:
+                          '#/properties/spec/properties/gateway/properties/placement/properties/replicas/minimum',
+                        keyword: 'minimum',
+                        params: { comparison: '>=', limit: 1 },
+                        message: 'must be >= 1',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err141];
+                      } else {
+                        vErrors.push(err141);
+                      }
+                      errors++;
+                    }
+                  }
+                }
+                if (data45.preferredNodes !== undefined) {
+                  const data56 = data45.preferredNodes;
+                  if (Array.isArray(data56)) {
+                    if (data56.length > 5) {
+                      const err142 = {
+                        instancePath: instancePath + '/spec/gateway/placement/preferredNodes',
+                        schemaPath:
+                          '#/properties/spec/properties/gateway/properties/placement/properties/preferredNodes/maxItems',
+                        keyword: 'maxItems',
+                        params: { limit: 5 },
+                        message: 'must NOT have more than 5 items',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err142];
+                      } else {
+                        vErrors.push(err142);
+                      }
+                      errors++;
+                    }
+                    const len8 = data56.length;
+                    for (let i8 = 0; i8 < len8; i8++) {
+                      const data57 = data56[i8];
+                      if (typeof data57 === 'string') {
+                        if (data57.length > 253) {
+                          const err143 = {
+                            instancePath: instancePath + '/spec/gateway/placement/preferredNodes/' + i8,
+                            schemaPath:
+                              '#/properties/spec/properties/gateway/properties/placement/properties/preferredNodes/items/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 253 },
+                            message: 'must NOT have more than 253 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err143];
+                          } else {
+                            vErrors.push(err143);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err144 = {
+                          instancePath: instancePath + '/spec/gateway/placement/preferredNodes/' + i8,
+                          schemaPath:
+                            '#/properties/spec/properties/gateway/properties/placement/properties/preferredNodes/items/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err144];
+                        } else {
+                          vErrors.push(err144);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err145 = {
+                      instancePath: instancePath + '/spec/gateway/placement/preferredNodes',
+                      schemaPath:
+                        '#/properties/spec/properties/gateway/properties/placement/properties/preferredNodes/type',
+                      keyword: 'type',
+                      params: { type: 'array' },
+                      message: 'must be array',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err145];
+                    } else {
+                      vErrors.push(err145);
+                    }
+                    errors++;
+                  }
+                }
+                if (data45.failback !== undefined) {
+                  const data58 = data45.failback;
+                  if (typeof data58 !== 'string') {
+                    const err146 = {
+                      instancePath: instancePath + '/spec/gateway/placement/failback',
+                      schemaPath: '#/properties/spec/properties/gateway/properties/placement/properties/failback/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err146];
+                    } else {
+                      vErrors.push(err146);
+                    }
+                    errors++;
+                  }
+                  if (!(data58 === 'Always' || data58 === 'Never')) {
+                    const err147 = {
+                      instancePath: instancePath + '/spec/gateway/placement/failback',
+                      schemaPath: '#/properties/spec/properties/gateway/properties/placement/properties/failback/enum',
+                      keyword: 'enum',
+                      params: {
+                        allowedValues:
+                          schema15.properties.spec.properties.gateway.properties.placement.properties.failback.enum,
+                      },
+                      message: 'must be equal to one of the allowed values',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err147];
+                    } else {
+                      vErrors.push(err147);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err148 = {
+                  instancePath: instancePath + '/spec/gateway/placement',
+                  schemaPath: '#/properties/spec/properties/gateway/properties/placement/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err148];
+                } else {
+                  vErrors.push(err148);
+                }
+                errors++;
+              }
+            }
+            if (data42.qos !== undefined) {
+              const data59 = data42.qos;
+              if (data59 && typeof data59 == 'object' && !Array.isArray(data59)) {
+                for (const key18 in data59) {
+                  if (!(key18 === 'ingress' || key18 === 'egress')) {
+                    const err149 = {
+                      instancePath: instancePath + '/spec/gateway/qos',
+                      schemaPath: '#/properties/spec/properties/gateway/properties/qos/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key18 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err149];
+                    } else {
+                      vErrors.push(err149);
+                    }
+                    errors++;
+                  }
+                }
+                if (data59.ingress !== undefined) {
+                  const data60 = data59.ingress;
+                  if (data60 && typeof data60 == 'object' && !Array.isArray(data60)) {
+                    if (data60.rate === undefined) {
+                      const err150 = {
+                        instancePath: instancePath + '/spec/gateway/qos/ingress',
+                        schemaPath: '#/properties/spec/properties/gateway/properties/qos/properties/ingress/required',
+                        keyword: 'required',
+                        params: { missingProperty: 'rate' },
+                        message: "must have required property '" + 'rate' + "'",
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err150];
+                      } else {
+                        vErrors.push(err150);
+                      }
+                      errors++;
+                    }
+                    for (const key19 in data60) {
+                      if (!(key19 === 'rate' || key19 === 'burst')) {
+                        const err151 = {
+                          instancePath: instancePath + '/spec/gateway/qos/ingress',
+                          schemaPath:
+                            '#/properties/spec/properties/gateway/properties/qos/properties/ingress/additionalProperties',
+                          keyword: 'additionalProperties',
+                          params: { additionalProperty: key19 },
+                          message: 'must NOT have additional properties',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err151];
+                        } else {
+                          vErrors.push(err151);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data60.rate !== undefined) {
+                      const data61 = data60.rate;
+                      if (typeof data61 === 'string') {
+                        if (data61.length > 32) {
+                          const err152 = {
+                            instancePath: instancePath + '/spec/gateway/qos/ingress/rate',
+                            schemaPath:
+                              '#/properties/spec/properties/gateway/properties/qos/properties/ingress/properties/rate/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err152];
+                          } else {
+                            vErrors.push(err152);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err153 = {
+                          instancePath: instancePath + '/spec/gateway/qos/ingress/rate',
+                          schemaPath:
+                            '#/properties/spec/properties/gateway/properties/qos/properties/ingress/properties/rate/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err153];
+                        } else {
+                          vErrors.push(err153);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data60.burst !== undefined) {
+                      const data62 = data60.burst;
+                      if (typeof data62 === 'string') {
+                        if (data62.length > 32) {
+                          const err154 = {
+                            instancePath: instancePath + '/spec/gateway/qos/ingress/burst',
+                            schemaPath:
+                              '#/properties/spec/properties/gateway/properties/qos/properties/ingress/properties/burst/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err154];
+                          } else {
+                            vErrors.push(err154);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err155 = {
+                          instancePath: instancePath + '/spec/gateway/qos/ingress/burst',
+                          schemaPath:
+                            '#/properties/spec/properties/gateway/properties/qos/properties/ingress/properties/burst/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err155];
+                        } else {
+                          vErrors.push(err155);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err156 = {
+                      instancePath: instancePath + '/spec/gateway/qos/ingress',
+                      schemaPath: '#/properties/spec/properties/gateway/properties/qos/properties/ingress/type',
+                      keyword: 'type',
+                      params: { type: 'object' },
+                      message: 'must be object',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err156];
+                    } else {
+                      vErrors.push(err156);
+                    }
+                    errors++;
+                  }
+                }
+                if (data59.egress !== undefined) {
+                  const data63 = data59.egress;
+                  if (data63 && typeof data63 == 'object' && !Array.isArray(data63)) {
+                    if (data63.rate === undefined) {
+                      const err157 = {
+                        instancePath: instancePath + '/spec/gateway/qos/egress',
+                        schemaPath: '#/properties/spec/properties/gateway/properties/qos/properties/egress/required',
+                        keyword: 'required',
+                        params: { missingProperty: 'rate' },
+                        message: "must have required property '" + 'rate' + "'",
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err157];
+                      } else {
+                        vErrors.push(err157);
+                      }
+                      errors++;
+                    }
+                    for (const key20 in data63) {
+                      if (!(key20 === 'rate' || key20 === 'burst')) {
+                        const err158 = {
+                          instancePath: instancePath + '/spec/gateway/qos/egress',
+                          schemaPath:
+                            '#/properties/spec/properties/gateway/properties/qos/properties/egress/additionalProperties',
+                          keyword: 'additionalProperties',
+                          params: { additionalProperty: key20 },
+                          message: 'must NOT have additional properties',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err158];
+                        } else {
+                          vErrors.push(err158);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data63.rate !== undefined) {
+                      const data64 = data63.rate;
+                      if (typeof data64 === 'string') {
+                        if (data64.length > 32) {
+                          const err159 = {
+                            instancePath: instancePath + '/spec/gateway/qos/egress/rate',
+                            schemaPath:
+                              '#/properties/spec/properties/gateway/properties/qos/properties/egress/properties/rate/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err159];
+                          } else {
+                            vErrors.push(err159);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err160 = {
+                          instancePath: instancePath + '/spec/gateway/qos/egress/rate',
+                          schemaPath:
+                            '#/properties/spec/properties/gateway/properties/qos/properties/egress/properties/rate/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err160];
+                        } else {
+                          vErrors.push(err160);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data63.burst !== undefined) {
+                      const data65 = data63.burst;
+                      if (typeof data65 === 'string') {
+                        if (data65.length > 32) {
+                          const err161 = {
+                            instancePath: instancePath + '/spec/gateway/qos/egress/burst',
+                            schemaPath:
+                              '#/properties/spec/properties/gateway/properties/qos/properties/egress/properties/burst/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err161];
+                          } else {
+                            vErrors.push(err161);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err162 = {
+                          instancePath: instancePath + '/spec/gateway/qos/egress/burst',
+                          schemaPath:
+                            '#/properties/spec/properties/gateway/properties/qos/properties/egress/properties/burst/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err162];
+                        } else {
+                          vErrors.push(err162);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err163 = {
+                      instancePath: instancePath + '/spec/gateway/qos/egress',
+                      schemaPath: '#/properties/spec/properties/gateway/properties/qos/properties/egress/type',
+                      keyword: 'type',
+                      params: { type: 'object' },
+                      message: 'must be object',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err163];
+                    } else {
+                      vErrors.push(err163);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err164 = {
+                  instancePath: instancePath + '/spec/gateway/qos',
+                  schemaPath: '#/properties/spec/properties/gateway/properties/qos/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err164];
+                } else {
+                  vErrors.push(err164);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err165 = {
+              instancePath: instancePath + '/spec/gateway',
+              schemaPath: '#/properties/spec/properties/gateway/type',
+              keyword: 'type',
+              params: { type: 'object' },
+              message: 'must be object',
+            };
+            if (vErrors === null) {
+              vErrors = [err165];
+            } else {
+              vErrors.push(err165);
+            }
+            errors++;
+          }
+        }
+        if (data3.sharedVpc !== undefined) {
+          const data66 = data3.sharedVpc;
+          if (typeof data66 === 'string') {
+            if (data66.length > 63) {
+              const err166 = {
+                instancePath: instancePath + '/spec/sharedVpc',
+                schemaPath: '#/properties/spec/properties/sharedVpc/maxLength',
+                keyword: 'maxLength',
+                params: { limit: 63 },
+                message: 'must NOT have more than 63 characters',
+              };
+              if (vErrors === null) {
+                vErrors = [err166];
+              } else {
+                vErrors.push(err166);
+              }
+              errors++;
+            }
+          } else {
+            const err167 = {
+              instancePath: instancePath + '/spec/sharedVpc',
+              schemaPath: '#/properties/spec/properties/sharedVpc/type',
+              keyword: 'type',
+              params: { type: 'string' },
+              message: 'must be string',
+            };
+            if (vErrors === null) {
+              vErrors = [err167];
+            } else {
+              vErrors.push(err167);
+            }
+            errors++;
+          }
+        }
+        if (data3.allowFrom !== undefined) {
+          const data67 = data3.allowFrom;
+          if (Array.isArray(data67)) {
+            if (data67.length > 16) {
+              const err168 = {
+                instancePath: instancePath + '/spec/allowFrom',
+                schemaPath: '#/properties/spec/properties/allowFrom/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 16 },
+                message: 'must NOT have more than 16 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err168];
+              } else {
+                vErrors.push(err168);
+              }
+              errors++;
+            }
+            const len9 = data67.length;
+            for (let i9 = 0; i9 < len9; i9++) {
+              const data68 = data67[i9];
+              if (data68 && typeof data68 == 'object' && !Array.isArray(data68)) {
+                for (const key21 in data68) {
+                  if (!(key21 === 'subnet' || key21 === 'cidr')) {
+                    const err169 = {
+                      instancePath: instancePath + '/spec/allowFrom/' + i9,
+                      schemaPath: '#/properties/spec/properties/allowFrom/items/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key21 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err169];
+                    } else {
+                      vErrors.push(err169);
+                    }
+                    errors++;
+                  }
+                }
+                if (data68.subnet !== undefined) {
+                  const data69 = data68.subnet;
+                  if (typeof data69 === 'string') {
+                    if (data69.length > 63) {
+                      const err170 = {
+                        instancePath: instancePath + '/spec/allowFrom/' + i9 + '/subnet',
+                        schemaPath: '#/properties/spec/properties/allowFrom/items/properties/subnet/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err170];
+                      } else {
+                        vErrors.push(err170);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err171 = {
+                      instancePath: instancePath + '/spec/allowFrom/' + i9 + '/subnet',
+                      schemaPath: '#/properties/spec/properties/allowFrom/items/properties/subnet/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err171];
+                    } else {
+                      vErrors.push(err171);
+                    }
+                    errors++;
+                  }
+                }
+                if (data68.cidr !== undefined) {
+                  const data70 = data68.cidr;
+                  if (typeof data70 === 'string') {
+                    if (data70.length > 64) {
+                      const err172 = {
+                        instancePath: instancePath + '/spec/allowFrom/' + i9 + '/cidr',
+                        schemaPath: '#/properties/spec/properties/allowFrom/items/properties/cidr/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 64 },
+                        message: 'must NOT have more than 64 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err172];
+                      } else {
+                        vErrors.push(err172);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err173 = {
+                      instancePath: instancePath + '/spec/allowFrom/' + i9 + '/cidr',
+                      schemaPath: '#/properties/spec/properties/allowFrom/items/properties/cidr/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err173];
+                    } else {
+                      vErrors.push(err173);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err174 = {
+                  instancePath: instancePath + '/spec/allowFrom/' + i9,
+                  schemaPath: '#/properties/spec/properties/allowFrom/items/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err174];
+                } else {
+                  vErrors.push(err174);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err175 = {
+              instancePath: instancePath + '/spec/allowFrom',
+              schemaPath: '#/properties/spec/properties/allowFrom/type',
+              keyword: 'type',
+              params: { type: 'array' },
+              message: 'must be array',
+            };
+            if (vErrors === null) {
+              vErrors = [err175];
+            } else {
+              vErrors.push(err175);
+            }
+            errors++;
+          }
+        }
+        if (data3.interfaces !== undefined) {
+          const data71 = data3.interfaces;
+          if (typeof data71 !== 'string') {
+            const err176 = {
+              instancePath: instancePath + '/spec/interfaces',
+              schemaPath: '#/properties/spec/properties/interfaces/type',
+              keyword: 'type',
+              params: { type: 'string' },
+              message: 'must be string',
+            };
+            if (vErrors === null) {
+              vErrors = [err176];
+            } else {
+              vErrors.push(err176);
+            }
+            errors++;
+          }
+          if (!(data71 === 'All' || data71 === 'Additional')) {
+            const err177 = {
+              instancePath: instancePath + '/spec/interfaces',
+              schemaPath: '#/properties/spec/properties/interfaces/enum',
+              keyword: 'enum',
+              params: { allowedValues: schema15.properties.spec.properties.interfaces.enum },
+              message: 'must be equal to one of the allowed values',
+            };
+            if (vErrors === null) {
+              vErrors = [err177];
+            } else {
+              vErrors.push(err177);
+            }
+            errors++;
+          }
+        }
+      } else {
+        const err178 = {
+          instancePath: instancePath + '/spec',
+          schemaPath: '#/properties/spec/type',
+          keyword: 'type',
+          params: { type: 'object' },
+          message: 'must be object',
+        };
+        if (vErrors === null) {
+          vErrors = [err178];
+        } else {
+          vErrors.push(err178);
+        }
+        errors++;
+      }
+    }
+    if (data.status !== undefined) {
+      const data72 = data.status;
+      if (!(data72 && typeof data72 == 'object' && !Array.isArray(data72))) {
+        const err179 = {
+          instancePath: instancePath + '/status',
+          schemaPath: '#/properties/status/type',
+          keyword: 'type',
+          params: { type: 'object' },
+          message: 'must be object',
+        };
+        if (vErrors === null) {
+          vErrors = [err179];
+        } else {
+          vErrors.push(err179);
+        }
+        errors++;
+      }
+    }
+  } else {
+    const err180 = {
+      instancePath,
+      schemaPath: '#/type',
+      keyword: 'type',
+      params: { type: 'object' },
+      message: 'must be object',
+    };
+    if (vErrors === null) {
+      vErrors = [err180];
+    } else {
+      vErrors.push(err180);
+    }
+    errors++;
+  }
+  validate14.errors = vErrors;
+  return errors === 0;
+}
+
+export const validateVpcClaim = validate15;
+const schema16 = {
+  $id: 'VpcClaim',
+  type: 'object',
+  required: ['spec'],
+  properties: {
+    apiVersion: { const: 'subnetes.io/v1alpha1' },
+    kind: { const: 'VpcClaim' },
+    metadata: { type: 'object' },
+    spec: {
+      type: 'object',
+      properties: {
+        subnets: {
+          type: 'array',
+          minItems: 1,
+          maxItems: 16,
+          items: {
+            type: 'object',
+            properties: {
+              name: { type: 'string', maxLength: 63 },
+              podSelector: {
+                type: 'object',
+                properties: {
+                  matchLabels: {
+                    type: 'object',
+                    maxProperties: 32,
+                    additionalProperties: { type: 'string', maxLength: 63 },
+                  },
+                  matchExpressions: {
+                    type: 'array',
+                    maxItems: 16,
+                    items: {
+                      type: 'object',
+                      properties: {
+                        key: { type: 'string', maxLength: 317 },
+                        operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                        values: { type: 'array', maxItems: 32, items: { type: 'string', maxLength: 63 } },
+                      },
+                      required: ['key', 'operator'],
+                      additionalProperties: false,
+                    },
+                  },
+                },
+                required: [],
+                additionalProperties: false,
+              },
+              priority: { type: 'integer', minimum: 0, maximum: 1000 },
+              prefixLength: { type: 'integer', minimum: 8, maximum: 29 },
+              cidrs: { type: 'array', minItems: 1, maxItems: 2, items: { type: 'string', maxLength: 64 } },
+              egress: { type: 'string', enum: ['Gateway', 'None'] },
+              allowFrom: { type: 'array', maxItems: 16, items: { type: 'string', maxLength: 63 } },
+            },
+            required: ['name'],
+            additionalProperties: false,
+          },
+        },
+        routes: {
+          type: 'array',
+          maxItems: 16,
+          items: {
+            type: 'object',
+            properties: {
+              name: { type: 'string', maxLength: 63 },
+              destination: { type: 'string', maxLength: 64 },
+              nextHops: {
+                type: 'array',
+                minItems: 1,
+                maxItems: 8,
+                uniqueItems: true,
+                items: { type: 'string', maxLength: 64 },
+              },
+            },
+            required: ['name', 'destination', 'nextHops'],
+            additionalProperties: false,
+          },
+        },
+        peers: {
+          type: 'array',
+          maxItems: 16,
+          items: {
+            type: 'object',
+            properties: {
+              namespace: { type: 'string', maxLength: 63 },
+              name: { type: 'string', maxLength: 63 },
+              uid: { type: 'string', maxLength: 160 },
+            },
+            required: ['namespace', 'name'],
+            additionalProperties: false,
+          },
+        },
+        allocated: {
+          type: 'object',
+          properties: {
+            subnets: {
+              type: 'array',
+              maxItems: 16,
+              items: {
+                type: 'object',
+                properties: {
+                  name: { type: 'string', maxLength: 63 },
+                  cidrs: { type: 'array', minItems: 1, maxItems: 2, items: { type: 'string', maxLength: 64 } },
+                  gateways: { type: 'array', minItems: 1, maxItems: 2, items: { type: 'string', maxLength: 64 } },
+                },
+                required: ['name', 'cidrs'],
+                additionalProperties: false,
+              },
+            },
+            addresses: { type: 'array', maxItems: 8, items: { type: 'string', maxLength: 64 } },
+            peers: {
+              type: 'array',
+              maxItems: 16,
+              items: {
+                type: 'object',
+                properties: {
+                  namespace: { type: 'string', maxLength: 63 },
+                  name: { type: 'string', maxLength: 63 },
+                  uid: { type: 'string', maxLength: 160 },
+                },
+                required: ['namespace', 'name'],
+                additionalProperties: false,
+              },
+            },
+          },
+          required: [],
+          additionalProperties: false,
+        },
+      },
+      required: [],
+      additionalProperties: false,
+    },
+    status: { type: 'object' },
+  },
+  additionalProperties: false,
+};
+
+function validate15(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+  /*# sourceURL="VpcClaim" */
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == 'object' && !Array.isArray(data)) {
+    if (data.spec === undefined) {
+      const err0 = {
+        instancePath,
+        schemaPath: '#/required',
+        keyword: 'required',
+        params: { missingProperty: 'spec' },
+        message: "must have required property '" + 'spec' + "'",
+      };
+      if (vErrors === null) {
+        vErrors = [err0];
+      } else {
+        vErrors.push(err0);
+      }
+      errors++;
+    }
+    for (const key0 in data) {
+      if (!(key0 === 'apiVersion' || key0 === 'kind' || key0 === 'metadata' || key0 === 'spec' || key0 === 'status')) {
+        const err1 = {
+          instancePath,
+          schemaPath: '#/additionalProperties',
+          keyword: 'additionalProperties',
+          params: { additionalProperty: key0 },
+          message: 'must NOT have additional properties',
+        };
+        if (vErrors === null) {
+          vErrors = [err1];
+        } else {
+          vErrors.push(err1);
+        }
+        errors++;
+      }
+    }
+    if (data.apiVersion !== undefined) {
+      if ('subnetes.io/v1alpha1' !== data.apiVersion) {
+        const err2 = {
+          instancePath: instancePath + '/apiVersion',
+          schemaPath: '#/properties/apiVersion/const',
+          keyword: 'const',
+          params: { allowedValue: 'subnetes.io/v1alpha1' },
+          message: 'must be equal to constant',
+        };
+        if (vErrors === null) {
+          vErrors = [err2];
+        } else {
+          vErrors.push(err2);
+        }
+        errors++;
+      }
+    }
+    if (data.kind !== undefined) {
+      if ('VpcClaim' !== data.kind) {
+        const err3 = {
+          instancePath: instancePath + '/kind',
+          schemaPath: '#/properties/kind/const',
+          keyword: 'const',
+          params: { allowedValue: 'VpcClaim' },
+          message: 'must be equal to constant',
+        };
+        if (vErrors === null) {
+          vErrors = [err3];
+        } else {
+          vErrors.push(err3);
+        }
+        errors++;
+      }
+    }
+    if (data.metadata !== undefined) {
+      const data2 = data.metadata;
+      if (!(data2 && typeof data2 == 'object' && !Array.isArray(data2))) {
+        const err4 = {
+          instancePath: instancePath + '/metadata',
+          schemaPath: '#/properties/metadata/type',
+          keyword: 'type',
+          params: { type: 'object' },
+          message: 'must be object',
+        };
+        if (vErrors === null) {
+          vErrors = [err4];
+        } else {
+          vErrors.push(err4);
+        }
+        errors++;
+      }
+    }
+    if (data.spec !== undefined) {
+      const data3 = data.spec;
+      if (data3 && typeof data3 == 'object' && !Array.isArray(data3)) {
+        for (const key1 in data3) {
+          if (!(key1 === 'subnets' || key1 === 'routes' || key1 === 'peers' || key1 === 'allocated')) {
+            const err5 = {
+              instancePath: instancePath + '/spec',
+              schemaPath: '#/properties/spec/additionalProperties',
+              keyword: 'additionalProperties',
+              params: { additionalProperty: key1 },
+              message: 'must NOT have additional properties',
+            };
+            if (vErrors === null) {
+              vErrors = [err5];
+            } else {
+              vErrors.push(err5);
+            }
+            errors++;
+          }
+        }
+        if (data3.subnets !== undefined) {
+          const data4 = data3.subnets;
+          if (Array.isArray(data4)) {
+            if (data4.length > 16) {
+              const err6 = {
+                instancePath: instancePath + '/spec/subnets',
+                schemaPath: '#/properties/spec/properties/subnets/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 16 },
+                message: 'must NOT have more than 16 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err6];
+              } else {
+                vErrors.push(err6);
+              }
+              errors++;
+            }
+            if (data4.length < 1) {
+              const err7 = {
+                instancePath: instancePath + '/spec/subnets',
+                schemaPath: '#/properties/spec/properties/subnets/minItems',
+                keyword: 'minItems',
+                params: { limit: 1 },
+                message: 'must NOT have fewer than 1 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err7];
+              } else {
+                vErrors.push(err7);
+              }
+              errors++;
+            }
+            const len0 = data4.length;
+            for (let i0 = 0; i0 < len0; i0++) {
+              const data5 = data4[i0];
+              if (data5 && typeof data5 == 'object' && !Array.isArray(data5)) {
+                if (data5.name === undefined) {
+                  const err8 = {
+                    instancePath: instancePath + '/spec/subnets/' + i0,
+                    schemaPath: '#/properties/spec/properties/subnets/items/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'name' },
+                    message: "must have required property '" + 'name' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err8];
+                  } else {
+                    vErrors.push(err8);
+                  }
+                  errors++;
+                }
+                for (const key2 in data5) {
+                  if (
+                    !(
+                      key2 === 'name' ||
+                      key2 === 'podSelector' ||
+                      key2 === 'priority' ||
+                      key2 === 'prefixLength' ||
+                      key2 === 'cidrs' ||
+                      key2 === 'egress' ||
+                      key2 === 'allowFrom'
+                    )
+                  ) {
+                    const err9 = {
+                      instancePath: instancePath + '/spec/subnets/' + i0,
+                      schemaPath: '#/properties/spec/properties/subnets/items/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key2 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err9];
+                    } else {
+                      vErrors.push(err9);
+                    }
+                    errors++;
+                  }
+                }
+                if (data5.name !== undefined) {
+                  const data6 = data5.name;
+                  if (typeof data6 === 'string') {
+                    if (data6.length > 63) {
+                      const err10 = {
+                        instancePath: instancePath + '/spec/subnets/' + i0 + '/name',
+                        schemaPath: '#/properties/spec/properties/subnets/items/properties/name/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err10];
+                      } else {
+                        vErrors.push(err10);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err11 = {
+                      instancePath: instancePath + '/spec/subnets/' + i0 + '/name',
+                      schemaPath: '#/properties/spec/properties/subnets/items/properties/name/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err11];
+                    } else {
+                      vErrors.push(err11);
+                    }
+                    errors++;
+                  }
+                }
+                if (data5.podSelector !== undefined) {
+                  const data7 = data5.podSelector;
+                  if (data7 && typeof data7 == 'object' && !Array.isArray(data7)) {
+                    for (const key3 in data7) {
+                      if (!(key3 === 'matchLabels' || key3 === 'matchExpressions')) {
+                        const err12 = {
+                          instancePath: instancePath + '/spec/subnets/' + i0 + '/podSelector',
+                          schemaPath:
+                            '#/properties/spec/properties/subnets/items/properties/podSelector/additionalProperties',
+                          keyword: 'additionalProperties',
+                          params: { additionalProperty: key3 },
+                          message: 'must NOT have additional properties',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err12];
+                        } else {
+                          vErrors.push(err12);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data7.matchLabels !== undefined) {
+                      const data8 = data7.matchLabels;
+                      if (data8 && typeof data8 == 'object' && !Array.isArray(data8)) {
+                        if (Object.keys(data8).length > 32) {
+                          const err13 = {
+                            instancePath: instancePath + '/spec/subnets/' + i0 + '/podSelector/matchLabels',
+                            schemaPath:
+                              '#/properties/spec/properties/subnets/items/properties/podSelector/properties/matchLabels/maxProperties',
+                            keyword: 'maxProperties',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 properties',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err13];
+                          } else {
+                            vErrors.push(err13);
+                          }
+                          errors++;
+                        }
+                        for (const key4 in data8) {
+                          const data9 = data8[key4];
+                          if (typeof data9 === 'string') {
+                            if (data9.length > 63) {
+                              const err14 = {
+                                instancePath:
+                                  instancePath +
+                                  '/spec/subnets/' +
+                                  i0 +
+                                  '/podSelector/matchLabels/' +
+                                  key4.replace(/~/g, '~0').replace(/\//g, '~1'),
+                                schemaPath:
+                                  '#/properties/spec/properties/subnets/items/properties/podSelector/properties/matchLabels/additionalProperties/maxLength',
+                                keyword: 'maxLength',
+                                params: { limit: 63 },
+                                message: 'must NOT have more than 63 characters',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err14];
+                              } else {
+                                vErrors.push(err14);
+                              }
+                              errors++;
+                            }
+                          } else {
+                            const err15 = {
+                              instancePath:
+                                instancePath +
+                                '/spec/subnets/' +
+                                i0 +
+                                '/podSelector/matchLabels/' +
+                                key4.replace(/~/g, '~0').replace(/\//g, '~1'),
+                              schemaPath:
+                                '#/properties/spec/properties/subnets/items/properties/podSelector/properties/matchLabels/additionalProperties/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err15];
+                            } else {
+                              vErrors.push(err15);
+                            }
+                            errors++;
+                          }
+                        }
+                      } else {
+                        const err16 = {
+                          instancePath: instancePath + '/spec/subnets/' + i0 + '/podSelector/matchLabels',
+                          schemaPath:
+                            '#/properties/spec/properties/subnets/items/properties/podSelector/properties/matchLabels/type',
+                          keyword: 'type',
+                          params: { type: 'object' },
+                          message: 'must be object',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err16];
+                        } else {
+                          vErrors.push(err16);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data7.matchExpressions !== undefined) {
+                      const data10 = data7.matchExpressions;
+                      if (Array.isArray(data10)) {
+                        if (data10.length > 16) {
+                          const err17 = {
+                            instancePath: instancePath + '/spec/subnets/' + i0 + '/podSelector/matchExpressions',
+                            schemaPath:
+                              '#/properties/spec/properties/subnets/items/properties/podSelector/properties/matchExpressions/maxItems',
+                            keyword: 'maxItems',
+                            params: { limit: 16 },
+                            message: 'must NOT have more than 16 items',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err17];
+                          } else {
+                            vErrors.push(err17);
+                          }
+                          errors++;
+                        }
+                        const len1 = data10.length;
+                        for (let i1 = 0; i1 < len1; i1++) {
+                          const data11 = data10[i1];
+                          if (data11 && typeof data11 == 'object' && !Array.isArray(data11)) {
+                            if (data11.key === undefined) {
+                              const err18 = {
+                                instancePath:
+                                  instancePath + '/spec/subnets/' + i0 + '/podSelector/matchExpressions/' + i1,
+                                schemaPath:
+                                  '#/properties/spec/properties/subnets/items/properties/podSelector/properties/matchExpressions/items/required',
+                                keyword: 'required',
+                                params: { missingProperty: 'key' },
+                                message: "must have required property '" + 'key' + "'",
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err18];
+                              } else {
+                                vErrors.push(err18);
+                              }
+                              errors++;
+                            }
+                            if (data11.operator === undefined) {
+                              const err19 = {
+                                instancePath:
+                                  instancePath + '/spec/subnets/' + i0 + '/podSelector/matchExpressions/' + i1,
+                                schemaPath:
+                                  '#/properties/spec/properties/subnets/items/properties/podSelector/properties/matchExpressions/items/required',
+                                keyword: 'required',
+                                params: { missingProperty: 'operator' },
+                                message: "must have required property '" + 'operator' + "'",
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err19];
+                              } else {
+                                vErrors.push(err19);
+                              }
+                              errors++;
+                            }
+                            for (const key5 in data11) {
+                              if (!(key5 === 'key' || key5 === 'operator' || key5 === 'values')) {
+                                const err20 = {
+                                  instancePath:
+                                    instancePath + '/spec/subnets/' + i0 + '/podSelector/matchExpressions/' + i1,
+                                  schemaPath:
+                                    '#/properties/spec/properties/subnets/items/properties/podSelector/properties/matchExpressions/items/additionalProperties',
+                                  keyword: 'additionalProperties',
+                                  params: { additionalProperty: key5 },
+                                  message: 'must NOT have additional properties',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err20];
+                                } else {
+                                  vErrors.push(err20);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data11.key !== undefined) {
+                              const data12 = data11.key;
+                              if (typeof data12 === 'string') {
+                                if (data12.length > 317) {
+                                  const err21 = {
+                                    instancePath:
+                                      instancePath +
+                                      '/spec/subnets/' +
+                                      i0 +
+                                      '/podSelector/matchExpressions/' +
+                                      i1 +
+                                      '/key',
+                                    schemaPath:
+                                      '#/properties/spec/properties/subnets/items/properties/podSelector/properties/matchExpressions/items/properties/key/maxLength',
+                                    keyword: 'maxLength',
+                                    params: { limit: 317 },
+                                    message: 'must NOT have more than 317 characters',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err21];
+                                  } else {
+                                    vErrors.push(err21);
+                                  }
+                                  errors++;
+                                }
+                              } else {
+                                const err22 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/subnets/' +
+                                    i0 +
+                                    '/podSelector/matchExpressions/' +
+                                    i1 +
+                                    '/key',
+                                  schemaPath:
+                                    '#/properties/spec/properties/subnets/items/properties/podSelector/properties/matchExpressions/items/properties/key/type',
+                                  keyword: 'type',
+                                  params: { type: 'string' },
+                                  message: 'must be string',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err22];
+                                } else {
+                                  vErrors.push(err22);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data11.operator !== undefined) {
+                              const data13 = data11.operator;
+                              if (typeof data13 !== 'string') {
+                                const err23 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/subnets/' +
+                                    i0 +
+                                    '/podSelector/matchExpressions/' +
+                                    i1 +
+                                    '/operator',
+                                  schemaPath:
+                                    '#/properties/spec/properties/subnets/items/properties/podSelector/properties/matchExpressions/items/properties/operator/type',
+                                  keyword: 'type',
+                                  params: { type: 'string' },
+                                  message: 'must be string',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err23];
+                                } else {
+                                  vErrors.push(err23);
+                                }
+                                errors++;
+                              }
+                              if (
+                                !(
+                                  data13 === 'In' ||
+                                  data13 === 'NotIn' ||
+                                  data13 === 'Exists' ||
+                                  data13 === 'DoesNotExist'
+                                )
+                              ) {
+                                const err24 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/subnets/' +
+                                    i0 +
+                                    '/podSelector/matchExpressions/' +
+                                    i1 +
+                                    '/operator',
+                                  schemaPath:
+                                    '#/properties/spec/properties/subnets/items/properties/podSelector/properties/matchExpressions/items/properties/operator/enum',
+                                  keyword: 'enum',
+                                  params: {
+                                    allowedValues:
+                                      schema16.properties.spec.properties.subnets.items.properties.podSelector
+                                        .properties.matchExpressions.items.properties.operator.enum,
+                                  },
+                                  message: 'must be equal to one of the allowed values',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err24];
+                                } else {
+                                  vErrors.push(err24);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data11.values !== undefined) {
+                              const data14 = data11.values;
+                              if (Array.isArray(data14)) {
+                                if (data14.length > 32) {
+                                  const err25 = {
+                                    instancePath:
+                                      instancePath +
+                                      '/spec/subnets/' +
+                                      i0 +
+                                      '/podSelector/matchExpressions/' +
+                                      i1 +
+                                      '/values',
+                                    schemaPath:
+                                      '#/properties/spec/properties/subnets/items/properties/podSelector/properties/matchExpressions/items/properties/values/maxItems',
+                                    keyword: 'maxItems',
+                                    params: { limit: 32 },
+                                    message: 'must NOT have more than 32 items',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err25];
+                                  } else {
+                                    vErrors.push(err25);
+                                  }
+                                  errors++;
+                                }
+                                const len2 = data14.length;
+                                for (let i2 = 0; i2 < len2; i2++) {
+                                  const data15 = data14[i2];
+                                  if (typeof data15 === 'string') {
+                                    if (data15.length > 63) {
+                                      const err26 = {
+                                        instancePath:
+                                          instancePath +
+                                          '/spec/subnets/' +
+                                          i0 +
+                                          '/podSelector/matchExpressions/' +
+                                          i1 +
+                                          '/values/' +
+                                          i2,
+                                        schemaPath:
+                                          '#/properties/spec/properties/subnets/items/properties/podSelector/properties/matchExpressions/items/properties/values/items/maxLength',
+                                        keyword: 'maxLength',
+                                        params: { limit: 63 },
+                                        message: 'must NOT have more than 63 characters',
+                                      };
+                                      if (vErrors === null) {
+                                        vErrors = [err26];
+                                      } else {
+                                        vErrors.push(err26);
+                                      }
+                                      errors++;
+                                    }
+                                  } else {
+                                    const err27 = {
+                                      instancePath:
+                                        instancePath +
+                                        '/spec/subnets/' +
+                                        i0 +
+                                        '/podSelector/matchExpressions/' +
+                                        i1 +
+                                        '/values/' +
+                                        i2,
+                                      schemaPath:
+                                        '#/properties/spec/properties/subnets/items/properties/podSelector/properties/matchExpressions/items/properties/values/items/type',
+                                      keyword: 'type',
+                                      params: { type: 'string' },
+                                      message: 'must be string',
+                                    };
+                                    if (vErrors === null) {
+                                      vErrors = [err27];
+                                    } else {
+                                      vErrors.push(err27);
+                                    }
+                                    errors++;
+                                  }
+                                }
+                              } else {
+                                const err28 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/subnets/' +
+                                    i0 +
+                                    '/podSelector/matchExpressions/' +
+                                    i1 +
+                                    '/values',
+                                  schemaPath:
+                                    '#/properties/spec/properties/subnets/items/properties/podSelector/properties/matchExpressions/items/properties/values/type',
+                                  keyword: 'type',
+                                  params: { type: 'array' },
+                                  message: 'must be array',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err28];
+                                } else {
+                                  vErrors.push(err28);
+                                }
+                                errors++;
+                              }
+                            }
+                          } else {
+                            const err29 = {
+                              instancePath:
+                                instancePath + '/spec/subnets/' + i0 + '/podSelector/matchExpressions/' + i1,
+                              schemaPath:
+                                '#/properties/spec/properties/subnets/items/properties/podSelector/properties/matchExpressions/items/type',
+                              keyword: 'type',
+                              params: { type: 'object' },
+                              message: 'must be object',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err29];
+                            } else {
+                              vErrors.push(err29);
+                            }
+                            errors++;
+                          }
+                        }
+                      } else {
+                        const err30 = {
+                          instancePath: instancePath + '/spec/subnets/' + i0 + '/podSelector/matchExpressions',
+                          schemaPath:
+                            '#/properties/spec/properties/subnets/items/properties/podSelector/properties/matchExpressions/type',
+                          keyword: 'type',
+                          params: { type: 'array' },
+                          message: 'must be array',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err30];
+                        } else {
+                          vErrors.push(err30);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err31 = {
+                      instancePath: instancePath + '/spec/subnets/' + i0 + '/podSelector',
+                      schemaPath: '#/properties/spec/properties/subnets/items/properties/podSelector/type',
+                      keyword: 'type',
+                      params: { type: 'object' },
+                      message: 'must be object',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err31];
+                    } else {
+                      vErrors.push(err31);
+                    }
+                    errors++;
+                  }
+                }
+                if (data5.priority !== undefined) {
+                  const data16 = data5.priority;
+                  if (!(typeof data16 == 'number' && !(data16 % 1) && !isNaN(data16) && isFinite(data16))) {
+                    const err32 = {
+                      instancePath: instancePath + '/spec/subnets/' + i0 + '/priority',
+                      schemaPath: '#/properties/spec/properties/subnets/items/properties/priority/type',
+                      keyword: 'type',
+                      params: { type: 'integer' },
+                      message: 'must be integer',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err32];
+                    } else {
+                      vErrors.push(err32);
+                    }
+                    errors++;
+                  }
+                  if (typeof data16 == 'number' && isFinite(data16)) {
+                    if (data16 > 1000 || isNaN(data16)) {
+                      const err33 = {
+                        instancePath: instancePath + '/spec/subnets/' + i0 + '/priority',
+                        schemaPath: '#/properties/spec/properties/subnets/items/properties/priority/maximum',
+                        keyword: 'maximum',
+                        params: { comparison: '<=', limit: 1000 },
+                        message: 'must be <= 1000',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err33];
+                      } else {
+                        vErrors.push(err33);
+                      }
+                      errors++;
+                    }
+                    if (data16 < 0 || isNaN(data16)) {
+                      const err34 = {
+                        instancePath: instancePath + '/spec/subnets/' + i0 + '/priority',
+                        schemaPath: '#/properties/spec/properties/subnets/items/properties/priority/minimum',
+                        keyword: 'minimum',
+                        params: { comparison: '>=', limit: 0 },
+                        message: 'must be >= 0',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err34];
+                      } else {
+                        vErrors.push(err34);
+                      }
+                      errors++;
+                    }
+                  }
+                }
+                if (data5.prefixLength !== undefined) {
+                  const data17 = data5.prefixLength;
+                  if (!(typeof data17 == 'number' && !(data17 % 1) && !isNaN(data17) && isFinite(data17))) {
+                    const err35 = {
+                      instancePath: instancePath + '/spec/subnets/' + i0 + '/prefixLength',
+                      schemaPath: '#/properties/spec/properties/subnets/items/properties/prefixLength/type',
+                      keyword: 'type',
+                      params: { type: 'integer' },
+                      message: 'must be integer',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err35];
+                    } else {
+                      vErrors.push(err35);
+                    }
+                    errors++;
+                  }
+                  if (typeof data17 == 'number' && isFinite(data17)) {
+                    if (data17 > 29 || isNaN(data17)) {
+                      const err36 = {
+                        instancePath: instancePath + '/spec/subnets/' + i0 + '/prefixLength',
+                        schemaPath: '#/properties/spec/properties/subnets/items/properties/prefixLength/maximum',
+                        keyword: 'maximum',
+                        params: { comparison: '<=', limit: 29 },
+                        message: 'must be <= 29',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err36];
+                      } else {
+                        vErrors.push(err36);
+                      }
+                      errors++;
+                    }
+                    if (data17 < 8 || isNaN(data17)) {
+                      const err37 = {
+                        instancePath: instancePath + '/spec/subnets/' + i0 + '/prefixLength',
+                        schemaPath: '#/properties/spec/properties/subnets/items/properties/prefixLength/minimum',
+                        keyword: 'minimum',
+                        params: { comparison: '>=', limit: 8 },
+                        message: 'must be >= 8',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err37];
+                      } else {
+                        vErrors.push(err37);
+                      }
+                      errors++;
+                    }
+                  }
+                }
+                if (data5.cidrs !== undefined) {
+                  const data18 = data5.cidrs;
+                  if (Array.isArray(data18)) {
+                    if (data18.length > 2) {
+                      const err38 = {
+                        instancePath: instancePath + '/spec/subnets/' + i0 + '/cidrs',
+                        schemaPath: '#/properties/spec/properties/subnets/items/properties/cidrs/maxItems',
+                        keyword: 'maxItems',
+                        params: { limit: 2 },
+                        message: 'must NOT have more than 2 items',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err38];
+                      } else {
+                        vErrors.push(err38);
+                      }
+                      errors++;
+                    }
+                    if (data18.length < 1) {
+                      const err39 = {
+                        instancePath: instancePath + '/spec/subnets/' + i0 + '/cidrs',
+                        schemaPath: '#/properties/spec/properties/subnets/items/properties/cidrs/minItems',
+                        keyword: 'minItems',
+                        params: { limit: 1 },
+                        message: 'must NOT have fewer than 1 items',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err39];
+                      } else {
+                        vErrors.push(err39);
+                      }
+                      errors++;
+                    }
+                    const len3 = data18.length;
+                    for (let i3 = 0; i3 < len3; i3++) {
+                      const data19 = data18[i3];
+                      if (typeof data19 === 'string') {
+                        if (data19.length > 64) {
+                          const err40 = {
+                            instancePath: instancePath + '/spec/subnets/' + i0 + '/cidrs/' + i3,
+                            schemaPath: '#/properties/spec/properties/subnets/items/properties/cidrs/items/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 64 },
+                            message: 'must NOT have more than 64 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err40];
+                          } else {
+                            vErrors.push(err40);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err41 = {
+                          instancePath: instancePath + '/spec/subnets/' + i0 + '/cidrs/' + i3,
+                          schemaPath: '#/properties/spec/properties/subnets/items/properties/cidrs/items/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err41];
+                        } else {
+                          vErrors.push(err41);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err42 = {
+                      instancePath: instancePath + '/spec/subnets/' + i0 + '/cidrs',
+                      schemaPath: '#/properties/spec/properties/subnets/items/properties/cidrs/type',
+                      keyword: 'type',
+                      params: { type: 'array' },
+                      message: 'must be array',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err42];
+                    } else {
+                      vErrors.push(err42);
+                    }
+                    errors++;
+                  }
+                }
+                if (data5.egress !== undefined) {
+                  const data20 = data5.egress;
+                  if (typeof data20 !== 'string') {
+                    const err43 = {
+                      instancePath: instancePath + '/spec/subnets/' + i0 + '/egress',
+                      schemaPath: '#/properties/spec/properties/subnets/items/properties/egress/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err43];
+                    } else {
+                      vErrors.push(err43);
+                    }
+                    errors++;
+                  }
+                  if (!(data20 === 'Gateway' || data20 === 'None')) {
+                    const err44 = {
+                      instancePath: instancePath + '/spec/subnets/' + i0 + '/egress',
+                      schemaPath: '#/properties/spec/properties/subnets/items/properties/egress/enum',
+                      keyword: 'enum',
+                      params: {
+                        allowedValues: schema16.properties.spec.properties.subnets.items.properties.egress.enum,
+                      },
+                      message: 'must be equal to one of the allowed values',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err44];
+                    } else {
+                      vErrors.push(err44);
+                    }
+                    errors++;
+                  }
+                }
+                if (data5.allowFrom !== undefined) {
+                  const data21 = data5.allowFrom;
+                  if (Array.isArray(data21)) {
+                    if (data21.length > 16) {
+                      const err45 = {
+                        instancePath: instancePath + '/spec/subnets/' + i0 + '/allowFrom',
+                        schemaPath: '#/properties/spec/properties/subnets/items/properties/allowFrom/maxItems',
+                        keyword: 'maxItems',
+                        params: { limit: 16 },
+                        message: 'must NOT have more than 16 items',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err45];
+                      } else {
+                        vErrors.push(err45);
+                      }
+                      errors++;
+                    }
+                    const len4 = data21.length;
+                    for (let i4 = 0; i4 < len4; i4++) {
+                      const data22 = data21[i4];
+                      if (typeof data22 === 'string') {
+                        if (data22.length > 63) {
+                          const err46 = {
+                            instancePath: instancePath + '/spec/subnets/' + i0 + '/allowFrom/' + i4,
+                            schemaPath:
+                              '#/properties/spec/properties/subnets/items/properties/allowFrom/items/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 63 },
+                            message: 'must NOT have more than 63 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err46];
+                          } else {
+                            vErrors.push(err46);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err47 = {
+                          instancePath: instancePath + '/spec/subnets/' + i0 + '/allowFrom/' + i4,
+                          schemaPath: '#/properties/spec/properties/subnets/items/properties/allowFrom/items/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err47];
+                        } else {
+                          vErrors.push(err47);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err48 = {
+                      instancePath: instancePath + '/spec/subnets/' + i0 + '/allowFrom',
+                      schemaPath: '#/properties/spec/properties/subnets/items/properties/allowFrom/type',
+                      keyword: 'type',
+                      params: { type: 'array' },
+                      message: 'must be array',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err48];
+                    } else {
+                      vErrors.push(err48);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err49 = {
+                  instancePath: instancePath + '/spec/subnets/' + i0,
+                  schemaPath: '#/properties/spec/properties/subnets/items/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err49];
+                } else {
+                  vErrors.push(err49);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err50 = {
+              instancePath: instancePath + '/spec/subnets',
+              schemaPath: '#/properties/spec/properties/subnets/type',
+              keyword: 'type',
+              params: { type: 'array' },
+              message: 'must be array',
+            };
+            if (vErrors === null) {
+              vErrors = [err50];
+            } else {
+              vErrors.push(err50);
+            }
+            errors++;
+          }
+        }
+        if (data3.routes !== undefined) {
+          const data23 = data3.routes;
+          if (Array.isArray(data23)) {
+            if (data23.length > 16) {
+              const err51 = {
+                instancePath: instancePath + '/spec/routes',
+                schemaPath: '#/properties/spec/properties/routes/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 16 },
+                message: 'must NOT have more than 16 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err51];
+              } else {
+                vErrors.push(err51);
+              }
+              errors++;
+            }
+            const len5 = data23.length;
+            for (let i5 = 0; i5 < len5; i5++) {
+              const data24 = data23[i5];
+              if (data24 && typeof data24 == 'object' && !Array.isArray(data24)) {
+                if (data24.name === undefined) {
+                  const err52 = {
+                    instancePath: instancePath + '/spec/routes/' + i5,
+                    schemaPath: '#/properties/spec/properties/routes/items/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'name' },
+                    message: "must have required property '" + 'name' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err52];
+                  } else {
+                    vErrors.push(err52);
+                  }
+                  errors++;
+                }
+                if (data24.destination === undefined) {
+                  const err53 = {
+                    instancePath: instancePath + '/spec/routes/' + i5,
+                    schemaPath: '#/properties/spec/properties/routes/items/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'destination' },
+                    message: "must have required property '" + 'destination' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err53];
+                  } else {
+                    vErrors.push(err53);
+                  }
+                  errors++;
+                }
+                if (data24.nextHops === undefined) {
+                  const err54 = {
+                    instancePath: instancePath + '/spec/routes/' + i5,
+                    schemaPath: '#/properties/spec/properties/routes/items/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'nextHops' },
+                    message: "must have required property '" + 'nextHops' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err54];
+                  } else {
+                    vErrors.push(err54);
+                  }
+                  errors++;
+                }
+                for (const key6 in data24) {
+                  if (!(key6 === 'name' || key6 === 'destination' || key6 === 'nextHops')) {
+                    const err55 = {
+                      instancePath: instancePath + '/spec/routes/' + i5,
+                      schemaPath: '#/properties/spec/properties/routes/items/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key6 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err55];
+                    } else {
+                      vErrors.push(err55);
+                    }
+                    errors++;
+                  }
+                }
+                if (data24.name !== undefined) {
+                  const data25 = data24.name;
+                  if (typeof data25 === 'string') {
+                    if (data25.length > 63) {
+                      const err56 = {
+                        instancePath: instancePath + '/spec/routes/' + i5 + '/name',
+                        schemaPath: '#/properties/spec/properties/routes/items/properties/name/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err56];
+                      } else {
+                        vErrors.push(err56);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err57 = {
+                      instancePath: instancePath + '/spec/routes/' + i5 + '/name',
+                      schemaPath: '#/properties/spec/properties/routes/items/properties/name/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err57];
+                    } else {
+                      vErrors.push(err57);
+                    }
+                    errors++;
+                  }
+                }
+                if (data24.destination !== undefined) {
+                  const data26 = data24.destination;
+                  if (typeof data26 === 'string') {
+                    if (data26.length > 64) {
+                      const err58 = {
+                        instancePath: instancePath + '/spec/routes/' + i5 + '/destination',
+                        schemaPath: '#/properties/spec/properties/routes/items/properties/destination/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 64 },
+                        message: 'must NOT have more than 64 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err58];
+                      } else {
+                        vErrors.push(err58);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err59 = {
+                      instancePath: instancePath + '/spec/routes/' + i5 + '/destination',
+                      schemaPath: '#/properties/spec/properties/routes/items/properties/destination/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err59];
+                    } else {
+                      vErrors.push(err59);
+                    }
+                    errors++;
+                  }
+                }
+                if (data24.nextHops !== undefined) {
+                  const data27 = data24.nextHops;
+                  if (Array.isArray(data27)) {
+                    if (data27.length > 8) {
+                      const err60 = {
+                        instancePath: instancePath + '/spec/routes/' + i5 + '/nextHops',
+                        schemaPath: '#/properties/spec/properties/routes/items/properties/nextHops/maxItems',
+                        keyword: 'maxItems',
+                        params: { limit: 8 },
+                        message: 'must NOT have more than 8 items',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err60];
+                      } else {
+                        vErrors.push(err60);
+                      }
+                      errors++;
+                    }
+                    if (data27.length < 1) {
+                      const err61 = {
+                        instancePath: instancePath + '/spec/routes/' + i5 + '/nextHops',
+                        schemaPath: '#/properties/spec/properties/routes/items/properties/nextHops/minItems',
+                        keyword: 'minItems',
+                        params: { limit: 1 },
+                        message: 'must NOT have fewer than 1 items',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err61];
+                      } else {
+                        vErrors.push(err61);
+                      }
+                      errors++;
+                    }
+                    const len6 = data27.length;
+                    for (let i6 = 0; i6 < len6; i6++) {
+                      const data28 = data27[i6];
+                      if (typeof data28 === 'string') {
+                        if (data28.length > 64) {
+                          const err62 = {
+                            instancePath: instancePath + '/spec/routes/' + i5 + '/nextHops/' + i6,
+                            schemaPath: '#/properties/spec/properties/routes/items/properties/nextHops/items/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 64 },
+                            message: 'must NOT have more than 64 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err62];
+                          } else {
+                            vErrors.push(err62);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err63 = {
+                          instancePath: instancePath + '/spec/routes/' + i5 + '/nextHops/' + i6,
+                          schemaPath: '#/properties/spec/properties/routes/items/properties/nextHops/items/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err63];
+                        } else {
+                          vErrors.push(err63);
+                        }
+                        errors++;
+                      }
+                    }
+                    let i7 = data27.length;
+                    let j0;
+                    if (i7 > 1) {
+                      const indices0 = {};
+                      for (; i7--; ) {
+                        const item0 = data27[i7];
+                        if (typeof item0 !== 'string') {
+                          continue;
+                        }
+                        if (typeof indices0[item0] == 'number') {
+                          j0 = indices0[item0];
+                          const err64 = {
+                            instancePath: instancePath + '/spec/routes/' + i5 + '/nextHops',
+                            schemaPath: '#/properties/spec/properties/routes/items/properties/nextHops/uniqueItems',
+                            keyword: 'uniqueItems',
+                            params: { i: i7, j: j0 },
+                            message: 'must NOT have duplicate items (items ## ' + j0 + ' and ' + i7 + ' are identical)',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err64];
+                          } else {
+                            vErrors.push(err64);
+                          }
+                          errors++;
+                          break;
+                        }
+                        indices0[item0] = i7;
+                      }
+                    }
+                  } else {
+                    const err65 = {
+                      instancePath: instancePath + '/spec/routes/' + i5 + '/nextHops',
+                      schemaPath: '#/properties/spec/properties/routes/items/properties/nextHops/type',
+                      keyword: 'type',
+                      params: { type: 'array' },
+                      message: 'must be array',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err65];
+                    } else {
+                      vErrors.push(err65);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err66 = {
+                  instancePath: instancePath + '/spec/routes/' + i5,
+                  schemaPath: '#/properties/spec/properties/routes/items/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err66];
+                } else {
+                  vErrors.push(err66);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err67 = {
+              instancePath: instancePath + '/spec/routes',
+              schemaPath: '#/properties/spec/properties/routes/type',
+              keyword: 'type',
+              params: { type: 'array' },
+              message: 'must be array',
+            };
+            if (vErrors === null) {
+              vErrors = [err67];
+            } else {
+              vErrors.push(err67);
+            }
+            errors++;
+          }
+        }
+        if (data3.peers !== undefined) {
+          const data29 = data3.peers;
+          if (Array.isArray(data29)) {
+            if (data29.length > 16) {
+              const err68 = {
+                instancePath: instancePath + '/spec/peers',
+                schemaPath: '#/properties/spec/properties/peers/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 16 },
+                message: 'must NOT have more than 16 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err68];
+              } else {
+                vErrors.push(err68);
+              }
+              errors++;
+            }
+            const len7 = data29.length;
+            for (let i8 = 0; i8 < len7; i8++) {
+              const data30 = data29[i8];
+              if (data30 && typeof data30 == 'object' && !Array.isArray(data30)) {
+                if (data30.namespace === undefined) {
+                  const err69 = {
+                    instancePath: instancePath + '/spec/peers/' + i8,
+                    schemaPath: '#/properties/spec/properties/peers/items/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'namespace' },
+                    message: "must have required property '" + 'namespace' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err69];
+                  } else {
+                    vErrors.push(err69);
+                  }
+                  errors++;
+                }
+                if (data30.name === undefined) {
+                  const err70 = {
+                    instancePath: instancePath + '/spec/peers/' + i8,
+                    schemaPath: '#/properties/spec/properties/peers/items/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'name' },
+                    message: "must have required property '" + 'name' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err70];
+                  } else {
+                    vErrors.push(err70);
+                  }
+                  errors++;
+                }
+                for (const key7 in data30) {
+                  if (!(key7 === 'namespace' || key7 === 'name' || key7 === 'uid')) {
+                    const err71 = {
+                      instancePath: instancePath + '/spec/peers/' + i8,
+                      schemaPath: '#/properties/spec/properties/peers/items/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key7 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err71];
+                    } else {
+                      vErrors.push(err71);
+                    }
+                    errors++;
+                  }
+                }
+                if (data30.namespace !== undefined) {
+                  const data31 = data30.namespace;
+                  if (typeof data31 === 'string') {
+                    if (data31.length > 63) {
+                      const err72 = {
+                        instancePath: instancePath + '/spec/peers/' + i8 + '/namespace',
+                        schemaPath: '#/properties/spec/properties/peers/items/properties/namespace/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err72];
+                      } else {
+                        vErrors.push(err72);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err73 = {
+                      instancePath: instancePath + '/spec/peers/' + i8 + '/namespace',
+                      schemaPath: '#/properties/spec/properties/peers/items/properties/namespace/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err73];
+                    } else {
+                      vErrors.push(err73);
+                    }
+                    errors++;
+                  }
+                }
+                if (data30.name !== undefined) {
+                  const data32 = data30.name;
+                  if (typeof data32 === 'string') {
+                    if (data32.length > 63) {
+                      const err74 = {
+                        instancePath: instancePath + '/spec/peers/' + i8 + '/name',
+                        schemaPath: '#/properties/spec/properties/peers/items/properties/name/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err74];
+                      } else {
+                        vErrors.push(err74);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err75 = {
+                      instancePath: instancePath + '/spec/peers/' + i8 + '/name',
+                      schemaPath: '#/properties/spec/properties/peers/items/properties/name/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err75];
+                    } else {
+                      vErrors.push(err75);
+                    }
+                    errors++;
+                  }
+                }
+                if (data30.uid !== undefined) {
+                  const data33 = data30.uid;
+                  if (typeof data33 === 'string') {
+                    if (data33.length > 160) {
+                      const err76 = {
+                        instancePath: instancePath + '/spec/peers/' + i8 + '/uid',
+                        schemaPath: '#/properties/spec/properties/peers/items/properties/uid/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 160 },
+                        message: 'must NOT have more than 160 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err76];
+                      } else {
+                        vErrors.push(err76);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err77 = {
+                      instancePath: instancePath + '/spec/peers/' + i8 + '/uid',
+                      schemaPath: '#/properties/spec/properties/peers/items/properties/uid/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err77];
+                    } else {
+                      vErrors.push(err77);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err78 = {
+                  instancePath: instancePath + '/spec/peers/' + i8,
+                  schemaPath: '#/properties/spec/properties/peers/items/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err78];
+                } else {
+                  vErrors.push(err78);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err79 = {
+              instancePath: instancePath + '/spec/peers',
+              schemaPath: '#/properties/spec/properties/peers/type',
+              keyword: 'type',
+              params: { type: 'array' },
+              message: 'must be array',
+            };
+            if (vErrors === null) {
+              vErrors = [err79];
+            } else {
+              vErrors.push(err79);
+            }
+            errors++;
+          }
+        }
+        if (data3.allocated !== undefined) {
+          const data34 = data3.allocated;
+          if (data34 && typeof data34 == 'object' && !Array.isArray(data34)) {
+            for (const key8 in data34) {
+              if (!(key8 === 'subnets' || key8 === 'addresses' || key8 === 'peers')) {
+                const err80 = {
+                  instancePath: instancePath + '/spec/allocated',
+                  schemaPath: '#/properties/spec/properties/allocated/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key8 },
+                  message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err80];
+                } else {
+                  vErrors.push(err80);
+                }
+                errors++;
+              }
+            }
+            if (data34.subnets !== undefined) {
+              const data35 = data34.subnets;
+              if (Array.isArray(data35)) {
+                if (data35.length > 16) {
+                  const err81 = {
+                    instancePath: instancePath + '/spec/allocated/subnets',
+                    schemaPath: '#/properties/spec/properties/allocated/properties/subnets/maxItems',
+                    keyword: 'maxItems',
+                    params: { limit: 16 },
+                    message: 'must NOT have more than 16 items',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err81];
+                  } else {
+                    vErrors.push(err81);
+                  }
+                  errors++;
+                }
+                const len8 = data35.length;
+                for (let i9 = 0; i9 < len8; i9++) {
+                  const data36 = data35[i9];
+                  if (data36 && typeof data36 == 'object' && !Array.isArray(data36)) {
+                    if (data36.name === undefined) {
+                      const err82 = {
+                        instancePath: instancePath + '/spec/allocated/subnets/' + i9,
+                        schemaPath: '#/properties/spec/properties/allocated/properties/subnets/items/required',
+                        keyword: 'required',
+                        params: { missingProperty: 'name' },
+                        message: "must have required property '" + 'name' + "'",
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err82];
+                      } else {
+                        vErrors.push(err82);
+                      }
+                      errors++;
+                    }
+                    if (data36.cidrs === undefined) {
+                      const err83 = {
+                        instancePath: instancePath + '/spec/allocated/subnets/' + i9,
+                        schemaPath: '#/properties/spec/properties/allocated/properties/subnets/items/required',
+                        keyword: 'required',
+                        params: { missingProperty: 'cidrs' },
+                        message: "must have required property '" + 'cidrs' + "'",
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err83];
+                      } else {
+                        vErrors.push(err83);
+                      }
+                      errors++;
+                    }
+                    for (const key9 in data36) {
+                      if (!(key9 === 'name' || key9 === 'cidrs' || key9 === 'gateways')) {
+                        const err84 = {
+                          instancePath: instancePath + '/spec/allocated/subnets/' + i9,
+                          schemaPath:
+                            '#/properties/spec/properties/allocated/properties/subnets/items/additionalProperties',
+                          keyword: 'additionalProperties',
+                          params: { additionalProperty: key9 },
+                          message: 'must NOT have additional properties',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err84];
+                        } else {
+                          vErrors.push(err84);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data36.name !== undefined) {
+                      const data37 = data36.name;
+                      if (typeof data37 === 'string') {
+                        if (data37.length > 63) {
+                          const err85 = {
+                            instancePath: instancePath + '/spec/allocated/subnets/' + i9 + '/name',
+                            schemaPath:
+                              '#/properties/spec/properties/allocated/properties/subnets/items/properties/name/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 63 },
+                            message: 'must NOT have more than 63 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err85];
+                          } else {
+                            vErrors.push(err85);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err86 = {
+                          instancePath: instancePath + '/spec/allocated/subnets/' + i9 + '/name',
+                          schemaPath:
+                            '#/properties/spec/properties/allocated/properties/subnets/items/properties/name/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err86];
+                        } else {
+                          vErrors.push(err86);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data36.cidrs !== undefined) {
+                      const data38 = data36.cidrs;
+                      if (Array.isArray(data38)) {
+                        if (data38.length > 2) {
+                          const err87 = {
+                            instancePath: instancePath + '/spec/allocated/subnets/' + i9 + '/cidrs',
+                            schemaPath:
+                              '#/properties/spec/properties/allocated/properties/subnets/items/properties/cidrs/maxItems',
+                            keyword: 'maxItems',
+                            params: { limit: 2 },
+                            message: 'must NOT have more than 2 items',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err87];
+                          } else {
+                            vErrors.push(err87);
+                          }
+                          errors++;
+                        }
+                        if (data38.length < 1) {
+                          const err88 = {
+                            instancePath: instancePath + '/spec/allocated/subnets/' + i9 + '/cidrs',
+                            schemaPath:
+                              '#/properties/spec/properties/allocated/properties/subnets/items/properties/cidrs/minItems',
+                            keyword: 'minItems',
+                            params: { limit: 1 },
+                            message: 'must NOT have fewer than 1 items',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err88];
+                          } else {
+                            vErrors.push(err88);
+                          }
+                          errors++;
+                        }
+                        const len9 = data38.length;
+                        for (let i10 = 0; i10 < len9; i10++) {
+                          const data39 = data38[i10];
+                          if (typeof data39 === 'string') {
+                            if (data39.length > 64) {
+                              const err89 = {
+                                instancePath: instancePath + '/spec/allocated/subnets/' + i9 + '/cidrs/' + i10,
+                                schemaPath:
+                                  '#/properties/spec/properties/allocated/properties/subnets/items/properties/cidrs/items/maxLength',
+                                keyword: 'maxLength',
+                                params: { limit: 64 },
+                                message: 'must NOT have more than 64 characters',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err89];
+                              } else {
+                                vErrors.push(err89);
+                              }
+                              errors++;
+                            }
+                          } else {
+                            const err90 = {
+                              instancePath: instancePath + '/spec/allocated/subnets/' + i9 + '/cidrs/' + i10,
+                              schemaPath:
+                                '#/properties/spec/properties/allocated/properties/subnets/items/properties/cidrs/items/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err90];
+                            } else {
+                              vErrors.push(err90);
+                            }
+                            errors++;
+                          }
+                        }
+                      } else {
+                        const err91 = {
+                          instancePath: instancePath + '/spec/allocated/subnets/' + i9 + '/cidrs',
+                          schemaPath:
+                            '#/properties/spec/properties/allocated/properties/subnets/items/properties/cidrs/type',
+                          keyword: 'type',
+                          params: { type: 'array' },
+                          message: 'must be array',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err91];
+                        } else {
+                          vErrors.push(err91);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data36.gateways !== undefined) {
+                      const data40 = data36.gateways;
+                      if (Array.isArray(data40)) {
+                        if (data40.length > 2) {
+                          const err92 = {
+                            instancePath: instancePath + '/spec/allocated/subnets/' + i9 + '/gateways',
+                            schemaPath:
+                              '#/properties/spec/properties/allocated/properties/subnets/items/properties/gateways/maxItems',
+                            keyword: 'maxItems',
+                            params: { limit: 2 },
+                            message: 'must NOT have more than 2 items',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err92];
+                          } else {
+                            vErrors.push(err92);
+                          }
+                          errors++;
+                        }
+                        if (data40.length < 1) {
+                          const err93 = {
+                            instancePath: instancePath + '/spec/allocated/subnets/' + i9 + '/gateways',
+                            schemaPath:
+                              '#/properties/spec/properties/allocated/properties/subnets/items/properties/gateways/minItems',
+                            keyword: 'minItems',
+                            params: { limit: 1 },
+                            message: 'must NOT have fewer than 1 items',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err93];
+                          } else {
+                            vErrors.push(err93);
+                          }
+                          errors++;
+                        }
+                        const len10 = data40.length;
+                        for (let i11 = 0; i11 < len10; i11++) {
+                          const data41 = data40[i11];
+                          if (typeof data41 === 'string') {
+                            if (data41.length > 64) {
+                              const err94 = {
+                                instancePath: instancePath + '/spec/allocated/subnets/' + i9 + '/gateways/' + i11,
+                                schemaPath:
+                                  '#/properties/spec/properties/allocated/properties/subnets/items/properties/gateways/items/maxLength',
+                                keyword: 'maxLength',
+                                params: { limit: 64 },
+                                message: 'must NOT have more than 64 characters',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err94];
+                              } else {
+                                vErrors.push(err94);
+                              }
+                              errors++;
+                            }
+                          } else {
+                            const err95 = {
+                              instancePath: instancePath + '/spec/allocated/subnets/' + i9 + '/gateways/' + i11,
+                              schemaPath:
+                                '#/properties/spec/properties/allocated/properties/subnets/items/properties/gateways/items/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err95];
+                            } else {
+                              vErrors.push(err95);
+                            }
+                            errors++;
+                          }
+                        }
+                      } else {
+                        const err96 = {
+                          instancePath: instancePath + '/spec/allocated/subnets/' + i9 + '/gateways',
+                          schemaPath:
+                            '#/properties/spec/properties/allocated/properties/subnets/items/properties/gateways/type',
+                          keyword: 'type',
+                          params: { type: 'array' },
+                          message: 'must be array',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err96];
+                        } else {
+                          vErrors.push(err96);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err97 = {
+                      instancePath: instancePath + '/spec/allocated/subnets/' + i9,
+                      schemaPath: '#/properties/spec/properties/allocated/properties/subnets/items/type',
+                      keyword: 'type',
+                      params: { type: 'object' },
+                      message: 'must be object',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err97];
+                    } else {
+                      vErrors.push(err97);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err98 = {
+                  instancePath: instancePath + '/spec/allocated/subnets',
+                  schemaPath: '#/properties/spec/properties/allocated/properties/subnets/type',
+                  keyword: 'type',
+                  params: { type: 'array' },
+                  message: 'must be array',
+                };
+                if (vErrors === null) {
+                  vErrors = [err98];
+                } else {
+                  vErrors.push(err98);
+                }
+                errors++;
+              }
+            }
+            if (data34.addresses !== undefined) {
+              const data42 = data34.addresses;
+              if (Array.isArray(data42)) {
+                if (data42.length > 8) {
+                  const err99 = {
+                    instancePath: instancePath + '/spec/allocated/addresses',
+                    schemaPath: '#/properties/spec/properties/allocated/properties/addresses/maxItems',
+                    keyword: 'maxItems',
+                    params: { limit: 8 },
+                    message: 'must NOT have more than 8 items',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err99];
+                  } else {
+                    vErrors.push(err99);
+                  }
+                  errors++;
+                }
+                const len11 = data42.length;
+                for (let i12 = 0; i12 < len11; i12++) {
+                  const data43 = data42[i12];
+                  if (typeof data43 === 'string') {
+                    if (data43.length > 64) {
+                      const err100 = {
+                        instancePath: instancePath + '/spec/allocated/addresses/' + i12,
+                        schemaPath: '#/properties/spec/properties/allocated/properties/addresses/items/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 64 },
+                        message: 'must NOT have more than 64 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err100];
+                      } else {
+                        vErrors.push(err100);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err101 = {
+                      instancePath: instancePath + '/spec/allocated/addresses/' + i12,
+                      schemaPath: '#/properties/spec/properties/allocated/properties/addresses/items/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err101];
+                    } else {
+                      vErrors.push(err101);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err102 = {
+                  instancePath: instancePath + '/spec/allocated/addresses',
+                  schemaPath: '#/properties/spec/properties/allocated/properties/addresses/type',
+                  keyword: 'type',
+                  params: { type: 'array' },
+                  message: 'must be array',
+                };
+                if (vErrors === null) {
+                  vErrors = [err102];
+                } else {
+                  vErrors.push(err102);
+                }
+                errors++;
+              }
+            }
+            if (data34.peers !== undefined) {
+              const data44 = data34.peers;
+              if (Array.isArray(data44)) {
+                if (data44.length > 16) {
+                  const err103 = {
+                    instancePath: instancePath + '/spec/allocated/peers',
+                    schemaPath: '#/properties/spec/properties/allocated/properties/peers/maxItems',
+                    keyword: 'maxItems',
+                    params: { limit: 16 },
+                    message: 'must NOT have more than 16 items',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err103];
+                  } else {
+                    vErrors.push(err103);
+                  }
+                  errors++;
+                }
+                const len12 = data44.length;
+                for (let i13 = 0; i13 < len12; i13++) {
+                  const data45 = data44[i13];
+                  if (data45 && typeof data45 == 'object' && !Array.isArray(data45)) {
+                    if (data45.namespace === undefined) {
+                      const err104 = {
+                        instancePath: instancePath + '/spec/allocated/peers/' + i13,
+                        schemaPath: '#/properties/spec/properties/allocated/properties/peers/items/required',
+                        keyword: 'required',
+                        params: { missingProperty: 'namespace' },
+                        message: "must have required property '" + 'namespace' + "'",
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err104];
+                      } else {
+                        vErrors.push(err104);
+                      }
+                      errors++;
+                    }
+                    if (data45.name === undefined) {
+                      const err105 = {
+                        instancePath: instancePath + '/spec/allocated/peers/' + i13,
+                        schemaPath: '#/properties/spec/properties/allocated/properties/peers/items/required',
+                        keyword: 'required',
+                        params: { missingProperty: 'name' },
+                        message: "must have required property '" + 'name' + "'",
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err105];
+                      } else {
+                        vErrors.push(err105);
+                      }
+                      errors++;
+                    }
+                    for (const key10 in data45) {
+                      if (!(key10 === 'namespace' || key10 === 'name' || key10 === 'uid')) {
+                        const err106 = {
+                          instancePath: instancePath + '/spec/allocated/peers/' + i13,
+                          schemaPath:
+                            '#/properties/spec/properties/allocated/properties/peers/items/additionalProperties',
+                          keyword: 'additionalProperties',
+                          params: { additionalProperty: key10 },
+                          message: 'must NOT have additional properties',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err106];
+                        } else {
+                          vErrors.push(err106);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data45.namespace !== undefined) {
+                      const data46 = data45.namespace;
+                      if (typeof data46 === 'string') {
+                        if (data46.length > 63) {
+                          const err107 = {
+                            instancePath: instancePath + '/spec/allocated/peers/' + i13 + '/namespace',
+                            schemaPath:
+                              '#/properties/spec/properties/allocated/properties/peers/items/properties/namespace/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 63 },
+                            message: 'must NOT have more than 63 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err107];
+                          } else {
+                            vErrors.push(err107);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err108 = {
+                          instancePath: instancePath + '/spec/allocated/peers/' + i13 + '/namespace',
+                          schemaPath:
+                            '#/properties/spec/properties/allocated/properties/peers/items/properties/namespace/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err108];
+                        } else {
+                          vErrors.push(err108);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data45.name !== undefined) {
+                      const data47 = data45.name;
+                      if (typeof data47 === 'string') {
+                        if (data47.length > 63) {
+                          const err109 = {
+                            instancePath: instancePath + '/spec/allocated/peers/' + i13 + '/name',
+                            schemaPath:
+                              '#/properties/spec/properties/allocated/properties/peers/items/properties/name/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 63 },
+                            message: 'must NOT have more than 63 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err109];
+                          } else {
+                            vErrors.push(err109);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err110 = {
+                          instancePath: instancePath + '/spec/allocated/peers/' + i13 + '/name',
+                          schemaPath:
+                            '#/properties/spec/properties/allocated/properties/peers/items/properties/name/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err110];
+                        } else {
+                          vErrors.push(err110);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data45.uid !== undefined) {
+                      const data48 = data45.uid;
+                      if (typeof data48 === 'string') {
+                        if (data48.length > 160) {
+                          const err111 = {
+                            instancePath: instancePath + '/spec/allocated/peers/' + i13 + '/uid',
+                            schemaPath:
+                              '#/properties/spec/properties/allocated/properties/peers/items/properties/uid/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 160 },
+                            message: 'must NOT have more than 160 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err111];
+                          } else {
+                            vErrors.push(err111);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err112 = {
+                          instancePath: instancePath + '/spec/allocated/peers/' + i13 + '/uid',
+                          schemaPath:
+                            '#/properties/spec/properties/allocated/properties/peers/items/properties/uid/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err112];
+                        } else {
+                          vErrors.push(err112);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err113 = {
+                      instancePath: instancePath + '/spec/allocated/peers/' + i13,
+                      schemaPath: '#/properties/spec/properties/allocated/properties/peers/items/type',
+                      keyword: 'type',
+                      params: { type: 'object' },
+                      message: 'must be object',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err113];
+                    } else {
+                      vErrors.push(err113);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err114 = {
+                  instancePath: instancePath + '/spec/allocated/peers',
+                  schemaPath: '#/properties/spec/properties/allocated/properties/peers/type',
+                  keyword: 'type',
+                  params: { type: 'array' },
+                  message: 'must be array',
+                };
+                if (vErrors === null) {
+                  vErrors = [err114];
+                } else {
+                  vErrors.push(err114);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err115 = {
+              instancePath: instancePath + '/spec/allocated',
+              schemaPath: '#/properties/spec/properties/allocated/type',
+              keyword: 'type',
+              params: { type: 'object' },
+              message: 'must be object',
+            };
+            if (vErrors === null) {
+              vErrors = [err115];
+            } else {
+              vErrors.push(err115);
+            }
+            errors++;
+          }
+        }
+      } else {
+        const err116 = {
+          instancePath: instancePath + '/spec',
+          schemaPath: '#/properties/spec/type',
+          keyword: 'type',
+          params: { type: 'object' },
+          message: 'must be object',
+        };
+        if (vErrors === null) {
+          vErrors = [err116];
+        } else {
+          vErrors.push(err116);
+        }
+        errors++;
+      }
+    }
+    if (data.status !== undefined) {
+      const data49 = data.status;
+      if (!(data49 && typeof data49 == 'object' && !Array.isArray(data49))) {
+        const err117 = {
+          instancePath: instancePath + '/status',
+          schemaPath: '#/properties/status/type',
+          keyword: 'type',
+          params: { type: 'object' },
+          message: 'must be object',
+        };
+        if (vErrors === null) {
+          vErrors = [err117];
+        } else {
+          vErrors.push(err117);
+        }
+        errors++;
+      }
+    }
+  } else {
+    const err118 = {
+      instancePath,
+      schemaPath: '#/type',
+      keyword: 'type',
+      params: { type: 'object' },
+      message: 'must be object',
+    };
+    if (vErrors === null) {
+      vErrors = [err118];
+    } else {
+      vErrors.push(err118);
+    }
+    errors++;
+  }
+  validate15.errors = vErrors;
+  return errors === 0;
+}
+
+export const validateIP = validate16;
+const schema17 = {
   $id: 'IP',
   type: 'object',
   required: ['spec'],
@@ -9429,7 +15155,7 @@ const schema15 = {
         target: {
           type: 'object',
           properties: {
-            kind: { type: 'string', enum: ['Pod', 'VirtualMachine', 'Service', 'Gateway', 'Subnet'] },
+            kind: { type: 'string', enum: ['Pod', 'VirtualMachine', 'Service', 'Gateway', 'Subnet', 'IP'] },
             name: { type: 'string', maxLength: 253 },
             uid: { type: 'string', minLength: 1, maxLength: 64 },
           },
@@ -9475,6 +15201,25 @@ const schema15 = {
           required: [],
           additionalProperties: false,
         },
+        qos: {
+          type: 'object',
+          properties: {
+            ingress: {
+              type: 'object',
+              properties: { rate: { type: 'string', maxLength: 32 }, burst: { type: 'string', maxLength: 32 } },
+              required: ['rate'],
+              additionalProperties: false,
+            },
+            egress: {
+              type: 'object',
+              properties: { rate: { type: 'string', maxLength: 32 }, burst: { type: 'string', maxLength: 32 } },
+              required: ['rate'],
+              additionalProperties: false,
+            },
+          },
+          required: [],
+          additionalProperties: false,
+        },
       },
       required: ['subnet', 'interface', 'reclaimPolicy'],
       additionalProperties: false,
@@ -9484,7 +15229,7 @@ const schema15 = {
   additionalProperties: false,
 };
 
-function validate14(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate16(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="IP" */
   let vErrors = null;
   let errors = 0;
@@ -9622,7 +15367,7 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
           errors++;
         }
         for (const key1 in data3) {
-          if (!func2.call(schema15.properties.spec.properties, key1)) {
+          if (!func2.call(schema17.properties.spec.properties, key1)) {
             const err8 = {
               instancePath: instancePath + '/spec',
               schemaPath: '#/properties/spec/additionalProperties',
@@ -9996,7 +15741,7 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                               keyword: 'enum',
                               params: {
                                 allowedValues:
-                                  schema15.properties.spec.properties.virtual.properties.podSelector.properties
+                                  schema17.properties.spec.properties.virtual.properties.podSelector.properties
                                     .matchExpressions.items.properties.operator.enum,
                               },
                               message: 'must be equal to one of the allowed values',
@@ -10347,14 +16092,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                   data21 === 'VirtualMachine' ||
                   data21 === 'Service' ||
                   data21 === 'Gateway' ||
-                  data21 === 'Subnet'
+                  data21 === 'Subnet' ||
+                  data21 === 'IP'
                 )
               ) {
                 const err48 = {
                   instancePath: instancePath + '/spec/target/kind',
                   schemaPath: '#/properties/spec/properties/target/properties/kind/enum',
                   keyword: 'enum',
-                  params: { allowedValues: schema15.properties.spec.properties.target.properties.kind.enum },
+                  params: { allowedValues: schema17.properties.spec.properties.target.properties.kind.enum },
                   message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
@@ -10486,7 +16232,7 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
               instancePath: instancePath + '/spec/reclaimPolicy',
               schemaPath: '#/properties/spec/properties/reclaimPolicy/enum',
               keyword: 'enum',
-              params: { allowedValues: schema15.properties.spec.properties.reclaimPolicy.enum },
+              params: { allowedValues: schema17.properties.spec.properties.reclaimPolicy.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -11004,8 +16750,282 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
+        if (data3.qos !== undefined) {
+          const data38 = data3.qos;
+          if (data38 && typeof data38 == 'object' && !Array.isArray(data38)) {
+            for (const key11 in data38) {
+              if (!(key11 === 'ingress' || key11 === 'egress')) {
+                const err86 = {
+                  instancePath: instancePath + '/spec/qos',
+                  schemaPath: '#/properties/spec/properties/qos/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key11 },
+                  message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err86];
+                } else {
+                  vErrors.push(err86);
+                }
+                errors++;
+              }
+            }
+            if (data38.ingress !== undefined) {
+              const data39 = data38.ingress;
+              if (data39 && typeof data39 == 'object' && !Array.isArray(data39)) {
+                if (data39.rate === undefined) {
+                  const err87 = {
+                    instancePath: instancePath + '/spec/qos/ingress',
+                    schemaPath: '#/properties/spec/properties/qos/properties/ingress/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'rate' },
+                    message: "must have required property '" + 'rate' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err87];
+                  } else {
+                    vErrors.push(err87);
+                  }
+                  errors++;
+                }
+                for (const key12 in data39) {
+                  if (!(key12 === 'rate' || key12 === 'burst')) {
+                    const err88 = {
+                      instancePath: instancePath + '/spec/qos/ingress',
+                      schemaPath: '#/properties/spec/properties/qos/properties/ingress/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key12 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err88];
+                    } else {
+                      vErrors.push(err88);
+                    }
+                    errors++;
+                  }
+                }
+                if (data39.rate !== undefined) {
+                  const data40 = data39.rate;
+                  if (typeof data40 === 'string') {
+                    if (data40.length > 32) {
+                      const err89 = {
+                        instancePath: instancePath + '/spec/qos/ingress/rate',
+                        schemaPath: '#/properties/spec/properties/qos/properties/ingress/properties/rate/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 32 },
+                        message: 'must NOT have more than 32 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err89];
+                      } else {
+                        vErrors.push(err89);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err90 = {
+                      instancePath: instancePath + '/spec/qos/ingress/rate',
+                      schemaPath: '#/properties/spec/properties/qos/properties/ingress/properties/rate/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err90];
+                    } else {
+                      vErrors.push(err90);
+                    }
+                    errors++;
+                  }
+                }
+                if (data39.burst !== undefined) {
+                  const data41 = data39.burst;
+                  if (typeof data41 === 'string') {
+                    if (data41.length > 32) {
+                      const err91 = {
+                        instancePath: instancePath + '/spec/qos/ingress/burst',
+                        schemaPath: '#/properties/spec/properties/qos/properties/ingress/properties/burst/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 32 },
+                        message: 'must NOT have more than 32 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err91];
+                      } else {
+                        vErrors.push(err91);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err92 = {
+                      instancePath: instancePath + '/spec/qos/ingress/burst',
+                      schemaPath: '#/properties/spec/properties/qos/properties/ingress/properties/burst/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err92];
+                    } else {
+                      vErrors.push(err92);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err93 = {
+                  instancePath: instancePath + '/spec/qos/ingress',
+                  schemaPath: '#/properties/spec/properties/qos/properties/ingress/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err93];
+                } else {
+                  vErrors.push(err93);
+                }
+                errors++;
+              }
+            }
+            if (data38.egress !== undefined) {
+              const data42 = data38.egress;
+              if (data42 && typeof data42 == 'object' && !Array.isArray(data42)) {
+                if (data42.rate === undefined) {
+                  const err94 = {
+                    instancePath: instancePath + '/spec/qos/egress',
+                    schemaPath: '#/properties/spec/properties/qos/properties/egress/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'rate' },
+                    message: "must have required property '" + 'rate' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err94];
+                  } else {
+                    vErrors.push(err94);
+                  }
+                  errors++;
+                }
+                for (const key13 in data42) {
+                  if (!(key13 === 'rate' || key13 === 'burst')) {
+                    const err95 = {
+                      instancePath: instancePath + '/spec/qos/egress',
+                      schemaPath: '#/properties/spec/properties/qos/properties/egress/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key13 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err95];
+                    } else {
+                      vErrors.push(err95);
+                    }
+                    errors++;
+                  }
+                }
+                if (data42.rate !== undefined) {
+                  const data43 = data42.rate;
+                  if (typeof data43 === 'string') {
+                    if (data43.length > 32) {
+                      const err96 = {
+                        instancePath: instancePath + '/spec/qos/egress/rate',
+                        schemaPath: '#/properties/spec/properties/qos/properties/egress/properties/rate/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 32 },
+                        message: 'must NOT have more than 32 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err96];
+                      } else {
+                        vErrors.push(err96);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err97 = {
+                      instancePath: instancePath + '/spec/qos/egress/rate',
+                      schemaPath: '#/properties/spec/properties/qos/properties/egress/properties/rate/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err97];
+                    } else {
+                      vErrors.push(err97);
+                    }
+                    errors++;
+                  }
+                }
+                if (data42.burst !== undefined) {
+                  const data44 = data42.burst;
+                  if (typeof data44 === 'string') {
+                    if (data44.length > 32) {
+                      const err98 = {
+                        instancePath: instancePath + '/spec/qos/egress/burst',
+                        schemaPath: '#/properties/spec/properties/qos/properties/egress/properties/burst/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 32 },
+                        message: 'must NOT have more than 32 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err98];
+                      } else {
+                        vErrors.push(err98);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err99 = {
+                      instancePath: instancePath + '/spec/qos/egress/burst',
+                      schemaPath: '#/properties/spec/properties/qos/properties/egress/properties/burst/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err99];
+                    } else {
+                      vErrors.push(err99);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err100 = {
+                  instancePath: instancePath + '/spec/qos/egress',
+                  schemaPath: '#/properties/spec/properties/qos/properties/egress/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err100];
+                } else {
+                  vErrors.push(err100);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err101 = {
+              instancePath: instancePath + '/spec/qos',
+              schemaPath: '#/properties/spec/properties/qos/type',
+              keyword: 'type',
+              params: { type: 'object' },
+              message: 'must be object',
+            };
+            if (vErrors === null) {
+              vErrors = [err101];
+            } else {
+              vErrors.push(err101);
+            }
+            errors++;
+          }
+        }
       } else {
-        const err86 = {
+        const err102 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -11013,17 +17033,17 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err86];
+          vErrors = [err102];
         } else {
-          vErrors.push(err86);
+          vErrors.push(err102);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data38 = data.status;
-      if (!(data38 && typeof data38 == 'object' && !Array.isArray(data38))) {
-        const err87 = {
+      const data45 = data.status;
+      if (!(data45 && typeof data45 == 'object' && !Array.isArray(data45))) {
+        const err103 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -11031,15 +17051,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err87];
+          vErrors = [err103];
         } else {
-          vErrors.push(err87);
+          vErrors.push(err103);
         }
         errors++;
       }
     }
   } else {
-    const err88 = {
+    const err104 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -11047,18 +17067,18 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err88];
+      vErrors = [err104];
     } else {
-      vErrors.push(err88);
+      vErrors.push(err104);
     }
     errors++;
   }
-  validate14.errors = vErrors;
+  validate16.errors = vErrors;
   return errors === 0;
 }
 
-export const validateGateway = validate15;
-const schema16 = {
+export const validateGateway = validate17;
+const schema18 = {
   $id: 'Gateway',
   type: 'object',
   required: ['spec'],
@@ -11125,6 +17145,25 @@ const schema16 = {
           required: ['replicas'],
           additionalProperties: false,
         },
+        qos: {
+          type: 'object',
+          properties: {
+            ingress: {
+              type: 'object',
+              properties: { rate: { type: 'string', maxLength: 32 }, burst: { type: 'string', maxLength: 32 } },
+              required: ['rate'],
+              additionalProperties: false,
+            },
+            egress: {
+              type: 'object',
+              properties: { rate: { type: 'string', maxLength: 32 }, burst: { type: 'string', maxLength: 32 } },
+              required: ['rate'],
+              additionalProperties: false,
+            },
+          },
+          required: [],
+          additionalProperties: false,
+        },
       },
       required: ['vpc', 'external', 'priority', 'floatingAddresses', 'placement'],
       additionalProperties: false,
@@ -11134,7 +17173,7 @@ const schema16 = {
   additionalProperties: false,
 };
 
-function validate15(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate17(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="Gateway" */
   let vErrors = null;
   let errors = 0;
@@ -11308,7 +17347,8 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
               key1 === 'priority' ||
               key1 === 'external' ||
               key1 === 'floatingAddresses' ||
-              key1 === 'placement'
+              key1 === 'placement' ||
+              key1 === 'qos'
             )
           ) {
             const err10 = {
@@ -11713,7 +17753,7 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                   instancePath: instancePath + '/spec/external/bfd',
                   schemaPath: '#/properties/spec/properties/external/properties/bfd/enum',
                   keyword: 'enum',
-                  params: { allowedValues: schema16.properties.spec.properties.external.properties.bfd.enum },
+                  params: { allowedValues: schema18.properties.spec.properties.external.properties.bfd.enum },
                   message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
@@ -11762,7 +17802,7 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
               instancePath: instancePath + '/spec/floatingAddresses',
               schemaPath: '#/properties/spec/properties/floatingAddresses/enum',
               keyword: 'enum',
-              params: { allowedValues: schema16.properties.spec.properties.floatingAddresses.enum },
+              params: { allowedValues: schema18.properties.spec.properties.floatingAddresses.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -12049,7 +18089,7 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                               keyword: 'enum',
                               params: {
                                 allowedValues:
-                                  schema16.properties.spec.properties.placement.properties.nodeSelector.properties
+                                  schema18.properties.spec.properties.placement.properties.nodeSelector.properties
                                     .matchExpressions.items.properties.operator.enum,
                               },
                               message: 'must be equal to one of the allowed values',
@@ -12338,7 +18378,7 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                   instancePath: instancePath + '/spec/placement/failback',
                   schemaPath: '#/properties/spec/properties/placement/properties/failback/enum',
                   keyword: 'enum',
-                  params: { allowedValues: schema16.properties.spec.properties.placement.properties.failback.enum },
+                  params: { allowedValues: schema18.properties.spec.properties.placement.properties.failback.enum },
                   message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
@@ -12365,8 +18405,282 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
+        if (data3.qos !== undefined) {
+          const data28 = data3.qos;
+          if (data28 && typeof data28 == 'object' && !Array.isArray(data28)) {
+            for (const key7 in data28) {
+              if (!(key7 === 'ingress' || key7 === 'egress')) {
+                const err69 = {
+                  instancePath: instancePath + '/spec/qos',
+                  schemaPath: '#/properties/spec/properties/qos/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key7 },
+                  message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err69];
+                } else {
+                  vErrors.push(err69);
+                }
+                errors++;
+              }
+            }
+            if (data28.ingress !== undefined) {
+              const data29 = data28.ingress;
+              if (data29 && typeof data29 == 'object' && !Array.isArray(data29)) {
+                if (data29.rate === undefined) {
+                  const err70 = {
+                    instancePath: instancePath + '/spec/qos/ingress',
+                    schemaPath: '#/properties/spec/properties/qos/properties/ingress/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'rate' },
+                    message: "must have required property '" + 'rate' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err70];
+                  } else {
+                    vErrors.push(err70);
+                  }
+                  errors++;
+                }
+                for (const key8 in data29) {
+                  if (!(key8 === 'rate' || key8 === 'burst')) {
+                    const err71 = {
+                      instancePath: instancePath + '/spec/qos/ingress',
+                      schemaPath: '#/properties/spec/properties/qos/properties/ingress/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key8 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err71];
+                    } else {
+                      vErrors.push(err71);
+                    }
+                    errors++;
+                  }
+                }
+                if (data29.rate !== undefined) {
+                  const data30 = data29.rate;
+                  if (typeof data30 === 'string') {
+                    if (data30.length > 32) {
+                      const err72 = {
+                        instancePath: instancePath + '/spec/qos/ingress/rate',
+                        schemaPath: '#/properties/spec/properties/qos/properties/ingress/properties/rate/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 32 },
+                        message: 'must NOT have more than 32 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err72];
+                      } else {
+                        vErrors.push(err72);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err73 = {
+                      instancePath: instancePath + '/spec/qos/ingress/rate',
+                      schemaPath: '#/properties/spec/properties/qos/properties/ingress/properties/rate/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err73];
+                    } else {
+                      vErrors.push(err73);
+                    }
+                    errors++;
+                  }
+                }
+                if (data29.burst !== undefined) {
+                  const data31 = data29.burst;
+                  if (typeof data31 === 'string') {
+                    if (data31.length > 32) {
+                      const err74 = {
+                        instancePath: instancePath + '/spec/qos/ingress/burst',
+                        schemaPath: '#/properties/spec/properties/qos/properties/ingress/properties/burst/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 32 },
+                        message: 'must NOT have more than 32 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err74];
+                      } else {
+                        vErrors.push(err74);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err75 = {
+                      instancePath: instancePath + '/spec/qos/ingress/burst',
+                      schemaPath: '#/properties/spec/properties/qos/properties/ingress/properties/burst/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err75];
+                    } else {
+                      vErrors.push(err75);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err76 = {
+                  instancePath: instancePath + '/spec/qos/ingress',
+                  schemaPath: '#/properties/spec/properties/qos/properties/ingress/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err76];
+                } else {
+                  vErrors.push(err76);
+                }
+                errors++;
+              }
+            }
+            if (data28.egress !== undefined) {
+              const data32 = data28.egress;
+              if (data32 && typeof data32 == 'object' && !Array.isArray(data32)) {
+                if (data32.rate === undefined) {
+                  const err77 = {
+                    instancePath: instancePath + '/spec/qos/egress',
+                    schemaPath: '#/properties/spec/properties/qos/properties/egress/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'rate' },
+                    message: "must have required property '" + 'rate' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err77];
+                  } else {
+                    vErrors.push(err77);
+                  }
+                  errors++;
+                }
+                for (const key9 in data32) {
+                  if (!(key9 === 'rate' || key9 === 'burst')) {
+                    const err78 = {
+                      instancePath: instancePath + '/spec/qos/egress',
+                      schemaPath: '#/properties/spec/properties/qos/properties/egress/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key9 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err78];
+                    } else {
+                      vErrors.push(err78);
+                    }
+                    errors++;
+                  }
+                }
+                if (data32.rate !== undefined) {
+                  const data33 = data32.rate;
+                  if (typeof data33 === 'string') {
+                    if (data33.length > 32) {
+                      const err79 = {
+                        instancePath: instancePath + '/spec/qos/egress/rate',
+                        schemaPath: '#/properties/spec/properties/qos/properties/egress/properties/rate/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 32 },
+                        message: 'must NOT have more than 32 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err79];
+                      } else {
+                        vErrors.push(err79);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err80 = {
+                      instancePath: instancePath + '/spec/qos/egress/rate',
+                      schemaPath: '#/properties/spec/properties/qos/properties/egress/properties/rate/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err80];
+                    } else {
+                      vErrors.push(err80);
+                    }
+                    errors++;
+                  }
+                }
+                if (data32.burst !== undefined) {
+                  const data34 = data32.burst;
+                  if (typeof data34 === 'string') {
+                    if (data34.length > 32) {
+                      const err81 = {
+                        instancePath: instancePath + '/spec/qos/egress/burst',
+                        schemaPath: '#/properties/spec/properties/qos/properties/egress/properties/burst/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 32 },
+                        message: 'must NOT have more than 32 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err81];
+                      } else {
+                        vErrors.push(err81);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err82 = {
+                      instancePath: instancePath + '/spec/qos/egress/burst',
+                      schemaPath: '#/properties/spec/properties/qos/properties/egress/properties/burst/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err82];
+                    } else {
+                      vErrors.push(err82);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err83 = {
+                  instancePath: instancePath + '/spec/qos/egress',
+                  schemaPath: '#/properties/spec/properties/qos/properties/egress/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err83];
+                } else {
+                  vErrors.push(err83);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err84 = {
+              instancePath: instancePath + '/spec/qos',
+              schemaPath: '#/properties/spec/properties/qos/type',
+              keyword: 'type',
+              params: { type: 'object' },
+              message: 'must be object',
+            };
+            if (vErrors === null) {
+              vErrors = [err84];
+            } else {
+              vErrors.push(err84);
+            }
+            errors++;
+          }
+        }
       } else {
-        const err69 = {
+        const err85 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -12374,17 +18688,17 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err69];
+          vErrors = [err85];
         } else {
-          vErrors.push(err69);
+          vErrors.push(err85);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data28 = data.status;
-      if (!(data28 && typeof data28 == 'object' && !Array.isArray(data28))) {
-        const err70 = {
+      const data35 = data.status;
+      if (!(data35 && typeof data35 == 'object' && !Array.isArray(data35))) {
+        const err86 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -12392,15 +18706,15 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err70];
+          vErrors = [err86];
         } else {
-          vErrors.push(err70);
+          vErrors.push(err86);
         }
         errors++;
       }
     }
   } else {
-    const err71 = {
+    const err87 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -12408,18 +18722,18 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err71];
+      vErrors = [err87];
     } else {
-      vErrors.push(err71);
+      vErrors.push(err87);
     }
     errors++;
   }
-  validate15.errors = vErrors;
+  validate17.errors = vErrors;
   return errors === 0;
 }
 
-export const validateEgress = validate16;
-const schema17 = {
+export const validateEgress = validate18;
+const schema19 = {
   $id: 'Egress',
   type: 'object',
   required: ['spec'],
@@ -12500,7 +18814,7 @@ const schema17 = {
   additionalProperties: false,
 };
 
-function validate16(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate18(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="Egress" */
   let vErrors = null;
   let errors = 0;
@@ -12911,7 +19225,7 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                           keyword: 'enum',
                           params: {
                             allowedValues:
-                              schema17.properties.spec.properties.namespaceSelector.properties.matchExpressions.items
+                              schema19.properties.spec.properties.namespaceSelector.properties.matchExpressions.items
                                 .properties.operator.enum,
                           },
                           message: 'must be equal to one of the allowed values',
@@ -13278,7 +19592,7 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
                           keyword: 'enum',
                           params: {
                             allowedValues:
-                              schema17.properties.spec.properties.podSelector.properties.matchExpressions.items
+                              schema19.properties.spec.properties.podSelector.properties.matchExpressions.items
                                 .properties.operator.enum,
                           },
                           message: 'must be equal to one of the allowed values',
@@ -13711,7 +20025,7 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
               instancePath: instancePath + '/spec/snat',
               schemaPath: '#/properties/spec/properties/snat/enum',
               keyword: 'enum',
-              params: { allowedValues: schema17.properties.spec.properties.snat.enum },
+              params: { allowedValues: schema19.properties.spec.properties.snat.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -13855,12 +20169,12 @@ function validate16(data, { instancePath = '', parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate16.errors = vErrors;
+  validate18.errors = vErrors;
   return errors === 0;
 }
 
-export const validateNetworkAttachment = validate17;
-const schema18 = {
+export const validateNetworkAttachment = validate19;
+const schema20 = {
   $id: 'NetworkAttachment',
   type: 'object',
   required: ['spec'],
@@ -13932,7 +20246,7 @@ const schema18 = {
   additionalProperties: false,
 };
 
-function validate17(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate19(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="NetworkAttachment" */
   let vErrors = null;
   let errors = 0;
@@ -14342,7 +20656,7 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                           keyword: 'enum',
                           params: {
                             allowedValues:
-                              schema18.properties.spec.properties.podSelector.properties.matchExpressions.items
+                              schema20.properties.spec.properties.podSelector.properties.matchExpressions.items
                                 .properties.operator.enum,
                           },
                           message: 'must be equal to one of the allowed values',
@@ -14617,7 +20931,7 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
               instancePath: instancePath + '/spec/provision',
               schemaPath: '#/properties/spec/properties/provision/enum',
               keyword: 'enum',
-              params: { allowedValues: schema18.properties.spec.properties.provision.enum },
+              params: { allowedValues: schema20.properties.spec.properties.provision.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -15071,12 +21385,12 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate17.errors = vErrors;
+  validate19.errors = vErrors;
   return errors === 0;
 }
 
-export const validateQoSPolicy = validate18;
-const schema19 = {
+export const validateQoSPolicy = validate20;
+const schema21 = {
   $id: 'QoSPolicy',
   type: 'object',
   required: ['spec'],
@@ -15174,7 +21488,7 @@ const schema19 = {
   additionalProperties: false,
 };
 
-function validate18(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate20(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="QoSPolicy" */
   let vErrors = null;
   let errors = 0;
@@ -15551,7 +21865,7 @@ function validate18(data, { instancePath = '', parentData, parentDataProperty, r
                           keyword: 'enum',
                           params: {
                             allowedValues:
-                              schema19.properties.spec.properties.podSelector.properties.matchExpressions.items
+                              schema21.properties.spec.properties.podSelector.properties.matchExpressions.items
                                 .properties.operator.enum,
                           },
                           message: 'must be equal to one of the allowed values',
@@ -16146,7 +22460,7 @@ function validate18(data, { instancePath = '', parentData, parentDataProperty, r
                       schemaPath: '#/properties/spec/properties/rules/items/properties/direction/enum',
                       keyword: 'enum',
                       params: {
-                        allowedValues: schema19.properties.spec.properties.rules.items.properties.direction.enum,
+                        allowedValues: schema21.properties.spec.properties.rules.items.properties.direction.enum,
                       },
                       message: 'must be equal to one of the allowed values',
                     };
@@ -16367,7 +22681,7 @@ function validate18(data, { instancePath = '', parentData, parentDataProperty, r
                               keyword: 'enum',
                               params: {
                                 allowedValues:
-                                  schema19.properties.spec.properties.rules.items.properties.ports.items.properties
+                                  schema21.properties.spec.properties.rules.items.properties.ports.items.properties
                                     .protocol.enum,
                               },
                               message: 'must be equal to one of the allowed values',
@@ -16734,12 +23048,12 @@ function validate18(data, { instancePath = '', parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate18.errors = vErrors;
+  validate20.errors = vErrors;
   return errors === 0;
 }
 
-export const validateSecurityGroup = validate19;
-const schema20 = {
+export const validateSecurityGroup = validate21;
+const schema22 = {
   $id: 'SecurityGroup',
   type: 'object',
   required: ['spec'],
@@ -16894,7 +23208,7 @@ const schema20 = {
   additionalProperties: false,
 };
 
-function validate19(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate21(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="SecurityGroup" */
   let vErrors = null;
   let errors = 0;
@@ -17241,7 +23555,7 @@ function validate19(data, { instancePath = '', parentData, parentDataProperty, r
                           keyword: 'enum',
                           params: {
                             allowedValues:
-                              schema20.properties.spec.properties.podSelector.properties.matchExpressions.items
+                              schema22.properties.spec.properties.podSelector.properties.matchExpressions.items
                                 .properties.operator.enum,
                           },
                           message: 'must be equal to one of the allowed values',
@@ -17719,7 +24033,7 @@ function validate19(data, { instancePath = '', parentData, parentDataProperty, r
                           keyword: 'enum',
                           params: {
                             allowedValues:
-                              schema20.properties.spec.properties.ipSelector.properties.matchExpressions.items
+                              schema22.properties.spec.properties.ipSelector.properties.matchExpressions.items
                                 .properties.operator.enum,
                           },
                           message: 'must be equal to one of the allowed values',
@@ -18233,7 +24547,7 @@ function validate19(data, { instancePath = '', parentData, parentDataProperty, r
                               keyword: 'enum',
                               params: {
                                 allowedValues:
-                                  schema20.properties.spec.properties.ingress.items.properties.ports.items.properties
+                                  schema22.properties.spec.properties.ingress.items.properties.ports.items.properties
                                     .protocol.enum,
                               },
                               message: 'must be equal to one of the allowed values',
@@ -18795,7 +25109,7 @@ function validate19(data, { instancePath = '', parentData, parentDataProperty, r
                               keyword: 'enum',
                               params: {
                                 allowedValues:
-                                  schema20.properties.spec.properties.egress.items.properties.ports.items.properties
+                                  schema22.properties.spec.properties.egress.items.properties.ports.items.properties
                                     .protocol.enum,
                               },
                               message: 'must be equal to one of the allowed values',
@@ -19027,12 +25341,12 @@ function validate19(data, { instancePath = '', parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate19.errors = vErrors;
+  validate21.errors = vErrors;
   return errors === 0;
 }
 
-export const validateMirrorSession = validate20;
-const schema21 = {
+export const validateMirrorSession = validate22;
+const schema23 = {
   $id: 'MirrorSession',
   type: 'object',
   required: ['spec'],
@@ -19113,7 +25427,7 @@ const schema21 = {
   additionalProperties: false,
 };
 
-function validate20(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate22(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="MirrorSession" */
   let vErrors = null;
   let errors = 0;
@@ -19512,7 +25826,7 @@ function validate20(data, { instancePath = '', parentData, parentDataProperty, r
                           keyword: 'enum',
                           params: {
                             allowedValues:
-                              schema21.properties.spec.properties.podSelector.properties.matchExpressions.items
+                              schema23.properties.spec.properties.podSelector.properties.matchExpressions.items
                                 .properties.operator.enum,
                           },
                           message: 'must be equal to one of the allowed values',
@@ -19669,7 +25983,7 @@ function validate20(data, { instancePath = '', parentData, parentDataProperty, r
               instancePath: instancePath + '/spec/direction',
               schemaPath: '#/properties/spec/properties/direction/enum',
               keyword: 'enum',
-              params: { allowedValues: schema21.properties.spec.properties.direction.enum },
+              params: { allowedValues: schema23.properties.spec.properties.direction.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -20286,12 +26600,12 @@ function validate20(data, { instancePath = '', parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate20.errors = vErrors;
+  validate22.errors = vErrors;
   return errors === 0;
 }
 
-export const validateLoadBalancerIPPool = validate21;
-const schema22 = {
+export const validateLoadBalancerIPPool = validate23;
+const schema24 = {
   $id: 'LoadBalancerIPPool',
   type: 'object',
   required: ['spec'],
@@ -20364,7 +26678,7 @@ const schema22 = {
   additionalProperties: false,
 };
 
-function validate21(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate23(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="LoadBalancerIPPool" */
   let vErrors = null;
   let errors = 0;
@@ -20916,7 +27230,7 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                           keyword: 'enum',
                           params: {
                             allowedValues:
-                              schema22.properties.spec.properties.serviceSelector.properties.matchExpressions.items
+                              schema24.properties.spec.properties.serviceSelector.properties.matchExpressions.items
                                 .properties.operator.enum,
                           },
                           message: 'must be equal to one of the allowed values',
@@ -21284,7 +27598,7 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
                           keyword: 'enum',
                           params: {
                             allowedValues:
-                              schema22.properties.spec.properties.namespaceSelector.properties.matchExpressions.items
+                              schema24.properties.spec.properties.namespaceSelector.properties.matchExpressions.items
                                 .properties.operator.enum,
                           },
                           message: 'must be equal to one of the allowed values',
@@ -21556,12 +27870,12 @@ function validate21(data, { instancePath = '', parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate21.errors = vErrors;
+  validate23.errors = vErrors;
   return errors === 0;
 }
 
-export const validateProviderNetwork = validate22;
-const schema23 = {
+export const validateProviderNetwork = validate24;
+const schema25 = {
   $id: 'ProviderNetwork',
   type: 'object',
   required: ['spec'],
@@ -21623,7 +27937,7 @@ const schema23 = {
   additionalProperties: false,
 };
 
-function validate22(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate24(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="ProviderNetwork" */
   let vErrors = null;
   let errors = 0;
@@ -22073,7 +28387,7 @@ function validate22(data, { instancePath = '', parentData, parentDataProperty, r
                                   keyword: 'enum',
                                   params: {
                                     allowedValues:
-                                      schema23.properties.spec.properties.uplinks.items.properties.nodeSelector
+                                      schema25.properties.spec.properties.uplinks.items.properties.nodeSelector
                                         .properties.matchExpressions.items.properties.operator.enum,
                                   },
                                   message: 'must be equal to one of the allowed values',
@@ -22435,12 +28749,12 @@ function validate22(data, { instancePath = '', parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate22.errors = vErrors;
+  validate24.errors = vErrors;
   return errors === 0;
 }
 
-export const validateBGPPeer = validate23;
-const schema24 = {
+export const validateBGPPeer = validate25;
+const schema26 = {
   $id: 'BGPPeer',
   type: 'object',
   required: ['spec'],
@@ -22528,7 +28842,7 @@ const schema24 = {
   additionalProperties: false,
 };
 
-function validate23(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate25(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="BGPPeer" */
   let vErrors = null;
   let errors = 0;
@@ -22940,7 +29254,7 @@ function validate23(data, { instancePath = '', parentData, parentDataProperty, r
                           keyword: 'enum',
                           params: {
                             allowedValues:
-                              schema24.properties.spec.properties.nodeSelector.properties.matchExpressions.items
+                              schema26.properties.spec.properties.nodeSelector.properties.matchExpressions.items
                                 .properties.operator.enum,
                           },
                           message: 'must be equal to one of the allowed values',
@@ -23279,7 +29593,7 @@ function validate23(data, { instancePath = '', parentData, parentDataProperty, r
                       schemaPath: '#/properties/spec/properties/routers/items/properties/defaultGateway/enum',
                       keyword: 'enum',
                       params: {
-                        allowedValues: schema24.properties.spec.properties.routers.items.properties.defaultGateway.enum,
+                        allowedValues: schema26.properties.spec.properties.routers.items.properties.defaultGateway.enum,
                       },
                       message: 'must be equal to one of the allowed values',
                     };
@@ -23479,7 +29793,7 @@ function validate23(data, { instancePath = '', parentData, parentDataProperty, r
               instancePath: instancePath + '/spec/bfd',
               schemaPath: '#/properties/spec/properties/bfd/enum',
               keyword: 'enum',
-              params: { allowedValues: schema24.properties.spec.properties.bfd.enum },
+              params: { allowedValues: schema26.properties.spec.properties.bfd.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -24103,12 +30417,12 @@ function validate23(data, { instancePath = '', parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate23.errors = vErrors;
+  validate25.errors = vErrors;
   return errors === 0;
 }
 
-export const validateFlowExport = validate24;
-const schema25 = {
+export const validateFlowExport = validate26;
+const schema27 = {
   $id: 'FlowExport',
   type: 'object',
   required: ['spec'],
@@ -24169,7 +30483,7 @@ const schema25 = {
   additionalProperties: false,
 };
 
-function validate24(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate26(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="FlowExport" */
   let vErrors = null;
   let errors = 0;
@@ -24340,7 +30654,7 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
               instancePath: instancePath + '/spec/protocol',
               schemaPath: '#/properties/spec/properties/protocol/enum',
               keyword: 'enum',
-              params: { allowedValues: schema25.properties.spec.properties.protocol.enum },
+              params: { allowedValues: schema27.properties.spec.properties.protocol.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -24783,7 +31097,7 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                           keyword: 'enum',
                           params: {
                             allowedValues:
-                              schema25.properties.spec.properties.nodeSelector.properties.matchExpressions.items
+                              schema27.properties.spec.properties.nodeSelector.properties.matchExpressions.items
                                 .properties.operator.enum,
                           },
                           message: 'must be equal to one of the allowed values',
@@ -24941,7 +31255,7 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
               instancePath: instancePath + '/spec/content',
               schemaPath: '#/properties/spec/properties/content/enum',
               keyword: 'enum',
-              params: { allowedValues: schema25.properties.spec.properties.content.enum },
+              params: { allowedValues: schema27.properties.spec.properties.content.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -25214,12 +31528,12 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate24.errors = vErrors;
+  validate26.errors = vErrors;
   return errors === 0;
 }
 
-export const validateNodeNetwork = validate25;
-const schema26 = {
+export const validateNodeNetwork = validate27;
+const schema28 = {
   $id: 'NodeNetwork',
   type: 'object',
   required: ['spec'],
@@ -25299,7 +31613,7 @@ const schema26 = {
   additionalProperties: false,
 };
 
-function validate25(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate27(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="NodeNetwork" */
   let vErrors = null;
   let errors = 0;
@@ -25527,7 +31841,7 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
                   instancePath: instancePath + '/spec/tunnel/encapsulation',
                   schemaPath: '#/properties/spec/properties/tunnel/properties/encapsulation/enum',
                   keyword: 'enum',
-                  params: { allowedValues: schema26.properties.spec.properties.tunnel.properties.encapsulation.enum },
+                  params: { allowedValues: schema28.properties.spec.properties.tunnel.properties.encapsulation.enum },
                   message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
@@ -25576,7 +31890,7 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
               instancePath: instancePath + '/spec/gateway',
               schemaPath: '#/properties/spec/properties/gateway/enum',
               keyword: 'enum',
-              params: { allowedValues: schema26.properties.spec.properties.gateway.enum },
+              params: { allowedValues: schema28.properties.spec.properties.gateway.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -25882,7 +32196,7 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
               instancePath: instancePath + '/spec/hardwareOffload',
               schemaPath: '#/properties/spec/properties/hardwareOffload/enum',
               keyword: 'enum',
-              params: { allowedValues: schema26.properties.spec.properties.hardwareOffload.enum },
+              params: { allowedValues: schema28.properties.spec.properties.hardwareOffload.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -26499,12 +32813,12 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate25.errors = vErrors;
+  validate27.errors = vErrors;
   return errors === 0;
 }
 
-export const validateNodeNames = validate26;
-const schema27 = {
+export const validateNodeNames = validate28;
+const schema29 = {
   $id: 'NodeNames',
   type: 'object',
   required: ['spec'],
@@ -26534,7 +32848,7 @@ const schema27 = {
   additionalProperties: false,
 };
 
-function validate26(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate28(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="NodeNames" */
   let vErrors = null;
   let errors = 0;
@@ -26902,12 +33216,12 @@ function validate26(data, { instancePath = '', parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate26.errors = vErrors;
+  validate28.errors = vErrors;
   return errors === 0;
 }
 
-export const validateNodeKey = validate27;
-const schema28 = {
+export const validateNodeKey = validate29;
+const schema30 = {
   $id: 'NodeKey',
   type: 'object',
   required: ['spec'],
@@ -26941,7 +33255,7 @@ const schema28 = {
   additionalProperties: false,
 };
 
-function validate27(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate29(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="NodeKey" */
   let vErrors = null;
   let errors = 0;
@@ -27348,12 +33662,12 @@ function validate27(data, { instancePath = '', parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate27.errors = vErrors;
+  validate29.errors = vErrors;
   return errors === 0;
 }
 
-export const validateNodeFlows = validate28;
-const schema29 = {
+export const validateNodeFlows = validate30;
+const schema31 = {
   $id: 'NodeFlows',
   type: 'object',
   required: ['spec'],
@@ -27375,7 +33689,7 @@ const schema29 = {
   additionalProperties: false,
 };
 
-function validate28(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate30(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="NodeFlows" */
   let vErrors = null;
   let errors = 0;
@@ -27632,12 +33946,12 @@ function validate28(data, { instancePath = '', parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate28.errors = vErrors;
+  validate30.errors = vErrors;
   return errors === 0;
 }
 
-export const validateNetworkConfig = validate29;
-const schema30 = {
+export const validateNetworkConfig = validate31;
+const schema32 = {
   $id: 'NetworkConfig',
   type: 'object',
   required: ['spec'],
@@ -27778,7 +34092,7 @@ const schema30 = {
   additionalProperties: false,
 };
 
-function validate29(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate31(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="NetworkConfig" */
   let vErrors = null;
   let errors = 0;
@@ -27976,7 +34290,7 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
           errors++;
         }
         for (const key1 in data3) {
-          if (!func2.call(schema30.properties.spec.properties, key1)) {
+          if (!func2.call(schema32.properties.spec.properties, key1)) {
             const err12 = {
               instancePath: instancePath + '/spec',
               schemaPath: '#/properties/spec/additionalProperties',
@@ -28014,7 +34328,7 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
               instancePath: instancePath + '/spec/encapsulation',
               schemaPath: '#/properties/spec/properties/encapsulation/enum',
               keyword: 'enum',
-              params: { allowedValues: schema30.properties.spec.properties.encapsulation.enum },
+              params: { allowedValues: schema32.properties.spec.properties.encapsulation.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -28047,7 +34361,7 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
               instancePath: instancePath + '/spec/encryption',
               schemaPath: '#/properties/spec/properties/encryption/enum',
               keyword: 'enum',
-              params: { allowedValues: schema30.properties.spec.properties.encryption.enum },
+              params: { allowedValues: schema32.properties.spec.properties.encryption.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -28139,7 +34453,7 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                   instancePath: instancePath + '/spec/hybridOverlay/agent',
                   schemaPath: '#/properties/spec/properties/hybridOverlay/properties/agent/enum',
                   keyword: 'enum',
-                  params: { allowedValues: schema30.properties.spec.properties.hybridOverlay.properties.agent.enum },
+                  params: { allowedValues: schema32.properties.spec.properties.hybridOverlay.properties.agent.enum },
                   message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
@@ -28651,7 +34965,7 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                   schemaPath: '#/properties/spec/properties/hybridOverlay/properties/clearTraffic/enum',
                   keyword: 'enum',
                   params: {
-                    allowedValues: schema30.properties.spec.properties.hybridOverlay.properties.clearTraffic.enum,
+                    allowedValues: schema32.properties.spec.properties.hybridOverlay.properties.clearTraffic.enum,
                   },
                   message: 'must be equal to one of the allowed values',
                 };
@@ -29156,7 +35470,7 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
               instancePath: instancePath + '/spec/policyEnforcement',
               schemaPath: '#/properties/spec/properties/policyEnforcement/enum',
               keyword: 'enum',
-              params: { allowedValues: schema30.properties.spec.properties.policyEnforcement.enum },
+              params: { allowedValues: schema32.properties.spec.properties.policyEnforcement.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -29189,7 +35503,7 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
               instancePath: instancePath + '/spec/narrowWatches',
               schemaPath: '#/properties/spec/properties/narrowWatches/enum',
               keyword: 'enum',
-              params: { allowedValues: schema30.properties.spec.properties.narrowWatches.enum },
+              params: { allowedValues: schema32.properties.spec.properties.narrowWatches.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -30016,7 +36330,7 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                   schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/enum',
                   keyword: 'enum',
                   params: {
-                    allowedValues: schema30.properties.spec.properties.mirroring.properties.nodeInterfaces.enum,
+                    allowedValues: schema32.properties.spec.properties.mirroring.properties.nodeInterfaces.enum,
                   },
                   message: 'must be equal to one of the allowed values',
                 };
@@ -30366,7 +36680,7 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
                               keyword: 'enum',
                               params: {
                                 allowedValues:
-                                  schema30.properties.spec.properties.mirroring.properties.namespaceSelector.properties
+                                  schema32.properties.spec.properties.mirroring.properties.namespaceSelector.properties
                                     .matchExpressions.items.properties.operator.enum,
                               },
                               message: 'must be equal to one of the allowed values',
@@ -30867,12 +37181,12 @@ function validate29(data, { instancePath = '', parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate29.errors = vErrors;
+  validate31.errors = vErrors;
   return errors === 0;
 }
 
-export const validateInspection = validate30;
-const schema31 = {
+export const validateInspection = validate32;
+const schema33 = {
   $id: 'Inspection',
   type: 'object',
   required: ['spec'],
@@ -30930,7 +37244,7 @@ const schema31 = {
   additionalProperties: false,
 };
 
-function validate30(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
+function validate32(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="Inspection" */
   let vErrors = null;
   let errors = 0;
@@ -31256,7 +37570,7 @@ function validate30(data, { instancePath = '', parentData, parentDataProperty, r
                   instancePath: instancePath + '/spec/packet/protocol',
                   schemaPath: '#/properties/spec/properties/packet/properties/protocol/enum',
                   keyword: 'enum',
-                  params: { allowedValues: schema31.properties.spec.properties.packet.properties.protocol.enum },
+                  params: { allowedValues: schema33.properties.spec.properties.packet.properties.protocol.enum },
                   message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
@@ -31639,7 +37953,7 @@ function validate30(data, { instancePath = '', parentData, parentDataProperty, r
                   instancePath: instancePath + '/spec/flows/verdict',
                   schemaPath: '#/properties/spec/properties/flows/properties/verdict/enum',
                   keyword: 'enum',
-                  params: { allowedValues: schema31.properties.spec.properties.flows.properties.verdict.enum },
+                  params: { allowedValues: schema33.properties.spec.properties.flows.properties.verdict.enum },
                   message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
@@ -31883,7 +38197,7 @@ function validate30(data, { instancePath = '', parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate30.errors = vErrors;
+  validate32.errors = vErrors;
   return errors === 0;
 }
 
@@ -31892,6 +38206,8 @@ export const validators = {
   VpcPeering: validateVpcPeering,
   RemoteCluster: validateRemoteCluster,
   Subnet: validateSubnet,
+  VpcClass: validateVpcClass,
+  VpcClaim: validateVpcClaim,
   IP: validateIP,
   Gateway: validateGateway,
   Egress: validateEgress,

@@ -14,6 +14,7 @@ import type { SubnetNetwork } from '../../topology/addressing/subnets.ts';
 import { candidatesOf } from '../../topology/addressing/virtual-ips.ts';
 import { matchesNat, sourceAddress } from '../../topology/egress/carriers.ts';
 import { egressWay, presentCarriers } from '../../topology/egress/egress-gateways.ts';
+import { floatingGateway } from '../../topology/egress/floating-addresses.ts';
 import type { GatewayWay } from '../../topology/egress/gateways.ts';
 import { egressesOfIP, egressesOfVpc } from '../../topology/egress/selected-pods.ts';
 
@@ -26,6 +27,8 @@ const hasEgresses: Derivation<Inputs, boolean> = {
 function egressesOf(world: World<Inputs>, key: string, vpc: string | undefined): readonly string[] {
   if (vpc === undefined || !world.derive(hasEgresses, vpc)) return [];
   if (!world.get('IP', key)?.spec.virtual) return world.derive(egressesOfIP, key).joined;
+  // A floating address applies first, as for a pod.
+  if (floatingGateway(world, key) !== undefined) return [];
   return [...new Set(world.derive(candidatesOf, key).flatMap((each) => world.derive(egressesOfIP, each).joined))];
 }
 

@@ -13,6 +13,8 @@ export function whyIdle(world: World<Inputs>, ip: IPFacts): string {
   const { target, interface: networkInterface } = ip.spec;
   if (!target) return 'The address is reserved. Set spec.target to use it.';
   const { kind, name } = target;
+  if (kind === 'IP')
+    return `The address is reserved for IP ${name}. That must be an accepted virtual IP with an address of the same family.`;
   const pod = kind === 'Pod' ? world.get('Pod', `${ip.meta.namespace}/${name}`) : undefined;
   if (pod && !pod.terminal) {
     if (pod.hostNetwork)

@@ -12,6 +12,7 @@ import { verdict } from '../../model/verdict.ts';
 import { familyOf, formatAddress, parseAddress } from '../../net/address.ts';
 import { hairpinAddresses } from '../../net/internal-ranges.ts';
 import { macOf } from '../../net/mac.ts';
+import { floatingSides, rateRows } from '../../northbound/outside-rates.ts';
 import {
   floatingPodsOf,
   gatewayRouterOf,
@@ -48,6 +49,7 @@ export function floatingRows(context: Northbound, world: World<Inputs>, key: str
   if (way.state !== 'leads') return { resolved: way.state !== 'unresolved', output: nothing };
   const owner = `IP/${key}`;
   const { gateway, translations, vpc } = way;
+  const { subnet, qos } = world.get('IP', key)!.spec;
   const before = world.get('IP', key)?.translatedTo ?? [];
   const balancer = row(context, 'Load_Balancer', owner, 'floating', {
     name: `floating/${key}`,
@@ -71,7 +73,11 @@ export function floatingRows(context: Northbound, world: World<Inputs>, key: str
   return {
     resolved: true,
     output: {
-      rows: [balancer, ...rules],
+      rows: [
+        balancer,
+        ...rules,
+        ...rateRows(context, world, { owner, subnet, qos, sides: floatingSides(translations) }),
+      ],
       contributions: [
         // Pods of peered Vpcs need it too: answers to them never pass the Gateway.
         ...[vpc, ...peersThatReach(world, vpc, translations)].map((each) => ({

@@ -3,6 +3,7 @@ import type { Gateway } from '../../api/index.ts';
 import { isPhysical } from '../../model/addressing/physical.ts';
 import type { IPFacts } from '../../model/facts.ts';
 import { ipsByGateway, subnetsOfVpc } from '../../model/indexes.ts';
+import { keyOf } from '../../model/meta.ts';
 import { familyOf, parseAddress } from '../../net/address.ts';
 import { macOf } from '../../net/mac.ts';
 import type { Derivation, World } from '../../store/store.ts';
@@ -18,6 +19,7 @@ export function gatewayPlaceOf({ metadata, spec, status }: Gateway): GatewayPlac
     addresses: status?.addresses ?? [],
     nodes: (status?.nodes ?? []).filter(({ state }) => state !== 'Down').map(({ name }) => name),
     activeNode: status?.activeNode,
+    ...(spec.qos && { hasRates: true }),
   };
 }
 
@@ -116,5 +118,31 @@ export const announcements: Derivation<AgentInputs, readonly Announcement[]> = {
           ),
         ),
       ];
+    }),
+};
+
+/** A Gateway or floating address with a rate. */
+export interface RatedObject {
+  readonly kind: 'Gateway' | 'IP';
+  readonly key: string;
+  /** What its flows match: a Gateway's MAC, or an address that is translated. */
+  readonly address: string;
+}
+
+/** The Gateways and floating addresses whose rates a node may enforce. */
+export const ratedOnNode: Derivation<AgentInputs, readonly RatedObject[]> = {
+  name: 'ratedOnNode',
+  compute: (world, node) =>
+    (world.get('Gateways', local)?.places ?? []).flatMap((gateway) => {
+      const isHere = gateway.nodes.includes(node);
+      const first = parseAddress(gateway.addresses[0] ?? '');
+      const rated: RatedObject[] =
+        isHere && gateway.hasRates && first ? [{ kind: 'Gateway', key: gateway.name, address: macOf(first) }] : [];
+      for (const { meta, spec, held, translatedOn, translatedTo = [] } of answeredBy(world, gateway)) {
+        const address = held[familyOf(translatedTo[0] ?? '') ?? 'ipv4'];
+        if (spec.qos && address && (isHere || translatedOn === node))
+          rated.push({ kind: 'IP', key: keyOf(meta), address });
+      }
+      return rated;
     }),
 };

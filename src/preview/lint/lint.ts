@@ -21,7 +21,12 @@ import { servingFindings } from './serving.ts';
 export { fieldFindings, type LintFinding };
 
 /** What an object refers to may be in the cluster already. */
-export const mayBeElsewhere: ReadonlySet<string> = new Set(['RefNotFound', 'RefNotPermitted', 'NoNetworkConfig']);
+export const mayBeElsewhere: ReadonlySet<string> = new Set([
+  'RefNotFound',
+  'RefNotPermitted',
+  'NoNetworkConfig',
+  'NoClass',
+]);
 
 /** Reasons of objects that are Ready, and do less than they say. */
 const withoutEffect: ReadonlySet<string> = new Set(['Shadowed', 'PartlyReachable', 'NothingToReach']);

@@ -14,6 +14,7 @@ import { type PrefixChange, prefixChanges } from '../bgp.ts';
 import { closedDoors, closedDoorText } from '../doors.ts';
 import { type ClusterPolicy, type PodNetwork, podNetwork } from '../pod-network.ts';
 import type { SimulatedRow, Simulation } from '../simulation.ts';
+import { partActions } from '../vpc-claims.ts';
 import { type Action, type Comparison, compare, type PlanOptions, ready } from './comparison.ts';
 import { dpdkChanges, dpdkNotes } from './dpdk.ts';
 import { enforcementChanges } from './enforcement.ts';
@@ -84,6 +85,7 @@ export function planOf({ before, after, actions, refused, notes: own }: Comparis
   const notes = [
     ...own,
     ...newOmissions(before, after),
+    ...claimNotes(before, after),
     ...unknownNodeNotes(before.world, after.world),
     ...dpdkNotes(before.world, after.world),
   ];
@@ -93,13 +95,24 @@ export function planOf({ before, after, actions, refused, notes: own }: Comparis
   }));
   const prefixes = prefixChanges(before.world, after.world);
   return {
-    objects: [...unchanged, ...objectChanges(before, after, actions)],
+    objects: [
+      ...unchanged,
+      ...objectChanges(before, after, new Map([...actions, ...partActions(before.world, after.world)])),
+    ],
     rows: rowChanges(before.rows, after.rows),
     pods: podChanges(before, after, paced(tick)),
     ...(prefixes.length > 0 ? { prefixes } : {}),
     ...(notes.length > 0 ? { notes } : {}),
   };
 }
+
+/** What a VpcClaim that is Ready would have to say, for example that running pods stay outside of it. */
+const claimNotes = (before: Simulation, after: Simulation): readonly string[] =>
+  after.world.all('VpcClaim').flatMap((key) => {
+    const id = `VpcClaim/${key}`;
+    const { status, message } = ready(after, id) ?? {};
+    return status === 'True' && message && message !== ready(before, id)?.message ? [`${id}: ${message}`] : [];
+  });
 
 /** Whom the hybrid overlay would leave out. The NetworkConfig stays Ready then. */
 function newOmissions(before: Simulation, after: Simulation): readonly string[] {

@@ -75,7 +75,7 @@ const reportedNetworks: Derivation<Inputs, readonly NodeNetworkHostNetwork[]> = 
 };
 
 /** Each network once, with the first node that uses it: nodes are mostly in the same networks. */
-const usedNetworks: Derivation<Inputs, readonly UsedNetwork[]> = {
+export const usedNetworks: Derivation<Inputs, readonly UsedNetwork[]> = {
   name: 'usedNetworks',
   compute(world) {
     const found = new Map<string, UsedNetwork>();

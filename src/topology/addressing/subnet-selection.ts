@@ -13,6 +13,7 @@ import { byAge } from '../../model/precedence.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { equal } from '../../store/equal.ts';
 import type { Derivation, World } from '../../store/store.ts';
+import { claimedSubnets, isFenced } from './claimed-namespaces.ts';
 import { partsFor } from './subnet-pools.ts';
 import { unpooled } from './subnet-ranges.ts';
 import { defaultSubnets, subnetFinding, subnetNetwork } from './subnets.ts';
@@ -36,6 +37,7 @@ const meantForNamespace: Derivation<Inputs, readonly string[]> = {
       .flatMap((term) => world.list(subnetsByTerm, term))
       .map((name) => world.get('Subnet', name)!)
       .filter((subnet) => selects(subnet.spec.namespaceSelector, labels))
+      .filter(({ part }) => part?.namespace === namespace || !world.derive(isFenced, namespace))
       .filter((subnet) => world.derive(subnetNetwork, subnet.meta.name) !== undefined || mayHoldBack(subnet, namespace))
       .sort(
         (a, b) =>
@@ -109,6 +111,10 @@ export function heldBackBy(world: World<Inputs>, name: string): readonly string[
  */
 export function candidates(world: World<Inputs>, pod: Inputs['Pod']): readonly string[] {
   const { namespace } = pod.meta;
+  if (world.derive(isFenced, namespace)) {
+    const subnets = claimedSubnets(world, pod);
+    return 'reason' in subnets ? [] : subnets;
+  }
   const meant = meantForPod(world, pod);
   const names =
     meant.length > 0
@@ -124,6 +130,8 @@ export function candidates(world: World<Inputs>, pod: Inputs['Pod']): readonly s
 
 /** What a pod without {@link candidates} waits for; `undefined` if no Subnet is meant for it. */
 export function awaitedNetwork(world: World<Inputs>, pod: Inputs['Pod']): Finding | undefined {
+  const claimed = world.derive(isFenced, pod.meta.namespace) ? claimedSubnets(world, pod) : [];
+  if ('reason' in claimed) return claimed;
   const [own] = meantForPod(world, pod);
   if (!own) return undefined;
   const { name, deleting } = own.meta;
@@ -161,6 +169,7 @@ export function permission(world: World<Inputs>, subnet: Inputs['Subnet'], names
 
 /** Whether a Subnet serves a namespace: by its selector, or as the default of namespaces that no other Subnet serves. */
 function serves(world: World<Inputs>, subnet: Inputs['Subnet'], namespace: string): boolean {
+  if (world.derive(isFenced, namespace)) return false;
   if (!subnet.spec.default)
     return selects(subnet.spec.namespaceSelector, world.get('Namespace', namespace)?.labels ?? {});
   return world.derive(usesDefault, namespace);
@@ -170,6 +179,7 @@ function serves(world: World<Inputs>, subnet: Inputs['Subnet'], namespace: strin
 const usesDefault: Derivation<Inputs, boolean> = {
   name: 'usesDefault',
   compute: (world, namespace) =>
+    !world.derive(isFenced, namespace) &&
     world
       .derive(meantForNamespace, namespace)
       .every(

@@ -2,7 +2,14 @@
 
 import { isPhysical } from '../../model/addressing/physical.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
-import { floatingByTarget, gatewaysOfSubnet, gatewaysOfVpc, ipsByTarget, targetOf } from '../../model/indexes.ts';
+import {
+  floatingByTarget,
+  gatewaysOfSubnet,
+  gatewaysOfVpc,
+  ipsByTarget,
+  targetKey,
+  targetOf,
+} from '../../model/indexes.ts';
 import { nameHash } from '../../model/name-hash.ts';
 import { compare } from '../../model/precedence.ts';
 import type { Finding } from '../../model/verdict.ts';
@@ -12,6 +19,7 @@ import { addressesOf, ipPhase } from '../addressing/ip.ts';
 import { isSound } from '../addressing/ip-findings.ts';
 import { ipReferences } from '../addressing/ip-references.ts';
 import { subnetNetwork } from '../addressing/subnets.ts';
+import { virtualPorts } from '../addressing/virtual-ips.ts';
 import { type GatewayWay, gatewayWay } from './gateways.ts';
 
 /** The translation of one family. */
@@ -87,15 +95,20 @@ export function floatingGateway(world: World<Inputs>, key: string): string | und
   const vpc = ip && world.get('Subnet', ip.spec.subnet)?.spec.vpc;
   // Asked for every pod, and most Vpcs have none.
   if (!ip || vpc === undefined || !world.derive(hasGateways, vpc)) return undefined;
-  for (const floating of world.list(floatingByTarget, targetOf(ip))) {
+  const target = ip.spec.virtual ? targetKey('IP', ip.meta.namespace, ip.meta.name) : targetOf(ip);
+  for (const floating of world.list(floatingByTarget, target)) {
     const way = world.derive(floatingWay, floating);
     if (way.state === 'leads' && way.ip === key) return way.gateway.name;
   }
   return undefined;
 }
 
-/** The IP of the interface that a floating address leads to, while its pod runs. That of a virtual machine always exists. */
+/** The IP of the interface that a floating address leads to, while its pod runs. That of a virtual machine always exists, as does a virtual IP. */
 function interfaceOf(world: World<Inputs>, ip: IPFacts): string | undefined {
+  if (ip.spec.target?.kind === 'IP') {
+    const key = `${ip.meta.namespace}/${ip.spec.target.name}`;
+    return world.derive(virtualPorts, key).length > 0 ? key : undefined;
+  }
   const named = world.list(ipsByTarget, targetOf(ip));
   return ip.spec.target?.kind === 'VirtualMachine'
     ? named[0]

@@ -67,7 +67,8 @@ describe('access', function () {
     for (;;) {
       const ip = await create('IP', 'probe', { subnet: 'web', node: 'n1' }, { dryRun: true });
       const node = await create('NodeNetwork', 'n2', undefined, { dryRun: true, user: agentOfN1 });
-      if (ip.status !== 201 && node.status !== 201) return;
+      const gateway = await create('Gateway', 'probe', edge, { dryRun: true, user: controller });
+      if ([ip, node, gateway].every(({ status }) => status !== 201)) return;
       assert.ok(performance.now() < deadline, 'the admission policies are not in force after 30 s');
       await delay(100);
     }
@@ -380,7 +381,9 @@ describe('access', function () {
     const verbsOn = (kind: KindName) =>
       rules.filter(({ resources }) => resources.includes(kinds[kind].plural)).flatMap(({ verbs }) => verbs);
     for (const kind of infrastructure) {
-      assert.ok(!verbsOn(kind).includes('update') && !verbsOn(kind).includes('delete'), kind);
+      assert.ok(!verbsOn(kind).includes('update'), kind);
+      // An admission policy confines the deletion to the parts of VpcClaims.
+      assert.equal(verbsOn(kind).includes('delete'), ['Vpc', 'Subnet', 'Gateway', 'VpcPeering'].includes(kind), kind);
     }
   });
 });

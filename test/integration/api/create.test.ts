@@ -61,7 +61,36 @@ const peering = (more: object) => ({ localASN: 65001, routers: [{ address: '192.
 const routers = (...all: readonly object[]) => peering({ routers: all });
 const announces = (...all: readonly object[]) => peering({ announce: all });
 
+const offer = (more: object) => ({
+  ranges: [{ cidr: '10.64.0.0/12', prefixLength: 24 }],
+  limits: { claims: 1, subnets: 2, ipv4Addresses: 512, peerings: 1 },
+  ...more,
+});
+
 const cases: Readonly<Record<KindName, readonly Case[]>> = {
+  VpcClass: [
+    { title: 'a shared Vpc', spec: offer({ sharedVpc: 'default' }) },
+    {
+      title: 'a shared Vpc with own ranges',
+      spec: offer({ sharedVpc: 'default', ownRanges: ['172.16.0.0/12'] }),
+      says: ['remove them'],
+    },
+    {
+      title: 'a size above its network',
+      spec: offer({ ranges: [{ cidr: '10.64.0.0/24', prefixLength: 16 }] }),
+      says: ['does not fit cidr'],
+    },
+  ],
+  VpcClaim: [
+    { title: 'an empty one', spec: {} },
+    { title: 'two dashes in its name', name: 'a--b', spec: {}, says: ['two dashes'] },
+    { title: 'two dashes in an entry', spec: { subnets: [{ name: 'a--b' }] }, says: ['two dashes'] },
+    {
+      title: 'a range and a size',
+      spec: { subnets: [{ name: 'a', cidrs: ['172.16.0.0/24'], prefixLength: 24 }] },
+      says: ['remove one of the two'],
+    },
+  ],
   VpcPeering: [
     {
       title: 'a Vpc of the same name in another cluster',

@@ -22,6 +22,11 @@ describe('kubectl', function () {
     await create('VpcPeering', 'a-b', { vpc: 'team-a', peer: 'team-b' });
     await create('RemoteCluster', 'west', { server: 'https://west.example:6443', secret: 'cluster-west' });
     await create('NodeNetwork', 'n1');
+    await create('VpcClass', 'standard', {
+      ranges: [{ cidr: '10.64.0.0/12', prefixLength: 24 }],
+      limits: { claims: 1, subnets: 2, ipv4Addresses: 512, peerings: 1 },
+    });
+    await create('VpcClaim', 'main');
     await create('NetworkConfig', 'default', { mtu: 1500 });
     await create('ProviderNetwork', 'ext', { uplinks: [{ interface: 'eth1' }] });
     await create('LoadBalancerIPPool', 'outside', { ranges: ['203.0.113.1-203.0.113.9'] });

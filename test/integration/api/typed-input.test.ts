@@ -83,7 +83,56 @@ const selector = {
   matchExpressions: [{ key: 'tier', operator: 'In', values: ['a'] }],
 };
 const sink = (more: object) => ({ podSelector: selector, direction: 'Both', sink: more, expiresAfterSeconds: 60 });
+const offer = {
+  ranges: [{ cidr: '10.64.0.0/12', prefixLength: 24 }],
+  limits: { claims: 1, subnets: 2, ipv4Addresses: 512, peerings: 1 },
+};
+const rates = { ingress: { rate: '20M', burst: '1M' }, egress: { rate: '10M', burst: '1M' } };
+const peers = [{ namespace: 'bank', name: 'main', uid: 'u' }];
+
 const complete: Readonly<Record<KindName, readonly object[]>> = {
+  VpcClass: [
+    {
+      ...offer,
+      ownRanges: ['172.16.0.0/12'],
+      interfaces: 'All',
+      vpc: { clusterServices: [{ namespace: 'kube-system', name: 'kube-dns' }] },
+      subnet: {
+        qos: { ...rates, marking: 'Denied' },
+        dhcp: {
+          mode: 'Enabled',
+          leaseSeconds: 600,
+          dnsServers: ['192.0.2.53'],
+          searchDomains: ['example.org'],
+          ntpServers: ['192.0.2.123'],
+        },
+        retain: 'Never',
+        mtu: 1400,
+        limits: { addressesPerNamespace: 9 },
+      },
+      gateway: {
+        external: { subnet: 'ext' },
+        qos: rates,
+        placement: { nodeSelector: selector, replicas: 2, preferredNodes: ['n1'], failback: 'Never' },
+      },
+    },
+    { ...offer, sharedVpc: 'default', allowFrom: [{ subnet: 'web' }, { cidr: '10.1.0.0/24' }] },
+  ],
+  VpcClaim: [
+    {
+      subnets: [
+        { name: 'web', podSelector: selector, priority: 1, prefixLength: 23, egress: 'Gateway' },
+        { name: 'db', cidrs: ['172.16.0.0/24'], allowFrom: ['web'] },
+      ],
+      routes: [{ name: 'office', destination: '192.168.7.0/24', nextHops: ['172.16.0.9'] }],
+      peers,
+      allocated: {
+        subnets: [{ name: 'web', cidrs: ['10.64.0.0/23'], gateways: ['10.64.0.1'] }],
+        addresses: ['192.0.2.100'],
+        peers,
+      },
+    },
+  ],
   VpcPeering: [{ vpc: 'red', peer: 'green', cidrs: ['10.1.0.0/24'], peerCidrs: ['10.3.0.0/24'], cluster: 'west' }],
   RemoteCluster: [
     {
@@ -116,6 +165,7 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
         },
       ],
     },
+    { staticRoutes: [{ name: 'vpn', destination: '10.9.0.0/24', nextHops: ['10.1.0.9'], forwarding: true }] },
   ],
   Subnet: [
     {
@@ -179,6 +229,7 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
     { subnet: 'storage', interface: 'net1', attachment: { device: { vhostUser: { volume: 'sockets' } } } },
     { subnet: 'web', virtual: { podSelector: selector } },
     { subnet: 'ext', floating: true, addresses: ['192.0.2.50'], target: { kind: 'Pod', name: 'web-0' } },
+    { subnet: 'ext', floating: true, qos: rates },
   ],
   Gateway: [
     {
@@ -188,6 +239,7 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
       placement: { nodeSelector: selector, replicas: 2, preferredNodes: ['n1'], failback: 'Never' },
       floatingAddresses: 'Distributed',
     },
+    { vpc: 'red', external: { subnet: 'ext' }, qos: rates },
   ],
   Egress: [
     {

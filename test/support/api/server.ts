@@ -25,7 +25,9 @@ export function apiServer(): Promise<ApiServer> {
 async function started(): Promise<ApiServer> {
   const api = await ApiServer.start();
   const manifests: readonly Manifest[] = installation(await loadKindSchemas(sources));
-  await api.kubectl(['apply', '--server-side', '-f', '-'], toYaml(manifests));
+  // These tests create every kind in one namespace, which has no VpcClass. controller/vpc-claims.test.ts covers that policy.
+  const applied = manifests.filter(({ metadata }) => metadata.name !== 'subnetes-claim-needs-class');
+  await api.kubectl(['apply', '--server-side', '-f', '-'], toYaml(applied));
   await api.kubectl(['wait', '--for=condition=Established', '--timeout=30s', 'customresourcedefinitions', '--all']);
   // People create objects of every kind but these: they are records of agents and controller.
   const records = [

@@ -4,6 +4,7 @@ import type { Reason } from '../../../src/api/index.ts';
 import { addresses } from './addresses.ts';
 import { bgp } from './bgp.ts';
 import type { Elsewhere, Entry, Trouble } from './case.ts';
+import { claims } from './claims.ts';
 import { clusters } from './clusters.ts';
 import { fabric } from './fabric.ts';
 import { hybrid } from './hybrid.ts';
@@ -62,6 +63,7 @@ const elsewhere: Partial<Record<Reason, Elsewhere>> = {
 const ofKinds: Partial<Record<Reason, Entry>> = {
   ...addresses,
   ...bgp,
+  ...claims,
   ...clusters,
   ...fabric,
   ...networks,

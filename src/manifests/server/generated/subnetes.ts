@@ -21,6 +21,7 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
             source: { type: 'string' },
             nextHops: { type: 'array', items: { type: 'string' }, keys: [] },
             blackhole: { type: 'boolean' },
+            forwarding: { type: 'boolean' },
           },
         },
         keys: ['name'],
@@ -300,6 +301,190 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
       },
     },
   },
+  VpcClass: {
+    type: 'object',
+    properties: {
+      ranges: {
+        type: 'array',
+        items: { type: 'object', properties: { cidr: { type: 'string' }, prefixLength: { type: 'integer' } } },
+      },
+      ownRanges: { type: 'array', items: { type: 'string' } },
+      limits: {
+        type: 'object',
+        properties: {
+          claims: { type: 'integer' },
+          subnets: { type: 'integer' },
+          ipv4Addresses: { type: 'integer' },
+          peerings: { type: 'integer' },
+        },
+      },
+      vpc: {
+        type: 'object',
+        properties: {
+          clusterServices: {
+            type: 'array',
+            items: { type: 'object', properties: { namespace: { type: 'string' }, name: { type: 'string' } } },
+            keys: ['namespace', 'name'],
+          },
+        },
+      },
+      subnet: {
+        type: 'object',
+        properties: {
+          qos: {
+            type: 'object',
+            properties: {
+              ingress: { type: 'object', properties: { rate: { type: 'string' }, burst: { type: 'string' } } },
+              egress: { type: 'object', properties: { rate: { type: 'string' }, burst: { type: 'string' } } },
+              marking: { type: 'string', enum: ['Allowed', 'Denied'] },
+            },
+          },
+          dhcp: {
+            type: 'object',
+            properties: {
+              mode: { type: 'string', enum: ['Enabled', 'Disabled'] },
+              leaseSeconds: { type: 'integer' },
+              dnsServers: { type: 'array', items: { type: 'string' } },
+              searchDomains: { type: 'array', items: { type: 'string' } },
+              ntpServers: { type: 'array', items: { type: 'string' } },
+            },
+          },
+          retain: {
+            type: 'string',
+            enum: ['Never', 'StatefulSets', 'VirtualMachines', 'StatefulSetsAndVirtualMachines'],
+          },
+          mtu: { type: 'integer' },
+          limits: { type: 'object', properties: { addressesPerNamespace: { type: 'integer' } } },
+        },
+      },
+      gateway: {
+        type: 'object',
+        properties: {
+          external: { type: 'object', properties: { subnet: { type: 'string' } } },
+          placement: {
+            type: 'object',
+            properties: {
+              nodeSelector: {
+                type: 'object',
+                properties: {
+                  matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+                  matchExpressions: {
+                    type: 'array',
+                    items: {
+                      type: 'object',
+                      properties: {
+                        key: { type: 'string' },
+                        operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                        values: { type: 'array', items: { type: 'string' } },
+                      },
+                    },
+                  },
+                },
+              },
+              replicas: { type: 'integer' },
+              preferredNodes: { type: 'array', items: { type: 'string' } },
+              failback: { type: 'string', enum: ['Always', 'Never'] },
+            },
+          },
+          qos: {
+            type: 'object',
+            properties: {
+              ingress: { type: 'object', properties: { rate: { type: 'string' }, burst: { type: 'string' } } },
+              egress: { type: 'object', properties: { rate: { type: 'string' }, burst: { type: 'string' } } },
+            },
+          },
+        },
+      },
+      sharedVpc: { type: 'string' },
+      allowFrom: {
+        type: 'array',
+        items: { type: 'object', properties: { subnet: { type: 'string' }, cidr: { type: 'string' } } },
+      },
+      interfaces: { type: 'string', enum: ['All', 'Additional'] },
+    },
+  },
+  VpcClaim: {
+    type: 'object',
+    properties: {
+      subnets: {
+        type: 'array',
+        items: {
+          type: 'object',
+          properties: {
+            name: { type: 'string' },
+            podSelector: {
+              type: 'object',
+              properties: {
+                matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+                matchExpressions: {
+                  type: 'array',
+                  items: {
+                    type: 'object',
+                    properties: {
+                      key: { type: 'string' },
+                      operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                      values: { type: 'array', items: { type: 'string' } },
+                    },
+                  },
+                },
+              },
+            },
+            priority: { type: 'integer' },
+            prefixLength: { type: 'integer' },
+            cidrs: { type: 'array', items: { type: 'string' } },
+            egress: { type: 'string', enum: ['Gateway', 'None'] },
+            allowFrom: { type: 'array', items: { type: 'string' } },
+          },
+        },
+        keys: ['name'],
+      },
+      routes: {
+        type: 'array',
+        items: {
+          type: 'object',
+          properties: {
+            name: { type: 'string' },
+            destination: { type: 'string' },
+            nextHops: { type: 'array', items: { type: 'string' }, keys: [] },
+          },
+        },
+        keys: ['name'],
+      },
+      peers: {
+        type: 'array',
+        items: {
+          type: 'object',
+          properties: { namespace: { type: 'string' }, name: { type: 'string' }, uid: { type: 'string' } },
+        },
+        keys: ['namespace', 'name'],
+      },
+      allocated: {
+        type: 'object',
+        properties: {
+          subnets: {
+            type: 'array',
+            items: {
+              type: 'object',
+              properties: {
+                name: { type: 'string' },
+                cidrs: { type: 'array', items: { type: 'string' } },
+                gateways: { type: 'array', items: { type: 'string' } },
+              },
+            },
+          },
+          addresses: { type: 'array', items: { type: 'string' } },
+          peers: {
+            type: 'array',
+            items: {
+              type: 'object',
+              properties: { namespace: { type: 'string' }, name: { type: 'string' }, uid: { type: 'string' } },
+            },
+            keys: ['namespace', 'name'],
+          },
+        },
+      },
+    },
+  },
   IP: {
     type: 'object',
     properties: {
@@ -333,7 +518,7 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
       target: {
         type: 'object',
         properties: {
-          kind: { type: 'string', enum: ['Pod', 'VirtualMachine', 'Service', 'Gateway', 'Subnet'] },
+          kind: { type: 'string', enum: ['Pod', 'VirtualMachine', 'Service', 'Gateway', 'Subnet', 'IP'] },
           name: { type: 'string' },
           uid: { type: 'string' },
         },
@@ -356,6 +541,13 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
               vhostUser: { type: 'object', properties: { volume: { type: 'string' } } },
             },
           },
+        },
+      },
+      qos: {
+        type: 'object',
+        properties: {
+          ingress: { type: 'object', properties: { rate: { type: 'string' }, burst: { type: 'string' } } },
+          egress: { type: 'object', properties: { rate: { type: 'string' }, burst: { type: 'string' } } },
         },
       },
     },
@@ -398,6 +590,13 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
           replicas: { type: 'integer' },
           preferredNodes: { type: 'array', items: { type: 'string' } },
           failback: { type: 'string', enum: ['Always', 'Never'] },
+        },
+      },
+      qos: {
+        type: 'object',
+        properties: {
+          ingress: { type: 'object', properties: { rate: { type: 'string' }, burst: { type: 'string' } } },
+          egress: { type: 'object', properties: { rate: { type: 'string' }, burst: { type: 'string' } } },
         },
       },
     },

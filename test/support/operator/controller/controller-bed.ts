@@ -27,6 +27,7 @@ const collections = {
   ips: '/apis/subnetes.io/v1alpha1/ips',
   subnets: '/apis/subnetes.io/v1alpha1/subnets',
   vpcs: '/apis/subnetes.io/v1alpha1/vpcs',
+  vpcclaims: '/apis/subnetes.io/v1alpha1/vpcclaims',
   gateways: '/apis/subnetes.io/v1alpha1/gateways',
   providernetworks: '/apis/subnetes.io/v1alpha1/providernetworks',
   qospolicies: '/apis/subnetes.io/v1alpha1/qospolicies',

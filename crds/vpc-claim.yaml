@@ -1,0 +1,966 @@
+# Generated from crds/schemas by `make generate`: do not edit.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: vpcclaims.subnetes.io
+spec:
+  group: subnetes.io
+  names:
+    kind: VpcClaim
+    listKind: VpcClaimList
+    plural: vpcclaims
+    singular: vpcclaim
+    shortNames:
+      - vclaim
+    categories:
+      - subnetes
+  scope: Namespaced
+  versions:
+    - name: v1alpha1
+      served: true
+      storage: true
+      additionalPrinterColumns:
+        - name: Class
+          type: string
+          jsonPath: .status.class
+        - name: Subnets
+          type: string
+          jsonPath: .status.subnetsUsed
+        - name: Ranges
+          type: string
+          jsonPath: .status.ranges
+        - name: Leaves As
+          type: string
+          jsonPath: .status.addresses[0]
+        - name: Ready
+          type: string
+          jsonPath: .status.conditions[?(@.type=="Ready")].status
+        - name: Reason
+          type: string
+          jsonPath: .status.conditions[?(@.type=="Ready")].reason
+        - name: Age
+          type: date
+          jsonPath: .metadata.creationTimestamp
+        - name: Message
+          type: string
+          jsonPath: .status.conditions[?(@.type=="Ready")].message
+          priority: 1
+      subresources:
+        status: {}
+      schema:
+        openAPIV3Schema:
+          type: object
+          description: A team's own network, within the VpcClass of its namespace; an empty one is a Vpc with one Subnet for all pods.
+          properties:
+            apiVersion:
+              type: string
+              description: subnetes.io/v1alpha1.
+            kind:
+              type: string
+              description: VpcClaim.
+            metadata:
+              type: object
+            spec:
+              type: object
+              description: The desired state, written by the team.
+              default: {}
+              properties:
+                subnets:
+                  type: array
+                  description: The Subnets; absent means one, named pods, for all pods and with the way out of the class.
+                  minItems: 1
+                  maxItems: 16
+                  items:
+                    type: object
+                    description: One Subnet of a VpcClaim.
+                    properties:
+                      name:
+                        type: string
+                        description: The Subnet gets the name NAMESPACE--CLAIM--NAME.
+                        maxLength: 63
+                        x-kubernetes-validations:
+                          - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                            message: "is not a name: write lower-case letters, digits and dashes, for example backup-1"
+                            messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
+                          - rule: "!self.contains('--')"
+                            message: "has two dashes in a row, which separate the parts of a Subnet's name: write one"
+                      podSelector:
+                        type: object
+                        description: The pods that get eth0 here; absent means that only IPs and NetworkAttachments use the Subnet.
+                        properties:
+                          matchLabels:
+                            type: object
+                            description: Labels that an object must have with exactly these values.
+                            maxProperties: 32
+                            additionalProperties:
+                              type: string
+                              maxLength: 63
+                              x-kubernetes-validations:
+                                - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                  message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                            x-kubernetes-validations:
+                              - rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
+                                message: "has a key that no label can have: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                          matchExpressions:
+                            type: array
+                            description: Conditions that an object's labels must all meet.
+                            maxItems: 16
+                            items:
+                              type: object
+                              description: One condition on one label.
+                              properties:
+                                key:
+                                  type: string
+                                  description: The label's key.
+                                  maxLength: 317
+                                  x-kubernetes-validations:
+                                    - rule: self.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
+                                      message: "is not a label key: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                                operator:
+                                  type: string
+                                  description: How the label's value relates to the values.
+                                  enum:
+                                    - In
+                                    - NotIn
+                                    - Exists
+                                    - DoesNotExist
+                                values:
+                                  type: array
+                                  description: The values of In and NotIn; absent otherwise.
+                                  maxItems: 32
+                                  items:
+                                    type: string
+                                    maxLength: 63
+                                    x-kubernetes-validations:
+                                      - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                        message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                                  x-kubernetes-list-type: atomic
+                              required:
+                                - key
+                                - operator
+                              x-kubernetes-validations:
+                                - rule: "!(self.operator in ['In', 'NotIn']) || (has(self.values) && self.values.size() > 0)"
+                                  message: "has no values, which In and NotIn need: add values, or write Exists or DoesNotExist"
+                                - rule: self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0
+                                  message: "has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn"
+                            x-kubernetes-list-type: atomic
+                      priority:
+                        type: integer
+                        description: Of several Subnets that select a pod, the one with the smallest number gets it; absent means 500.
+                        format: int32
+                        minimum: 0
+                        maximum: 1000
+                      prefixLength:
+                        type: integer
+                        description: The size of the automatic IPv4 range, which can grow later; absent means that of the class.
+                        format: int32
+                        minimum: 8
+                        maximum: 29
+                      cidrs:
+                        type: array
+                        description: Own ranges inside ownRanges of the class, one of each family at most; absent means automatic ranges.
+                        minItems: 1
+                        maxItems: 2
+                        items:
+                          type: string
+                          description: "A network that can hold hosts: unicast, IPv4 /8 to /30 or IPv6 /32 to /126."
+                          maxLength: 64
+                          x-kubernetes-validations:
+                            - rule: isCIDR(self)
+                              message: "is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64"
+                              messageExpression: "self.matches(r'[\\s,;]') ? \"has a blank, a comma or a semicolon: write one network without blanks, for example 10.1.0.0/24; in a list, write each network as an entry of its own\" : isIP(self) ? \"has no prefix length: write a network, for example 10.1.0.0/24; a single address is 10.1.0.5/32 or fd00:10:1::5/128\" : !self.contains(':') && self.matches('(^|[./-])0[0-9]') ? \"has a number with a leading zero: write it without, for example 10.1.0.0/24 instead of 010.1.0.0/24\" : self.matches('/[0-9]+[.]') ? \"has a netmask: write the prefix length instead, for example /24 instead of /255.255.255.0\" : \"is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64\""
+                            - rule: "!isCIDR(self) || cidr(self) == cidr(self).masked()"
+                              message: "has host bits set: write the network itself, for example 10.1.0.0/24 instead of 10.1.0.5/24"
+                            - rule: "!isCIDR(self) || string(cidr(self)) == self"
+                              message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
+                            - rule: "!isCIDR(self) || (cidr(self).ip().family() == 4 ? cidr(self).prefixLength() >= 8 && cidr(self).prefixLength() <= 30 : cidr(self).prefixLength() >= 32 && cidr(self).prefixLength() <= 126)"
+                              message: "has a prefix length that no Subnet can use: write /8 to /30 for IPv4, /32 to /126 for IPv6"
+                            - rule: "!isCIDR(self) || cidr(self).ip().isGlobalUnicast()"
+                              message: "is a loopback, link-local, multicast or unspecified range: write a unicast range, for example 10.1.0.0/24 or fd00:10:1::/64"
+                        x-kubernetes-list-type: atomic
+                        x-kubernetes-validations:
+                          - rule: self.size() < 2 || !self.all(c, isCIDR(c)) || cidr(self[0]).ip().family() != cidr(self[1]).ip().family()
+                            message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
+                      egress:
+                        type: string
+                        description: "Gateway: pods leave through the claim's Gateway; None: nothing leaves, and no floating address leads here; absent means that pods leave only by a floating address, or by their node in a shared Vpc."
+                        enum:
+                          - Gateway
+                          - None
+                      allowFrom:
+                        type: array
+                        description: The other Subnets of the claim that may open connections into this one; absent means no restriction inside the claim.
+                        maxItems: 16
+                        items:
+                          type: string
+                          description: "The name of a list entry: at most 63 lower-case letters, digits and dashes."
+                          maxLength: 63
+                          x-kubernetes-validations:
+                            - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                              message: "is not a name: write lower-case letters, digits and dashes, for example backup-1"
+                              messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
+                        x-kubernetes-list-type: atomic
+                    required:
+                      - name
+                    x-kubernetes-validations:
+                      - rule: "!has(self.cidrs) || !has(self.prefixLength)"
+                        fieldPath: .prefixLength
+                        message: "can't be used with cidrs: remove one of the two"
+                  x-kubernetes-list-type: map
+                  x-kubernetes-list-map-keys:
+                    - name
+                routes:
+                  type: array
+                  description: Routes to pods or machines that forward, such as a VPN.
+                  maxItems: 16
+                  items:
+                    type: object
+                    description: A route of a VpcClaim.
+                    properties:
+                      name:
+                        type: string
+                        description: The name of the route.
+                        maxLength: 63
+                        x-kubernetes-validations:
+                          - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                            message: "is not a name: write lower-case letters, digits and dashes, for example backup-1"
+                            messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
+                      destination:
+                        type: string
+                        description: The network behind the next hops.
+                        maxLength: 64
+                        x-kubernetes-validations:
+                          - rule: isCIDR(self)
+                            message: "is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64"
+                            messageExpression: "self.matches(r'[\\s,;]') ? \"has a blank, a comma or a semicolon: write one network without blanks, for example 10.1.0.0/24; in a list, write each network as an entry of its own\" : isIP(self) ? \"has no prefix length: write a network, for example 10.1.0.0/24; a single address is 10.1.0.5/32 or fd00:10:1::5/128\" : !self.contains(':') && self.matches('(^|[./-])0[0-9]') ? \"has a number with a leading zero: write it without, for example 10.1.0.0/24 instead of 010.1.0.0/24\" : self.matches('/[0-9]+[.]') ? \"has a netmask: write the prefix length instead, for example /24 instead of /255.255.255.0\" : \"is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64\""
+                          - rule: "!isCIDR(self) || cidr(self) == cidr(self).masked()"
+                            message: "has host bits set: write the network itself, for example 10.1.0.0/24 instead of 10.1.0.5/24"
+                          - rule: "!isCIDR(self) || string(cidr(self)) == self"
+                            message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
+                      nextHops:
+                        type: array
+                        description: The routers that the packets go to.
+                        minItems: 1
+                        maxItems: 8
+                        items:
+                          type: string
+                          description: A unicast or link-local address that packets can be sent to, in canonical form, for example 10.1.0.10, 169.254.20.10 or fe80::1.
+                          maxLength: 64
+                          x-kubernetes-validations:
+                            - rule: isIP(self)
+                              message: "is not an IP address: write one address, for example 10.1.0.10 or fd00:10:1::10"
+                              messageExpression: "self.matches(r'[\\s,;]') ? \"has a blank, a comma or a semicolon: write one address without blanks, for example 10.1.0.10; in a list, write each address as an entry of its own\" : self.contains('/') ? \"has a prefix length: write the address alone, for example 10.1.0.10 instead of 10.1.0.10/24\" : !self.contains(':') && self.matches('(^|[./-])0[0-9]') ? \"has a number with a leading zero: write it without, for example 10.1.0.5 instead of 10.1.0.05\" : self.contains('%') ? \"has a zone: write the address alone, for example fe80::1 instead of fe80::1%eth0\" : \"is not an IP address: write one address, for example 10.1.0.10 or fd00:10:1::10\""
+                            - rule: "!isIP(self) || ip.isCanonical(self)"
+                              message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::10 instead of FD00:10:1:0::0010"
+                            - rule: "!isIP(self) || ip(self).isGlobalUnicast() || ip(self).isLinkLocalUnicast()"
+                              message: "is a loopback, multicast, broadcast or unspecified address: write an address that packets can be sent to, for example 10.1.0.10 or fe80::1"
+                        x-kubernetes-list-type: set
+                    required:
+                      - name
+                      - destination
+                      - nextHops
+                    x-kubernetes-validations:
+                      - rule: "!has(self.nextHops) || !has(self.destination) || !isCIDR(self.destination) || self.nextHops.all(h, !isIP(h) || ip(h).family() == cidr(self.destination).ip().family())"
+                        message: "nextHops are not of the destination's family: write IPv4 next hops for an IPv4 range, IPv6 next hops for an IPv6 range"
+                  x-kubernetes-list-type: map
+                  x-kubernetes-list-map-keys:
+                    - name
+                  x-kubernetes-validations:
+                    - rule: self.all(a, self.exists_one(b, b.destination == a.destination))
+                      message: "has two routes to one destination: write one with all next hops"
+                peers:
+                  type: array
+                  description: The VpcClaims to connect with; a peering is in force while both name each other.
+                  maxItems: 16
+                  items:
+                    type: object
+                    description: Another VpcClaim.
+                    properties:
+                      namespace:
+                        type: string
+                        description: Its namespace.
+                        maxLength: 63
+                        x-kubernetes-validations:
+                          - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                            message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                            messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                      name:
+                        type: string
+                        description: Its name.
+                        maxLength: 63
+                        x-kubernetes-validations:
+                          - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                            message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                            messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                      uid:
+                        type: string
+                        description: Its metadata.uid; absent means the first VpcClaim of this name that the controller sees.
+                        maxLength: 160
+                    required:
+                      - namespace
+                      - name
+                  x-kubernetes-list-type: map
+                  x-kubernetes-list-map-keys:
+                    - namespace
+                    - name
+                allocated:
+                  type: object
+                  description: The controller's choices, kept here so that a backup has them; what a user writes is a request.
+                  properties:
+                    subnets:
+                      type: array
+                      description: The ranges of each Subnet.
+                      maxItems: 16
+                      items:
+                        type: object
+                        description: The ranges of one Subnet of a VpcClaim.
+                        properties:
+                          name:
+                            type: string
+                            description: The name of the entry in subnets.
+                            maxLength: 63
+                            x-kubernetes-validations:
+                              - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                                message: "is not a name: write lower-case letters, digits and dashes, for example backup-1"
+                                messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
+                          cidrs:
+                            type: array
+                            description: One range of each family.
+                            minItems: 1
+                            maxItems: 2
+                            items:
+                              type: string
+                              description: "A network that can hold hosts: unicast, IPv4 /8 to /30 or IPv6 /32 to /126."
+                              maxLength: 64
+                              x-kubernetes-validations:
+                                - rule: isCIDR(self)
+                                  message: "is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64"
+                                  messageExpression: "self.matches(r'[\\s,;]') ? \"has a blank, a comma or a semicolon: write one network without blanks, for example 10.1.0.0/24; in a list, write each network as an entry of its own\" : isIP(self) ? \"has no prefix length: write a network, for example 10.1.0.0/24; a single address is 10.1.0.5/32 or fd00:10:1::5/128\" : !self.contains(':') && self.matches('(^|[./-])0[0-9]') ? \"has a number with a leading zero: write it without, for example 10.1.0.0/24 instead of 010.1.0.0/24\" : self.matches('/[0-9]+[.]') ? \"has a netmask: write the prefix length instead, for example /24 instead of /255.255.255.0\" : \"is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64\""
+                                - rule: "!isCIDR(self) || cidr(self) == cidr(self).masked()"
+                                  message: "has host bits set: write the network itself, for example 10.1.0.0/24 instead of 10.1.0.5/24"
+                                - rule: "!isCIDR(self) || string(cidr(self)) == self"
+                                  message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
+                                - rule: "!isCIDR(self) || (cidr(self).ip().family() == 4 ? cidr(self).prefixLength() >= 8 && cidr(self).prefixLength() <= 30 : cidr(self).prefixLength() >= 32 && cidr(self).prefixLength() <= 126)"
+                                  message: "has a prefix length that no Subnet can use: write /8 to /30 for IPv4, /32 to /126 for IPv6"
+                                - rule: "!isCIDR(self) || cidr(self).ip().isGlobalUnicast()"
+                                  message: "is a loopback, link-local, multicast or unspecified range: write a unicast range, for example 10.1.0.0/24 or fd00:10:1::/64"
+                            x-kubernetes-list-type: atomic
+                            x-kubernetes-validations:
+                              - rule: self.size() < 2 || !self.all(c, isCIDR(c)) || cidr(self[0]).ip().family() != cidr(self[1]).ip().family()
+                                message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
+                          gateways:
+                            type: array
+                            description: The router's address in each range; absent means the first one.
+                            minItems: 1
+                            maxItems: 2
+                            items:
+                              type: string
+                              description: A unicast address that a host can have, in canonical form, for example 10.1.0.10 or fd00:10:1::10.
+                              maxLength: 64
+                              x-kubernetes-validations:
+                                - rule: isIP(self)
+                                  message: "is not an IP address: write one address, for example 10.1.0.10 or fd00:10:1::10"
+                                  messageExpression: "self.matches(r'[\\s,;]') ? \"has a blank, a comma or a semicolon: write one address without blanks, for example 10.1.0.10; in a list, write each address as an entry of its own\" : self.contains('/') ? \"has a prefix length: write the address alone, for example 10.1.0.10 instead of 10.1.0.10/24\" : !self.contains(':') && self.matches('(^|[./-])0[0-9]') ? \"has a number with a leading zero: write it without, for example 10.1.0.5 instead of 10.1.0.05\" : self.contains('%') ? \"has a zone: write the address alone, for example fe80::1 instead of fe80::1%eth0\" : \"is not an IP address: write one address, for example 10.1.0.10 or fd00:10:1::10\""
+                                - rule: "!isIP(self) || ip.isCanonical(self)"
+                                  message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::10 instead of FD00:10:1:0::0010"
+                                - rule: "!isIP(self) || ip(self).isGlobalUnicast()"
+                                  message: "is a loopback, link-local, multicast, broadcast or unspecified address: write a unicast address, for example 10.1.0.10 or fd00:10:1::10"
+                            x-kubernetes-list-type: atomic
+                        required:
+                          - name
+                          - cidrs
+                      x-kubernetes-list-type: atomic
+                    addresses:
+                      type: array
+                      description: The Gateway's addresses; a new Gateway gets them if they are free.
+                      maxItems: 8
+                      items:
+                        type: string
+                        description: A unicast address that a host can have, in canonical form, for example 10.1.0.10 or fd00:10:1::10.
+                        maxLength: 64
+                        x-kubernetes-validations:
+                          - rule: isIP(self)
+                            message: "is not an IP address: write one address, for example 10.1.0.10 or fd00:10:1::10"
+                            messageExpression: "self.matches(r'[\\s,;]') ? \"has a blank, a comma or a semicolon: write one address without blanks, for example 10.1.0.10; in a list, write each address as an entry of its own\" : self.contains('/') ? \"has a prefix length: write the address alone, for example 10.1.0.10 instead of 10.1.0.10/24\" : !self.contains(':') && self.matches('(^|[./-])0[0-9]') ? \"has a number with a leading zero: write it without, for example 10.1.0.5 instead of 10.1.0.05\" : self.contains('%') ? \"has a zone: write the address alone, for example fe80::1 instead of fe80::1%eth0\" : \"is not an IP address: write one address, for example 10.1.0.10 or fd00:10:1::10\""
+                          - rule: "!isIP(self) || ip.isCanonical(self)"
+                            message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::10 instead of FD00:10:1:0::0010"
+                          - rule: "!isIP(self) || ip(self).isGlobalUnicast()"
+                            message: "is a loopback, link-local, multicast, broadcast or unspecified address: write a unicast address, for example 10.1.0.10 or fd00:10:1::10"
+                      x-kubernetes-list-type: atomic
+                    peers:
+                      type: array
+                      description: The identities to which consent was given.
+                      maxItems: 16
+                      items:
+                        type: object
+                        description: Another VpcClaim.
+                        properties:
+                          namespace:
+                            type: string
+                            description: Its namespace.
+                            maxLength: 63
+                            x-kubernetes-validations:
+                              - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                                message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                                messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                          name:
+                            type: string
+                            description: Its name.
+                            maxLength: 63
+                            x-kubernetes-validations:
+                              - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                                message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                                messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                          uid:
+                            type: string
+                            description: Its metadata.uid; absent means the first VpcClaim of this name that the controller sees.
+                            maxLength: 160
+                        required:
+                          - namespace
+                          - name
+                      x-kubernetes-list-type: map
+                      x-kubernetes-list-map-keys:
+                        - namespace
+                        - name
+            status:
+              type: object
+              description: The observed state, written by the controller.
+              properties:
+                conditions:
+                  type: array
+                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  maxItems: 8
+                  items:
+                    type: object
+                    description: One observation about the resource.
+                    properties:
+                      type:
+                        type: string
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        pattern: ^[A-Z][A-Za-z]*$
+                        minLength: 1
+                        maxLength: 63
+                      status:
+                        type: string
+                        description: True, False or Unknown.
+                        enum:
+                          - "True"
+                          - "False"
+                          - Unknown
+                      observedGeneration:
+                        type: integer
+                        description: The metadata.generation that this speaks of.
+                        format: int64
+                        minimum: 0
+                      lastTransitionTime:
+                        type: string
+                        description: When status last changed.
+                        format: date-time
+                      reason:
+                        type: string
+                        description: A documented CamelCase word for the cause.
+                        pattern: ^[A-Z][A-Za-z]*$
+                        minLength: 1
+                        maxLength: 63
+                      message:
+                        type: string
+                        description: "A sentence for people: what is wrong, because of which object, and what to do."
+                        maxLength: 1024
+                    required:
+                      - type
+                      - status
+                      - lastTransitionTime
+                      - reason
+                      - message
+                  x-kubernetes-list-type: map
+                  x-kubernetes-list-map-keys:
+                    - type
+                observedGeneration:
+                  type: integer
+                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  format: int64
+                  minimum: -1
+                class:
+                  type: string
+                  description: The VpcClass.
+                  maxLength: 253
+                vpc:
+                  type: string
+                  description: The name of the Vpc.
+                  maxLength: 253
+                subnetsUsed:
+                  type: string
+                  description: The Subnets of the namespace and its limit, for kubectl get.
+                  maxLength: 253
+                ranges:
+                  type: string
+                  description: The first range and the number of the others, for kubectl get.
+                  maxLength: 253
+                subnets:
+                  type: array
+                  description: The Subnets.
+                  maxItems: 16
+                  items:
+                    type: object
+                    description: One Subnet of the claim.
+                    properties:
+                      name:
+                        type: string
+                        description: The name of the entry.
+                        maxLength: 253
+                      subnet:
+                        type: string
+                        description: The name for IPs and NetworkAttachments.
+                        maxLength: 253
+                      cidrs:
+                        type: array
+                        description: Its ranges.
+                        maxItems: 2
+                        items:
+                          type: string
+                          description: A range.
+                          maxLength: 43
+                        x-kubernetes-list-type: atomic
+                      gateways:
+                        type: array
+                        description: The router's addresses.
+                        maxItems: 2
+                        items:
+                          type: string
+                          description: An address.
+                          maxLength: 39
+                        x-kubernetes-list-type: atomic
+                      ipv4:
+                        type: object
+                        description: How many addresses of one family there are, as decimal text.
+                        properties:
+                          total:
+                            type: string
+                            description: "Addresses that can be given: all of the range but network, broadcast, router and excluded ones."
+                            pattern: ^(0|[1-9][0-9]*)$
+                            maxLength: 39
+                          used:
+                            type: string
+                            description: Addresses that IPs hold.
+                            pattern: ^(0|[1-9][0-9]*)$
+                            maxLength: 39
+                          available:
+                            type: string
+                            description: Addresses that can be given now.
+                            pattern: ^(0|[1-9][0-9]*)$
+                            maxLength: 39
+                          lastAllocated:
+                            type: string
+                            description: The address given last; the next one is looked for after it.
+                            maxLength: 39
+                      ipv6:
+                        type: object
+                        description: How many addresses of one family there are, as decimal text.
+                        properties:
+                          total:
+                            type: string
+                            description: "Addresses that can be given: all of the range but network, broadcast, router and excluded ones."
+                            pattern: ^(0|[1-9][0-9]*)$
+                            maxLength: 39
+                          used:
+                            type: string
+                            description: Addresses that IPs hold.
+                            pattern: ^(0|[1-9][0-9]*)$
+                            maxLength: 39
+                          available:
+                            type: string
+                            description: Addresses that can be given now.
+                            pattern: ^(0|[1-9][0-9]*)$
+                            maxLength: 39
+                          lastAllocated:
+                            type: string
+                            description: The address given last; the next one is looked for after it.
+                            maxLength: 39
+                    required:
+                      - name
+                      - subnet
+                      - cidrs
+                  x-kubernetes-list-type: atomic
+                externalSubnet:
+                  type: string
+                  description: The External Subnet for floating addresses.
+                  maxLength: 253
+                addresses:
+                  type: array
+                  description: The addresses with which pods leave.
+                  maxItems: 8
+                  items:
+                    type: string
+                    description: An address.
+                    maxLength: 39
+                  x-kubernetes-list-type: atomic
+                limits:
+                  type: object
+                  description: What one namespace may have; a lower limit takes nothing away.
+                  properties:
+                    claims:
+                      type: integer
+                      description: VpcClaims.
+                      format: int32
+                      minimum: 0
+                      maximum: 1000
+                    subnets:
+                      type: integer
+                      description: Subnets of all its claims.
+                      format: int32
+                      minimum: 0
+                      maximum: 1000
+                    ipv4Addresses:
+                      type: integer
+                      description: The sum of the sizes of their IPv4 ranges.
+                      format: int32
+                      minimum: 0
+                      maximum: 16777216
+                    peerings:
+                      type: integer
+                      description: Entries in peers of all its claims; absent means none.
+                      format: int32
+                      minimum: 0
+                      maximum: 1000
+                  required:
+                    - claims
+                    - subnets
+                    - ipv4Addresses
+                granted:
+                  type: object
+                  description: What was accepted last; it stays in force while an edit is refused.
+                  properties:
+                    class:
+                      type: string
+                      description: The VpcClass.
+                      maxLength: 253
+                    ranges:
+                      type: array
+                      description: The ranges of each Subnet.
+                      maxItems: 16
+                      items:
+                        type: object
+                        description: The ranges of one Subnet of a VpcClaim.
+                        properties:
+                          name:
+                            type: string
+                            description: The name of the entry in subnets.
+                            maxLength: 63
+                            x-kubernetes-validations:
+                              - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                                message: "is not a name: write lower-case letters, digits and dashes, for example backup-1"
+                                messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
+                          cidrs:
+                            type: array
+                            description: One range of each family.
+                            minItems: 1
+                            maxItems: 2
+                            items:
+                              type: string
+                              description: "A network that can hold hosts: unicast, IPv4 /8 to /30 or IPv6 /32 to /126."
+                              maxLength: 64
+                              x-kubernetes-validations:
+                                - rule: isCIDR(self)
+                                  message: "is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64"
+                                  messageExpression: "self.matches(r'[\\s,;]') ? \"has a blank, a comma or a semicolon: write one network without blanks, for example 10.1.0.0/24; in a list, write each network as an entry of its own\" : isIP(self) ? \"has no prefix length: write a network, for example 10.1.0.0/24; a single address is 10.1.0.5/32 or fd00:10:1::5/128\" : !self.contains(':') && self.matches('(^|[./-])0[0-9]') ? \"has a number with a leading zero: write it without, for example 10.1.0.0/24 instead of 010.1.0.0/24\" : self.matches('/[0-9]+[.]') ? \"has a netmask: write the prefix length instead, for example /24 instead of /255.255.255.0\" : \"is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64\""
+                                - rule: "!isCIDR(self) || cidr(self) == cidr(self).masked()"
+                                  message: "has host bits set: write the network itself, for example 10.1.0.0/24 instead of 10.1.0.5/24"
+                                - rule: "!isCIDR(self) || string(cidr(self)) == self"
+                                  message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
+                                - rule: "!isCIDR(self) || (cidr(self).ip().family() == 4 ? cidr(self).prefixLength() >= 8 && cidr(self).prefixLength() <= 30 : cidr(self).prefixLength() >= 32 && cidr(self).prefixLength() <= 126)"
+                                  message: "has a prefix length that no Subnet can use: write /8 to /30 for IPv4, /32 to /126 for IPv6"
+                                - rule: "!isCIDR(self) || cidr(self).ip().isGlobalUnicast()"
+                                  message: "is a loopback, link-local, multicast or unspecified range: write a unicast range, for example 10.1.0.0/24 or fd00:10:1::/64"
+                            x-kubernetes-list-type: atomic
+                            x-kubernetes-validations:
+                              - rule: self.size() < 2 || !self.all(c, isCIDR(c)) || cidr(self[0]).ip().family() != cidr(self[1]).ip().family()
+                                message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
+                          gateways:
+                            type: array
+                            description: The router's address in each range; absent means the first one.
+                            minItems: 1
+                            maxItems: 2
+                            items:
+                              type: string
+                              description: A unicast address that a host can have, in canonical form, for example 10.1.0.10 or fd00:10:1::10.
+                              maxLength: 64
+                              x-kubernetes-validations:
+                                - rule: isIP(self)
+                                  message: "is not an IP address: write one address, for example 10.1.0.10 or fd00:10:1::10"
+                                  messageExpression: "self.matches(r'[\\s,;]') ? \"has a blank, a comma or a semicolon: write one address without blanks, for example 10.1.0.10; in a list, write each address as an entry of its own\" : self.contains('/') ? \"has a prefix length: write the address alone, for example 10.1.0.10 instead of 10.1.0.10/24\" : !self.contains(':') && self.matches('(^|[./-])0[0-9]') ? \"has a number with a leading zero: write it without, for example 10.1.0.5 instead of 10.1.0.05\" : self.contains('%') ? \"has a zone: write the address alone, for example fe80::1 instead of fe80::1%eth0\" : \"is not an IP address: write one address, for example 10.1.0.10 or fd00:10:1::10\""
+                                - rule: "!isIP(self) || ip.isCanonical(self)"
+                                  message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::10 instead of FD00:10:1:0::0010"
+                                - rule: "!isIP(self) || ip(self).isGlobalUnicast()"
+                                  message: "is a loopback, link-local, multicast, broadcast or unspecified address: write a unicast address, for example 10.1.0.10 or fd00:10:1::10"
+                            x-kubernetes-list-type: atomic
+                        required:
+                          - name
+                          - cidrs
+                      x-kubernetes-list-type: atomic
+                    subnets:
+                      type: array
+                      description: The Subnets; absent means one, named pods, for all pods and with the way out of the class.
+                      minItems: 1
+                      maxItems: 16
+                      items:
+                        type: object
+                        description: One Subnet of a VpcClaim.
+                        properties:
+                          name:
+                            type: string
+                            description: The Subnet gets the name NAMESPACE--CLAIM--NAME.
+                            maxLength: 63
+                            x-kubernetes-validations:
+                              - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                                message: "is not a name: write lower-case letters, digits and dashes, for example backup-1"
+                                messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
+                              - rule: "!self.contains('--')"
+                                message: "has two dashes in a row, which separate the parts of a Subnet's name: write one"
+                          podSelector:
+                            type: object
+                            description: The pods that get eth0 here; absent means that only IPs and NetworkAttachments use the Subnet.
+                            properties:
+                              matchLabels:
+                                type: object
+                                description: Labels that an object must have with exactly these values.
+                                maxProperties: 32
+                                additionalProperties:
+                                  type: string
+                                  maxLength: 63
+                                  x-kubernetes-validations:
+                                    - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                      message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                                x-kubernetes-validations:
+                                  - rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
+                                    message: "has a key that no label can have: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                              matchExpressions:
+                                type: array
+                                description: Conditions that an object's labels must all meet.
+                                maxItems: 16
+                                items:
+                                  type: object
+                                  description: One condition on one label.
+                                  properties:
+                                    key:
+                                      type: string
+                                      description: The label's key.
+                                      maxLength: 317
+                                      x-kubernetes-validations:
+                                        - rule: self.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
+                                          message: "is not a label key: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                                    operator:
+                                      type: string
+                                      description: How the label's value relates to the values.
+                                      enum:
+                                        - In
+                                        - NotIn
+                                        - Exists
+                                        - DoesNotExist
+                                    values:
+                                      type: array
+                                      description: The values of In and NotIn; absent otherwise.
+                                      maxItems: 32
+                                      items:
+                                        type: string
+                                        maxLength: 63
+                                        x-kubernetes-validations:
+                                          - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                            message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                                      x-kubernetes-list-type: atomic
+                                  required:
+                                    - key
+                                    - operator
+                                  x-kubernetes-validations:
+                                    - rule: "!(self.operator in ['In', 'NotIn']) || (has(self.values) && self.values.size() > 0)"
+                                      message: "has no values, which In and NotIn need: add values, or write Exists or DoesNotExist"
+                                    - rule: self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0
+                                      message: "has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn"
+                                x-kubernetes-list-type: atomic
+                          priority:
+                            type: integer
+                            description: Of several Subnets that select a pod, the one with the smallest number gets it; absent means 500.
+                            format: int32
+                            minimum: 0
+                            maximum: 1000
+                          prefixLength:
+                            type: integer
+                            description: The size of the automatic IPv4 range, which can grow later; absent means that of the class.
+                            format: int32
+                            minimum: 8
+                            maximum: 29
+                          cidrs:
+                            type: array
+                            description: Own ranges inside ownRanges of the class, one of each family at most; absent means automatic ranges.
+                            minItems: 1
+                            maxItems: 2
+                            items:
+                              type: string
+                              description: "A network that can hold hosts: unicast, IPv4 /8 to /30 or IPv6 /32 to /126."
+                              maxLength: 64
+                              x-kubernetes-validations:
+                                - rule: isCIDR(self)
+                                  message: "is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64"
+                                  messageExpression: "self.matches(r'[\\s,;]') ? \"has a blank, a comma or a semicolon: write one network without blanks, for example 10.1.0.0/24; in a list, write each network as an entry of its own\" : isIP(self) ? \"has no prefix length: write a network, for example 10.1.0.0/24; a single address is 10.1.0.5/32 or fd00:10:1::5/128\" : !self.contains(':') && self.matches('(^|[./-])0[0-9]') ? \"has a number with a leading zero: write it without, for example 10.1.0.0/24 instead of 010.1.0.0/24\" : self.matches('/[0-9]+[.]') ? \"has a netmask: write the prefix length instead, for example /24 instead of /255.255.255.0\" : \"is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64\""
+                                - rule: "!isCIDR(self) || cidr(self) == cidr(self).masked()"
+                                  message: "has host bits set: write the network itself, for example 10.1.0.0/24 instead of 10.1.0.5/24"
+                                - rule: "!isCIDR(self) || string(cidr(self)) == self"
+                                  message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
+                                - rule: "!isCIDR(self) || (cidr(self).ip().family() == 4 ? cidr(self).prefixLength() >= 8 && cidr(self).prefixLength() <= 30 : cidr(self).prefixLength() >= 32 && cidr(self).prefixLength() <= 126)"
+                                  message: "has a prefix length that no Subnet can use: write /8 to /30 for IPv4, /32 to /126 for IPv6"
+                                - rule: "!isCIDR(self) || cidr(self).ip().isGlobalUnicast()"
+                                  message: "is a loopback, link-local, multicast or unspecified range: write a unicast range, for example 10.1.0.0/24 or fd00:10:1::/64"
+                            x-kubernetes-list-type: atomic
+                            x-kubernetes-validations:
+                              - rule: self.size() < 2 || !self.all(c, isCIDR(c)) || cidr(self[0]).ip().family() != cidr(self[1]).ip().family()
+                                message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
+                          egress:
+                            type: string
+                            description: "Gateway: pods leave through the claim's Gateway; None: nothing leaves, and no floating address leads here; absent means that pods leave only by a floating address, or by their node in a shared Vpc."
+                            enum:
+                              - Gateway
+                              - None
+                          allowFrom:
+                            type: array
+                            description: The other Subnets of the claim that may open connections into this one; absent means no restriction inside the claim.
+                            maxItems: 16
+                            items:
+                              type: string
+                              description: "The name of a list entry: at most 63 lower-case letters, digits and dashes."
+                              maxLength: 63
+                              x-kubernetes-validations:
+                                - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                                  message: "is not a name: write lower-case letters, digits and dashes, for example backup-1"
+                                  messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
+                            x-kubernetes-list-type: atomic
+                        required:
+                          - name
+                        x-kubernetes-validations:
+                          - rule: "!has(self.cidrs) || !has(self.prefixLength)"
+                            fieldPath: .prefixLength
+                            message: "can't be used with cidrs: remove one of the two"
+                      x-kubernetes-list-type: map
+                      x-kubernetes-list-map-keys:
+                        - name
+                    routes:
+                      type: array
+                      description: Routes to pods or machines that forward, such as a VPN.
+                      maxItems: 16
+                      items:
+                        type: object
+                        description: A route of a VpcClaim.
+                        properties:
+                          name:
+                            type: string
+                            description: The name of the route.
+                            maxLength: 63
+                            x-kubernetes-validations:
+                              - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                                message: "is not a name: write lower-case letters, digits and dashes, for example backup-1"
+                                messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
+                          destination:
+                            type: string
+                            description: The network behind the next hops.
+                            maxLength: 64
+                            x-kubernetes-validations:
+                              - rule: isCIDR(self)
+                                message: "is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64"
+                                messageExpression: "self.matches(r'[\\s,;]') ? \"has a blank, a comma or a semicolon: write one network without blanks, for example 10.1.0.0/24; in a list, write each network as an entry of its own\" : isIP(self) ? \"has no prefix length: write a network, for example 10.1.0.0/24; a single address is 10.1.0.5/32 or fd00:10:1::5/128\" : !self.contains(':') && self.matches('(^|[./-])0[0-9]') ? \"has a number with a leading zero: write it without, for example 10.1.0.0/24 instead of 010.1.0.0/24\" : self.matches('/[0-9]+[.]') ? \"has a netmask: write the prefix length instead, for example /24 instead of /255.255.255.0\" : \"is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64\""
+                              - rule: "!isCIDR(self) || cidr(self) == cidr(self).masked()"
+                                message: "has host bits set: write the network itself, for example 10.1.0.0/24 instead of 10.1.0.5/24"
+                              - rule: "!isCIDR(self) || string(cidr(self)) == self"
+                                message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
+                          nextHops:
+                            type: array
+                            description: The routers that the packets go to.
+                            minItems: 1
+                            maxItems: 8
+                            items:
+                              type: string
+                              description: A unicast or link-local address that packets can be sent to, in canonical form, for example 10.1.0.10, 169.254.20.10 or fe80::1.
+                              maxLength: 64
+                              x-kubernetes-validations:
+                                - rule: isIP(self)
+                                  message: "is not an IP address: write one address, for example 10.1.0.10 or fd00:10:1::10"
+                                  messageExpression: "self.matches(r'[\\s,;]') ? \"has a blank, a comma or a semicolon: write one address without blanks, for example 10.1.0.10; in a list, write each address as an entry of its own\" : self.contains('/') ? \"has a prefix length: write the address alone, for example 10.1.0.10 instead of 10.1.0.10/24\" : !self.contains(':') && self.matches('(^|[./-])0[0-9]') ? \"has a number with a leading zero: write it without, for example 10.1.0.5 instead of 10.1.0.05\" : self.contains('%') ? \"has a zone: write the address alone, for example fe80::1 instead of fe80::1%eth0\" : \"is not an IP address: write one address, for example 10.1.0.10 or fd00:10:1::10\""
+                                - rule: "!isIP(self) || ip.isCanonical(self)"
+                                  message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::10 instead of FD00:10:1:0::0010"
+                                - rule: "!isIP(self) || ip(self).isGlobalUnicast() || ip(self).isLinkLocalUnicast()"
+                                  message: "is a loopback, multicast, broadcast or unspecified address: write an address that packets can be sent to, for example 10.1.0.10 or fe80::1"
+                            x-kubernetes-list-type: set
+                        required:
+                          - name
+                          - destination
+                          - nextHops
+                        x-kubernetes-validations:
+                          - rule: "!has(self.nextHops) || !has(self.destination) || !isCIDR(self.destination) || self.nextHops.all(h, !isIP(h) || ip(h).family() == cidr(self.destination).ip().family())"
+                            message: "nextHops are not of the destination's family: write IPv4 next hops for an IPv4 range, IPv6 next hops for an IPv6 range"
+                      x-kubernetes-list-type: map
+                      x-kubernetes-list-map-keys:
+                        - name
+                      x-kubernetes-validations:
+                        - rule: self.all(a, self.exists_one(b, b.destination == a.destination))
+                          message: "has two routes to one destination: write one with all next hops"
+                    peers:
+                      type: array
+                      description: The VpcClaims to connect with; a peering is in force while both name each other.
+                      maxItems: 16
+                      items:
+                        type: object
+                        description: Another VpcClaim.
+                        properties:
+                          namespace:
+                            type: string
+                            description: Its namespace.
+                            maxLength: 63
+                            x-kubernetes-validations:
+                              - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                                message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                                messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                          name:
+                            type: string
+                            description: Its name.
+                            maxLength: 63
+                            x-kubernetes-validations:
+                              - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                                message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                                messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                          uid:
+                            type: string
+                            description: Its metadata.uid; absent means the first VpcClaim of this name that the controller sees.
+                            maxLength: 160
+                        required:
+                          - namespace
+                          - name
+                      x-kubernetes-list-type: map
+                      x-kubernetes-list-map-keys:
+                        - namespace
+                        - name
+                  required:
+                    - class
+                    - ranges
+              default:
+                conditions:
+                  - type: Accepted
+                    status: Unknown
+                    reason: Pending
+                    message: Waiting for the Subnetes controller.
+                    lastTransitionTime: "1970-01-01T00:00:00Z"
+                  - type: ResolvedRefs
+                    status: Unknown
+                    reason: Pending
+                    message: Waiting for the Subnetes controller.
+                    lastTransitionTime: "1970-01-01T00:00:00Z"
+                  - type: Programmed
+                    status: Unknown
+                    reason: Pending
+                    message: Waiting for the Subnetes controller.
+                    lastTransitionTime: "1970-01-01T00:00:00Z"
+                  - type: Ready
+                    status: Unknown
+                    reason: Pending
+                    message: Waiting for the Subnetes controller.
+                    lastTransitionTime: "1970-01-01T00:00:00Z"
+                observedGeneration: -1
+          x-kubernetes-validations:
+            - rule: self.metadata.name.size() <= 63 && !self.metadata.name.contains('.') && !self.metadata.name.contains('--')
+              message: "the name has more than 63 characters, a dot or two dashes in a row, so it can't be a part of a Vpc's name: choose a short name, for example main"

@@ -1,0 +1,54 @@
+/** Reads the meters of Gateways and floating addresses. A node that has no such rate asks nothing. */
+
+import { addressRequest, meterBytes, meterOfFlows, metersRequest } from '../../../src/kernel/flow-statistics.ts';
+import { integrationBridge } from '../../../src/model/port-names.ts';
+import { outsideRatePriorities } from '../../../src/net/rate.ts';
+import type { RatedObject } from '../../../src/node/gateways/gateways-on-node.ts';
+import { ratedOnNode } from '../../../src/node/gateways/gateways-on-node.ts';
+import type { OutsideBytes } from '../gateways/byte-metrics.ts';
+import { exchange } from '../host/bridge-socket.ts';
+import { CommandError } from '../host/command.ts';
+import type { Core, Task } from '../task.ts';
+
+/** Milliseconds between two readings. */
+const READ_MS = 10_000;
+
+async function readBytes(rated: readonly RatedObject[]): Promise<readonly OutsideBytes[]> {
+  if (rated.length === 0) return [];
+  const ask = (request: Buffer) => exchange(integrationBridge, request, READ_MS);
+  const meters = meterBytes(await ask(metersRequest()));
+  const all: OutsideBytes[] = [];
+  for (const { kind, key, address } of rated)
+    for (const direction of ['ingress', 'egress'] as const) {
+      const id = meterOfFlows(
+        await ask(addressRequest(address, direction === 'ingress' ? 'dst' : 'src')),
+        outsideRatePriorities[kind],
+      );
+      const bytes = id === undefined ? undefined : meters.get(id);
+      if (bytes) all.push({ object: `${kind}/${key}`, direction, ...bytes });
+    }
+  return all;
+}
+
+/** The task. */
+export function outsideBytes({ options: { observeOutsideBytes, onBug }, node, store, log }: Core): Task {
+  if (!observeOutsideBytes) return {};
+  let timer: NodeJS.Timeout | undefined;
+  let isStopped = false;
+  const read = async (): Promise<void> => {
+    try {
+      observeOutsideBytes(await readBytes(store.world.derive(ratedOnNode, node)));
+    } catch (error) {
+      if (!(error instanceof CommandError)) return onBug(error);
+      log.debug('cannot read the meters of Gateways and floating addresses', { error });
+    }
+    if (!isStopped) timer = setTimeout(read, READ_MS);
+  };
+  return {
+    run: () => void read(),
+    stop() {
+      isStopped = true;
+      clearTimeout(timer);
+    },
+  };
+}

@@ -1,0 +1,125 @@
+/** Stores the grants of VpcClaims, and creates, corrects and deletes their parts. */
+
+import type { ClaimStep, PartStep } from '../../../src/allocation/claim-steps.ts';
+import { claimStep, partStep, withReleased } from '../../../src/allocation/claim-steps.ts';
+import type { Vpc, VpcClaim, VpcClass } from '../../../src/api/generated/types.ts';
+import type { KubeObject } from '../../../src/kube/resource.ts';
+import type { Inputs } from '../../../src/model/facts.ts';
+import { keyOf } from '../../../src/model/meta.ts';
+import type { PartKind } from '../../../src/model/vpc-claims.ts';
+import { partKinds } from '../../../src/model/vpc-claims.ts';
+import type { NewGrant } from '../../../src/topology/self-service/grants.ts';
+import { newGrants } from '../../../src/topology/self-service/grants.ts';
+import { withFinalizer } from '../finalizers.ts';
+import type { StageContext } from '../stage.ts';
+import { createIn, deleteAt, patchAt, replacing, Stage } from '../stage.ts';
+
+/** The least milliseconds between two grants for one namespace. Each new Subnet makes ovn-northd compute all flows. */
+const GRANT_INTERVAL_MS = 5000;
+
+/** Milliseconds after which grants that had to wait, or could not be written, are tried again. */
+const RETRY_MS = 1000;
+
+/** The claims of one installation. */
+export class VpcClaims {
+  readonly #context: StageContext;
+  readonly #stage: Stage;
+  /** When each namespace may get its next grant. */
+  readonly #notBefore = new Map<string, number>();
+
+  constructor(context: StageContext) {
+    this.#context = context;
+    this.#stage = new Stage('claims', context)
+      // All grants have one key in the queue, so each batch is decided when the one before it is in the store.
+      .add<readonly NewGrant[]>({
+        kind: 'NetworkConfig',
+        ask: newGrants,
+        calls: (grants) => grants.length > 0,
+        act: (key, grants) => this.#grantAll(key, grants),
+      })
+      .add<ClaimStep | undefined>({
+        kind: 'VpcClaim',
+        ask: claimStep,
+        calls: (step) => step !== undefined,
+        act: (key, step) => this.#advance(key, step!),
+      });
+    for (const kind of partKinds)
+      this.#stage.add<PartStep | undefined>({
+        kind,
+        skips: (facts) => !(facts as Inputs[PartKind]).part,
+        ask: (world, name) => partStep(world, kind, name),
+        calls: (step) => step !== undefined,
+        act: (name, step) =>
+          step === 'delete'
+            ? deleteAt(context, kind, name)
+            : patchAt(context, kind, name, (present) => ({ spec: replacing((present as Vpc).spec, step!.spec) })),
+      });
+  }
+
+  /** Begins to write: this process leads. */
+  activate(): void {
+    this.#stage.activate();
+  }
+
+  /** Starts no more work. */
+  stop(): void {
+    this.#stage.stop();
+  }
+
+  async #grantAll(config: string, grants: readonly NewGrant[]): Promise<void> {
+    for (const [namespace, time] of this.#notBefore) if (time <= performance.now()) this.#notBefore.delete(namespace);
+    const due = grants.filter(({ claim }) => !this.#notBefore.has(claim.namespace));
+    // A claim that can't be written must not put the others into the queue's back-off.
+    await Promise.all(
+      due.map((grant) =>
+        this.#grant(grant).catch((error: unknown) => {
+          this.#context.log.info('a VpcClaim could not be granted yet', { claim: keyOf(grant.claim), error });
+        }),
+      ),
+    );
+    setTimeout(() => this.#stage.again('NetworkConfig', config), RETRY_MS).unref();
+  }
+
+  /** The ranges go into the spec first. If the second write is lost, the next decision gives the same ones. */
+  async #grant({ claim, granted }: NewGrant): Promise<void> {
+    const key = keyOf(claim);
+    const isSame = ({ metadata }: KubeObject): boolean => metadata.uid === claim.uid && !metadata.deletionTimestamp;
+    const recorded = await patchAt(this.#context, 'VpcClaim', key, (present) =>
+      isSame(present)
+        ? { ...withFinalizer(present, true), spec: { allocated: { subnets: granted.ranges } } }
+        : undefined,
+    );
+    if (!recorded) return;
+    const status = (present: KubeObject) =>
+      isSame(present) ? { status: { granted: replacing((present as VpcClaim).status?.granted, granted) } } : undefined;
+    await patchAt(this.#context, 'VpcClaim', key, status, 'status');
+    this.#notBefore.set(claim.namespace, performance.now() + GRANT_INTERVAL_MS);
+  }
+
+  async #advance(key: string, next: ClaimStep): Promise<void> {
+    const context = this.#context;
+    const { meta, granted } = context.store.world.get('VpcClaim', key)!;
+    if (next.step === 'create') {
+      for (const part of next.parts) await createIn(context, part.kind, part);
+    } else if (next.step === 'record') {
+      await patchAt(context, 'VpcClaim', key, (present) =>
+        present.metadata.generation === meta.generation
+          ? {
+              ...withFinalizer(present, true),
+              spec: { allocated: replacing((present as VpcClaim).spec.allocated, next.allocated) },
+            }
+          : undefined,
+      );
+    } else {
+      if (granted)
+        await patchAt(
+          context,
+          'VpcClass',
+          granted.class,
+          (present) => ({ status: { released: withReleased((present as VpcClass).status?.released ?? [], granted) } }),
+          'status',
+        );
+      await patchAt(context, 'VpcClaim', key, (present) => withFinalizer(present, false));
+    }
+  }
+}

@@ -1,0 +1,301 @@
+// Generated from crds/schemas by `make generate`: do not edit.
+import type { ApiObjectMetadata } from 'cdk8s';
+import type { Construct } from 'constructs';
+import type { LabelSelector, ServiceName } from '../api/generated/types.ts';
+import { apiVersion } from '../api/group.ts';
+import { NetworkResource } from './network-resource.ts';
+import type { Subnet } from './subnet.ts';
+import type { Vpc } from './vpc.ts';
+
+/**
+ * The desired state, written by the network admin.
+ */
+export interface VpcClassSpecProps {
+  /**
+   * Where automatic ranges come from; each Subnet gets one of each family in this list.
+   */
+  readonly ranges: readonly VpcClassRangeProps[];
+  /**
+   * Where teams may choose ranges themselves, also the same ones; absent means nowhere.
+   */
+  readonly ownRanges?: readonly string[];
+  /**
+   * What one namespace may have; a lower limit takes nothing away.
+   */
+  readonly limits: VpcClassLimitsProps;
+  /**
+   * Fields that are copied into each Vpc.
+   */
+  readonly vpc?: VpcClassVpcProps;
+  /**
+   * Fields that are copied into each Subnet.
+   */
+  readonly subnet?: VpcClassSubnetProps;
+  /**
+   * Fields that are copied into the Gateway of each claim; absent means that claims have no Gateway.
+   */
+  readonly gateway?: VpcClassGatewayProps;
+  /**
+   * The Vpc that gets the Subnets of all claims, each closed to the others; absent means a Vpc for each claim.
+   */
+  readonly sharedVpc?: Vpc | string;
+  /**
+   * Who else may open connections into the Subnets in a shared Vpc.
+   */
+  readonly allowFrom?: readonly SubnetPeerProps[];
+  /**
+   * Additional: eth0 stays where it is, and the Subnets serve NetworkAttachments; absent means All.
+   */
+  readonly interfaces?: 'All' | 'Additional';
+}
+
+/**
+ * A supply of automatic ranges.
+ */
+export interface VpcClassRangeProps {
+  /**
+   * The network that is divided.
+   */
+  readonly cidr: string;
+  /**
+   * The size of an automatic range.
+   */
+  readonly prefixLength: number;
+}
+
+/**
+ * What one namespace may have; a lower limit takes nothing away.
+ */
+export interface VpcClassLimitsProps {
+  /**
+   * VpcClaims.
+   */
+  readonly claims: number;
+  /**
+   * Subnets of all its claims.
+   */
+  readonly subnets: number;
+  /**
+   * The sum of the sizes of their IPv4 ranges.
+   */
+  readonly ipv4Addresses: number;
+  /**
+   * Entries in peers of all its claims; absent means none.
+   */
+  readonly peerings?: number;
+}
+
+/**
+ * Fields that are copied into each Vpc.
+ */
+export interface VpcClassVpcProps {
+  /**
+   * The Services of the cluster that pods reach, such as DNS; absent means those of the NetworkConfig.
+   */
+  readonly clusterServices?: readonly ServiceName[];
+}
+
+/**
+ * Fields that are copied into each Subnet.
+ */
+export interface VpcClassSubnetProps {
+  /**
+   * The highest rate of each pod, with or without a QoSPolicy, and whether QoSPolicies may mark packets. Default: {"marking":"Allowed"}.
+   */
+  readonly qos?: SubnetQoSProps;
+  /**
+   * Answers DHCPv4 and DHCPv6 requests of virtual machines and of pods that ask. Default: {"mode":"Disabled","leaseSeconds":3600}.
+   */
+  readonly dhcp?: SubnetDhcpProps;
+  /**
+   * Who keeps addresses without a running pod: members of a StatefulSet until it is deleted or scaled below them, or a stopped virtual machine until it is deleted. Default: "Never".
+   */
+  readonly retain?: 'Never' | 'StatefulSets' | 'VirtualMachines' | 'StatefulSetsAndVirtualMachines';
+  /**
+   * The MTU of pods' interfaces; absent means what the tunnel between the nodes leaves.
+   */
+  readonly mtu?: number;
+  /**
+   * Quotas of this Subnet.
+   */
+  readonly limits?: SubnetLimitsProps;
+}
+
+/**
+ * The highest rate of each pod, with or without a QoSPolicy, and whether QoSPolicies may mark packets.
+ */
+export interface SubnetQoSProps {
+  /**
+   * The highest rate at which a pod receives.
+   */
+  readonly ingress?: SubnetRateLimitProps;
+  /**
+   * The highest rate at which a pod sends.
+   */
+  readonly egress?: SubnetRateLimitProps;
+  /**
+   * Whether QoSPolicies may set the DSCP field of packets of pods here. Default: "Allowed".
+   */
+  readonly marking?: 'Allowed' | 'Denied';
+}
+
+/**
+ * The highest rate at which a pod receives.
+ */
+export interface SubnetRateLimitProps {
+  /**
+   * The rate in bits per second, for example 20M.
+   */
+  readonly rate: string;
+  /**
+   * The burst size in bits; absent means half a second at the full rate.
+   */
+  readonly burst?: string;
+}
+
+/**
+ * Answers DHCPv4 and DHCPv6 requests of virtual machines and of pods that ask.
+ */
+export interface SubnetDhcpProps {
+  /**
+   * Whether requests are answered. Default: "Disabled".
+   */
+  readonly mode?: 'Enabled' | 'Disabled';
+  /**
+   * The lease time in seconds. Default: 3600.
+   */
+  readonly leaseSeconds?: number;
+  /**
+   * The DNS servers in the answer, the preferred first.
+   */
+  readonly dnsServers?: readonly string[];
+  /**
+   * The DNS search domains in the answer, the preferred first; DHCPv6 has room for one.
+   */
+  readonly searchDomains?: readonly string[];
+  /**
+   * The NTP servers in the answer, the preferred first; IPv4 only, because OVN has no DHCPv6 option for them.
+   */
+  readonly ntpServers?: readonly string[];
+}
+
+/**
+ * Quotas of this Subnet.
+ */
+export interface SubnetLimitsProps {
+  /**
+   * How many IPs one namespace may have here; absent means no limit.
+   */
+  readonly addressesPerNamespace?: number;
+}
+
+/**
+ * Fields that are copied into the Gateway of each claim; absent means that claims have no Gateway.
+ */
+export interface VpcClassGatewayProps {
+  /**
+   * The outside of each Gateway.
+   */
+  readonly external: VpcClassExternalProps;
+  /**
+   * Which nodes may carry the traffic; they must also be Ready, allow gateways and be connected to the physical network. Default: {"replicas":2}.
+   */
+  readonly placement?: GatewayPlacementProps;
+  /**
+   * Rates for the traffic with the outside; absent means no limit.
+   */
+  readonly qos?: OutsideQoSProps;
+}
+
+/**
+ * The outside of each Gateway.
+ */
+export interface VpcClassExternalProps {
+  /**
+   * The External Subnet; a Gateway that exists stays on its own.
+   */
+  readonly subnet: Subnet | string;
+}
+
+/**
+ * Which nodes may carry the traffic; they must also be Ready, allow gateways and be connected to the physical network.
+ */
+export interface GatewayPlacementProps {
+  /**
+   * Selects nodes by their labels; absent means all.
+   */
+  readonly nodeSelector?: LabelSelector;
+  /**
+   * The number of nodes that can carry the traffic, the active one included. Default: 2.
+   */
+  readonly replicas?: number;
+  /**
+   * The preferred nodes, the most preferred first.
+   */
+  readonly preferredNodes?: readonly string[];
+  /**
+   * Always: the Gateway moves to a more preferred node as soon as that qualifies; Never: it stays on its node until that fails, is cordoned or no longer qualifies; absent means Always.
+   */
+  readonly failback?: 'Always' | 'Never';
+}
+
+/**
+ * Rates for the traffic with the outside; absent means no limit.
+ */
+export interface OutsideQoSProps {
+  /**
+   * The limit for what comes from outside.
+   */
+  readonly ingress?: OutsideRateLimitProps;
+  /**
+   * The limit for what leaves.
+   */
+  readonly egress?: OutsideRateLimitProps;
+}
+
+/**
+ * The limit for what comes from outside.
+ */
+export interface OutsideRateLimitProps {
+  /**
+   * Bits per second.
+   */
+  readonly rate: string;
+  /**
+   * Bits that may pass at once; absent means half a second of the rate.
+   */
+  readonly burst?: string;
+}
+
+/**
+ * A Subnet or a range.
+ */
+export interface SubnetPeerProps {
+  /**
+   * All addresses of this Subnet of the same Vpc.
+   */
+  readonly subnet?: Subnet | string;
+  /**
+   * All addresses of this range.
+   */
+  readonly cidr?: string;
+}
+
+/** What a {@link VpcClass} is made of. */
+export interface VpcClassProps {
+  /** Name, namespace, labels and annotations. The name is the construct's id unless it is given here. */
+  readonly metadata?: ApiObjectMetadata;
+  /** The desired state, written by the network admin. */
+  readonly spec: VpcClassSpecProps;
+}
+
+/** The ranges, limits and settings of the networks that teams create with VpcClaims, in namespaces whose label subnetes.io/vpc-class names this class. */
+export class VpcClass extends NetworkResource {
+  /**
+   * @param scope the chart that it belongs to
+   * @param id unique in the scope; also the resource's name unless `metadata.name` is given
+   */
+  constructor(scope: Construct, id: string, props: VpcClassProps) {
+    super(scope, id, { apiVersion, kind: 'VpcClass' }, props);
+  }
+}

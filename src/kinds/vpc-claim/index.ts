@@ -1,0 +1,6 @@
+/** VpcClaim: it has no rows of its own. `src/topology/self-service` expands claims into other kinds. */
+import type { Kind } from '../kind.ts';
+import { report } from './report.ts';
+
+/** The kind. */
+export const vpcClaim: Kind = { name: 'VpcClaim', report };

@@ -1,0 +1,131 @@
+/** What `kubectl get vpcclaim` shows: all that a team can't read from the parts, which are cluster-scoped. */
+
+import type { Verdict } from '../../api/conditions.ts';
+import type { Reason } from '../../api/reasons.ts';
+import { reasonEntries } from '../../api/reasons.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { keyOf } from '../../model/meta.ts';
+import { firstNames, trueFor, verdict } from '../../model/verdict.ts';
+import { isUndecided, partName } from '../../model/vpc-claims.ts';
+import type { World } from '../../store/store.ts';
+import { classNameOf, servingClaim } from '../../topology/addressing/claimed-namespaces.ts';
+import { podsInSubnets } from '../../topology/addressing/shares.ts';
+import { awaitedPeer } from '../../topology/self-service/consent.ts';
+import { changeOf, expansionOf } from '../../topology/self-service/expansion.ts';
+import { claimRefusal } from '../../topology/self-service/grants.ts';
+import { holdingsOf, isClaimUsed, remainingParts } from '../../topology/self-service/holdings.ts';
+import { classFinding, nameTaken } from '../../topology/self-service/requests.ts';
+import type { Report } from '../kind.ts';
+import { inUse } from '../programmed.ts';
+
+type Claim = Inputs['VpcClaim'];
+
+const pending = (message: string): Verdict => ({ status: 'Unknown', reason: 'Pending', message });
+
+/** The status of one claim. */
+export function report(world: World<Inputs>, key: string): Report | undefined {
+  const claim = world.get('VpcClaim', key);
+  if (!claim) return undefined;
+  const refusal = claimRefusal(world, key);
+  // It is about to be granted.
+  if (!refusal && isUndecided(claim)) return undefined;
+  const state = claim.meta.deleting ? ending(world, claim) : (partsVerdict(world, key) ?? ready(world, claim));
+  return {
+    verdicts: {
+      Accepted: verdict('Accepted', refusal),
+      ResolvedRefs: verdict('ResolvedRefs', claim.meta.deleting ? undefined : classFinding(world, claim)),
+      Programmed: claim.granted
+        ? trueFor(refusal ? 'Held' : 'Programmed')
+        : { status: 'False', reason: 'Withheld', message: 'Nothing is granted.' },
+      Ready: state,
+    },
+    status: statusOf(world, claim),
+    patient: !refusal,
+  };
+}
+
+function ending(world: World<Inputs>, { meta }: Claim): Verdict {
+  const parts = remainingParts(world, keyOf(meta));
+  if (parts.length === 0) return pending('Its parts are gone.');
+  const cure = world.derive(isClaimUsed, keyOf(meta))
+    ? `Delete the pods and IPs in them: kubectl -n ${meta.namespace} get ips`
+    : 'If this stays, ask the network admin which objects still use them.';
+  return inUse(parts.length, 'part', parts, cure);
+}
+
+/** The reasons that a part has for a moment, while the part that it names is being created. */
+const startingReasons: readonly string[] = ['Pending', 'NodesPending', 'Withheld', 'RefNotAccepted', 'NoGatewayReady'];
+
+/** The first part that is not Ready. Its own message is for the admin and may name other teams, so only the reason is repeated. */
+function partsVerdict(world: World<Inputs>, key: string): Verdict | undefined {
+  const parts = world.derive(expansionOf, key).map((part) => ({ ...part, facts: world.get(part.kind, part.name) }));
+  const foreign = parts.find(({ facts, claim }) => facts && facts.part?.claim !== claim);
+  if (foreign) return { status: 'False', ...nameTaken(foreign.kind, foreign.name) };
+  const late = parts.find((part) => !part.facts?.part?.ready || changeOf(world, part));
+  if (late) return pending(`Waiting for ${late.kind} ${late.name}.`);
+  for (const { kind, name, facts } of parts) {
+    const { status, reason } = facts!.part!.ready!;
+    if (status === 'True') continue;
+    if (startingReasons.includes(reason) || (kind === 'Vpc' && reason === 'NextHopUnreachable'))
+      return pending(`Waiting for ${kind} ${name} (${reason}). If this stays, ask the network admin.`);
+    const entry = reasonEntries.find((each) => each.reason === reason);
+    return {
+      status,
+      reason: entry?.reason ?? 'Internal',
+      message: `${kind} ${name} is not Ready. ${entry?.meaning ?? reason} If this stays, ask the network admin.`,
+    };
+  }
+  return undefined;
+}
+
+function ready(world: World<Inputs>, claim: Claim): Verdict {
+  const key = keyOf(claim.meta);
+  const { namespace } = claim.meta;
+  const note = (reason: Reason, message: string): Verdict => ({ status: 'True', reason, message });
+  const isElsewhere = (subnet: string): boolean => world.get('Subnet', subnet)?.part?.namespace !== namespace;
+  const strays = world.derive(servingClaim, namespace) === key ? podsInSubnets(world, namespace, isElsewhere) : [];
+  if (strays.length > 0)
+    return note(
+      'PodsElsewhere',
+      `Pods that started before this network are outside of it, and new pods do not reach them: ${firstNames(strays.map(({ meta }) => meta.name))}. Recreate them.`,
+    );
+  const peer = awaitedPeer(world, claim);
+  if (peer !== undefined) return note('AwaitingPeer', `${peer} The rest is in force.`);
+  for (const { kind, name } of world.derive(expansionOf, key)) {
+    const reason = world.get(kind, name)?.part?.ready?.reason;
+    if (reason === 'Exhausted')
+      return note(
+        reason,
+        `Subnet ${name} is full. Write a smaller prefixLength, or add a Subnet with the same podSelector.`,
+      );
+    if (reason === 'PartlyReachable')
+      return note(
+        reason,
+        'Some ranges overlap those of a peer, and are left out of the peering. Use automatic ranges for what peers must reach.',
+      );
+  }
+  return trueFor('Ready');
+}
+
+function statusOf(world: World<Inputs>, { meta, granted }: Claim): Report['status'] {
+  const name = granted?.class ?? classNameOf(world, meta.namespace);
+  const offer = name === undefined ? undefined : world.get('VpcClass', name)?.spec;
+  const named = granted && world.get('Gateway', partName(meta));
+  const gateway = named?.part ? named : undefined;
+  const [first, ...others] = granted?.ranges.flatMap(({ cidrs }) => cidrs) ?? [];
+  return {
+    class: name,
+    limits: offer?.limits,
+    vpc: granted && (offer?.sharedVpc ?? partName(meta)),
+    subnetsUsed:
+      granted && offer && `${world.derive(holdingsOf, meta.namespace).subnets.size} of ${offer.limits.subnets}`,
+    ranges: others.length === 0 ? first : `${first}, ${others.length} more`,
+    subnets: granted?.ranges.map((ranges) => {
+      const subnet = partName(meta, ranges.name);
+      const { ipv4, ipv6 } = world.get('Usage', subnet) ?? {};
+      return { ...ranges, subnet, ipv4, ipv6 };
+    }),
+    externalSubnet: gateway?.spec.external.subnet,
+    addresses: gateway?.held,
+  };
+}

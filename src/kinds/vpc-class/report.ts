@@ -1,0 +1,66 @@
+/** What `kubectl get vpcclass` shows. */
+
+import type { Verdict } from '../../api/conditions.ts';
+import type { VpcClassSpec } from '../../api/generated/types.ts';
+import type { Inputs } from '../../model/facts.ts';
+import type { Finding } from '../../model/verdict.ts';
+import { noNetworkConfig, trueFor, verdict } from '../../model/verdict.ts';
+import { grantsOfClass } from '../../model/vpc-claims.ts';
+import { parseCidr } from '../../net/cidr.ts';
+import type { World } from '../../store/store.ts';
+import { configOf } from '../../topology/addressing/join-network.ts';
+import { freeBlocks, largestFree } from '../../topology/self-service/grants.ts';
+import type { Report } from '../kind.ts';
+import { inUse } from '../programmed.ts';
+
+/** The status of one class. */
+export function report(world: World<Inputs>, name: string): Report | undefined {
+  const own = world.get('VpcClass', name);
+  if (!own) return undefined;
+  return {
+    verdicts: {
+      Accepted: trueFor('Accepted'),
+      ResolvedRefs: verdict('ResolvedRefs', references(world, own.spec)),
+      Programmed: trueFor('Programmed'),
+      Ready: ready(world, own),
+    },
+    status: { claims: world.count(grantsOfClass, name) },
+  };
+}
+
+function references(world: World<Inputs>, { sharedVpc, gateway, allowFrom = [] }: VpcClassSpec): Finding | undefined {
+  const missing = (what: string): Finding => ({
+    reason: 'RefNotFound',
+    message: `${what} not found. Create it, or reference another one.`,
+  });
+  if (!configOf(world)) return noNetworkConfig;
+  if (sharedVpc !== undefined && !world.get('Vpc', sharedVpc)) return missing(`Vpc ${sharedVpc} (sharedVpc)`);
+  if (gateway && world.get('Subnet', gateway.external.subnet)?.spec.type !== 'External')
+    return missing(`External Subnet ${gateway.external.subnet} (gateway.external.subnet)`);
+  const peer = allowFrom.find(({ subnet }) => subnet !== undefined && !world.get('Subnet', subnet));
+  return peer && missing(`Subnet ${peer.subnet} (allowFrom)`);
+}
+
+function ready(world: World<Inputs>, { meta, spec }: Inputs['VpcClass']): Verdict {
+  const claims = meta.deleting ? world.list(grantsOfClass, meta.name) : [];
+  if (claims.length > 0) return inUse(claims.length, 'VpcClaim', claims, 'See kubectl get vpcclaims -A');
+  const full = spec.ranges.find(({ cidr, prefixLength }) => {
+    const largest = largestFree(world.derive(freeBlocks, ''), spec, parseCidr(cidr)!.family);
+    return !largest || largest.prefix > prefixLength;
+  });
+  if (full)
+    return {
+      status: 'True',
+      reason: 'Exhausted',
+      message: `VpcClass ${meta.name} has no free /${full.prefixLength}. Add a network to spec.ranges.`,
+    };
+  const outside = spec.gateway && world.get('Subnet', spec.gateway.external.subnet);
+  const isUnlimited = outside && outside.spec.limits?.addressesPerNamespace === undefined;
+  return verdict(
+    'Ready',
+    undefined,
+    isUnlimited
+      ? `One team can take all addresses of Subnet ${outside.meta.name}. Write limits.addressesPerNamespace there.`
+      : '',
+  );
+}

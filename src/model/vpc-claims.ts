@@ -1,0 +1,102 @@
+/** The facts and indexes of VpcClasses and VpcClaims, and the names of a claim's parts. */
+
+import { findCondition } from '../api/conditions.ts';
+import type {
+  VpcClaim,
+  VpcClaimGrant,
+  VpcClaimSpec,
+  VpcClaimSubnet,
+  VpcClass,
+  VpcClassSpec,
+} from '../api/generated/types.ts';
+import { equal } from '../store/equal.ts';
+import type { Index, IndexName } from '../store/store.ts';
+import { indexName } from '../store/store.ts';
+import type { Meta } from './meta.ts';
+import type { ResourceFacts } from './resource-facts.ts';
+import { resourceFacts } from './resource-facts.ts';
+
+/** The kinds that a claim expands to, in the order in which they are deleted. */
+export const partKinds = ['VpcPeering', 'Subnet', 'Gateway', 'Vpc'] as const;
+export type PartKind = (typeof partKinds)[number];
+
+/** A VpcClaim, with what it holds. Only the controller can write that. */
+export interface VpcClaimFacts extends ResourceFacts<VpcClaimSpec> {
+  readonly granted: VpcClaimGrant | undefined;
+  /** The reason and message of its condition Accepted, if that is False. */
+  readonly refusal: string | undefined;
+}
+
+/** A VpcClass, with the ranges that it gives out last. */
+export interface VpcClassFacts extends ResourceFacts<VpcClassSpec> {
+  readonly released: readonly string[];
+}
+
+/** Facts of a VpcClaim. */
+export function vpcClaimFacts(claim: VpcClaim): VpcClaimFacts {
+  const accepted = findCondition(claim.status?.conditions, 'Accepted');
+  const refusal = accepted?.status === 'False' ? `${accepted.reason}: ${accepted.message}` : undefined;
+  return { ...resourceFacts(claim, claim.spec ?? {}), granted: claim.status?.granted, refusal };
+}
+
+/** Facts of a VpcClass. */
+export const vpcClassFacts = (own: VpcClass): VpcClassFacts => ({
+  ...resourceFacts(own, own.spec),
+  released: own.status?.released ?? [],
+});
+
+/** The name of a claim's Vpc and Gateway, or of the Subnet of one entry. Only a namespace can contain `--`, so no two claims get one name. */
+export const partName = ({ namespace, name }: Pick<Meta, 'namespace' | 'name'>, entry?: string): string =>
+  `${namespace}--${name}${entry === undefined ? '' : `--${entry}`}`;
+
+/** The fields of a claim that need a grant. */
+export const askedBy = ({ subnets, routes, peers }: VpcClaimSpec): VpcClaimSpec => ({
+  ...(subnets && { subnets }),
+  ...(routes && { routes }),
+  ...(peers && { peers }),
+});
+
+/** Whether a claim asks for something else than it was granted. */
+export const isUndecided = ({ meta, spec, granted }: VpcClaimFacts): boolean =>
+  !meta.deleting && !(granted && equal(askedBy(spec), askedBy(granted)));
+
+/** The Subnets that a claim lists, or the one that an empty claim has. */
+export const subnetEntries = (
+  { subnets }: VpcClaimSpec,
+  { interfaces, gateway }: VpcClassSpec,
+): readonly VpcClaimSubnet[] =>
+  subnets ?? [
+    { name: 'pods', ...(interfaces !== 'Additional' && { podSelector: {} }), ...(gateway && { egress: 'Gateway' }) },
+  ];
+
+/** VpcClaims by namespace. */
+export const claimsOfNamespace = indexName('VpcClaim by namespace');
+/** Granted VpcClaims by namespace. */
+export const grantsOfNamespace = indexName('granted VpcClaim by namespace');
+/** Granted VpcClaims by class, and all of them under the empty name. */
+export const grantsOfClass = indexName('granted VpcClaim by class');
+/** The VpcClaims that wait for a grant, all under the empty name. */
+export const undecidedClaims = indexName('undecided VpcClaim');
+/** The parts of one kind by the key of their claim, and by its namespace. */
+export const partsOfKind = (kind: PartKind): IndexName<[string]> => indexName(`${kind} by VpcClaim`);
+
+/** The indexes above. */
+export const claimIndexes: readonly Index<Record<PartKind | 'VpcClaim', unknown>>[] = [
+  { name: claimsOfNamespace, kind: 'VpcClaim', values: ({ meta }: VpcClaimFacts) => [meta.namespace] },
+  {
+    name: grantsOfNamespace,
+    kind: 'VpcClaim',
+    values: ({ meta, granted }: VpcClaimFacts) => (granted ? [meta.namespace] : []),
+  },
+  {
+    name: grantsOfClass,
+    kind: 'VpcClaim',
+    values: ({ granted }: VpcClaimFacts) => (granted ? ['', granted.class] : []),
+  },
+  { name: undecidedClaims, kind: 'VpcClaim', values: (claim: VpcClaimFacts) => (isUndecided(claim) ? [''] : []) },
+  ...partKinds.map((kind) => ({
+    name: partsOfKind(kind),
+    kind,
+    values: ({ part }: ResourceFacts<unknown>) => (part ? [part.claim, part.namespace] : []),
+  })),
+];

@@ -1,0 +1,57 @@
+/** The addresses for which a pod or machine forwards, as the next hop of routes with `forwarding`. Those of its neighbours are never among them. */
+
+import type { IPFacts } from '../../model/addressing/ip-facts.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { claimedAddresses } from '../../model/indexes.ts';
+import type { Range } from '../../net/cidr.ts';
+import { formatCidr, parseCidr, without } from '../../net/cidr.ts';
+import { getOrCreate } from '../../store/get-or-create.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { decidedClaims } from '../addressing/decided-claims.ts';
+import { heldInRouter } from '../claims/held.ts';
+import { peersOf } from './peerings.ts';
+
+/** These contain the links between routers and nodes, and the source of a pod's packets to itself (src/net/internal-ranges.ts). */
+const internal = ['169.254.0.0/16', 'fdc7:9b1e:5ad2::/48', 'fd69::/64', 'fe80::/10'];
+
+/** The ranges that a Vpc has, and those that it reaches by its peerings and nodes. */
+function knownIn(world: World<Inputs>, vpc: string): readonly Range[] {
+  const held = (['overlay', 'physical', 'join', 'peer', 'physical peer', 'Services', 'node'] as const).flatMap(
+    (use) => [...world.derive(heldInRouter, vpc, use), ...decidedClaims(world, vpc)('router', use)],
+  );
+  return [...held.map(({ range }) => range), ...world.derive(peersOf, vpc).flatMap(({ reached }) => reached)];
+}
+
+/** The networks that each next hop of a Vpc forwards for. */
+const forwardedByHop: Derivation<Inputs, ReadonlyMap<string, readonly string[]>, [vpc: string]> = {
+  name: 'forwardedByHop',
+  compute(world, vpc) {
+    const forwarded = new Map<string, string[]>();
+    const routes = (world.get('Vpc', vpc)?.spec.staticRoutes ?? []).filter(({ forwarding }) => forwarding);
+    if (routes.length === 0) return forwarded;
+    // A peer trusts the addresses of its other peers too.
+    const vpcs = [vpc, ...world.derive(peersOf, vpc).map((side) => side.vpc)];
+    const neighbours = [...internal.map((text) => parseCidr(text)!), ...vpcs.flatMap((each) => knownIn(world, each))];
+    for (const { destination = '', nextHops = [] } of routes) {
+      const range = parseCidr(destination);
+      const networks = range ? without(range, neighbours).map(formatCidr) : [];
+      for (const hop of nextHops) getOrCreate(forwarded, hop, () => []).push(...networks);
+    }
+    return forwarded;
+  },
+};
+
+/** Whether an IP may forward. The controller's own may not: a later pod would inherit the right with the address. */
+export const mayForward = ({ made, keptFor, ownerless }: IPFacts): boolean => !made && !keptFor && !ownerless;
+
+/** The networks for which an interface forwards, by its own addresses or by the virtual ones that it may take. */
+export function forwardedBy(
+  world: World<Inputs>,
+  ip: IPFacts,
+  vpc: string | undefined,
+  virtual: readonly string[],
+): readonly string[] {
+  const hops = mayForward(ip) ? [...claimedAddresses(ip), ...virtual] : virtual;
+  if (vpc === undefined || hops.length === 0) return [];
+  return [...new Set(hops.flatMap((hop) => world.derive(forwardedByHop, vpc).get(hop) ?? []))];
+}

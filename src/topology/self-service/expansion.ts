@@ -1,0 +1,141 @@
+/** Expands a granted claim into a Vpc, Subnets, a Gateway and VpcPeerings. The controller and the preview both use it. */
+
+import { withDefaults } from '../../api/defaults.ts';
+import type {
+  GatewaySpec,
+  SubnetPeer,
+  SubnetSpec,
+  VpcClaimGrant,
+  VpcClaimSubnet,
+  VpcClassSpec,
+} from '../../api/generated/types.ts';
+import { namespaceNameLabel } from '../../api/group.ts';
+import type { Inputs } from '../../model/facts.ts';
+import type { Meta } from '../../model/meta.ts';
+import { keyOf } from '../../model/meta.ts';
+import { nameHash } from '../../model/name-hash.ts';
+import type { PartKind } from '../../model/vpc-claims.ts';
+import { partName, subnetEntries } from '../../model/vpc-claims.ts';
+import { isWithin } from '../../net/cidr.ts';
+import { equal } from '../../store/equal.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { agreedPeers } from './consent.ts';
+
+/** One object that a claim needs. */
+export interface ClaimPart {
+  readonly kind: PartKind;
+  readonly name: string;
+  /** The key of the claim that its labels name. For a VpcPeering that is one of the two. */
+  readonly claim: string;
+  /** With all defaults, as the API server stores it. */
+  readonly spec: object;
+}
+
+/** What the Subnets of a claim have in common. */
+interface Setting {
+  readonly meta: Meta;
+  readonly granted: VpcClaimGrant;
+  readonly offer: VpcClassSpec;
+  readonly hasGateway: boolean;
+}
+
+/** The parts of a claim. Without its class only the peerings are known. */
+export const expansionOf: Derivation<Inputs, readonly ClaimPart[]> = {
+  name: 'expansionOfClaim',
+  compute(world, key) {
+    const claim = world.get('VpcClaim', key);
+    if (!claim?.granted) return [];
+    const { meta, granted } = claim;
+    const peerings = agreedPeers(world, claim).map((other) => peeringOf(meta, other.meta));
+    const offer = world.get('VpcClass', granted.class)?.spec;
+    if (!offer) return peerings;
+    const name = partName(meta);
+    const part = (kind: PartKind, own: string, spec: object): ClaimPart => ({
+      kind,
+      name: own,
+      claim: key,
+      spec: withDefaults(kind, spec),
+    });
+    // A Gateway that is being deleted goes only when no Subnet names it. It is created again afterwards.
+    const gateway = world.get('Gateway', name)?.meta.deleting ? undefined : offer.gateway;
+    const setting = { meta, granted, offer, hasGateway: gateway !== undefined };
+    const staticRoutes = granted.routes?.map((route) => ({ ...route, forwarding: true }));
+    return [
+      ...(offer.sharedVpc === undefined
+        ? [part('Vpc', name, { ...offer.vpc, ...(staticRoutes && { staticRoutes }) })]
+        : []),
+      ...(gateway ? [part('Gateway', name, { ...gateway, vpc: name })] : []),
+      ...subnetEntries(granted, offer).map((entry) =>
+        part('Subnet', partName(meta, entry.name), subnetSpec(setting, entry)),
+      ),
+      ...peerings,
+    ];
+  },
+};
+
+function peeringOf(one: Meta, other: Meta): ClaimPart {
+  const [first, second] = keyOf(one) < keyOf(other) ? [one, other] : [other, one];
+  const spec = { vpc: partName(first), peer: partName(second) };
+  return {
+    kind: 'VpcPeering',
+    name: `claims--${nameHash(spec.vpc, spec.peer)}${nameHash(spec.peer, spec.vpc)}`,
+    claim: keyOf(first),
+    spec,
+  };
+}
+
+function subnetSpec(setting: Setting, entry: VpcClaimSubnet): object {
+  const { meta, granted, offer, hasGateway } = setting;
+  const { podSelector, priority, egress } = entry;
+  const { cidrs, gateways } = granted.ranges.find(({ name }) => name === entry.name)!;
+  const namespaceSelector = { matchLabels: { [namespaceNameLabel]: meta.namespace } };
+  const allowFrom = allowedInto(setting, entry);
+  return {
+    ...offer.subnet,
+    vpc: offer.sharedVpc ?? partName(meta),
+    cidrs,
+    gateways,
+    priority,
+    allowedNamespaces: { from: 'Selector', selector: namespaceSelector },
+    virtualIPs: { namespaceSelector },
+    ...(podSelector && { namespaceSelector, podSelector }),
+    ...(egress === 'None' && { egress: { mode: 'None' } }),
+    ...(egress === 'Gateway' && hasGateway && { egress: { mode: 'Centralized', gateways: [partName(meta)] } }),
+    ...(allowFrom && { isolation: { mode: 'Private', allowFrom } }),
+  };
+}
+
+/** Who may connect to a Subnet; `undefined` if it is open. It lists ranges and not names, so that no Subnet waits for another. */
+function allowedInto(
+  { granted, offer }: Setting,
+  { name, allowFrom }: VpcClaimSubnet,
+): readonly SubnetPeer[] | undefined {
+  if (!allowFrom && offer.sharedVpc === undefined) return undefined;
+  const siblings = granted.ranges.filter((each) => each.name !== name && (allowFrom?.includes(each.name) ?? true));
+  return [...siblings.flatMap(({ cidrs }) => cidrs.map((cidr) => ({ cidr }))), ...(offer.allowFrom ?? [])];
+}
+
+/** The spec of a part, if it differs. It keeps what the API server would not let the controller change back. */
+export function changeOf(
+  world: World<Inputs>,
+  { kind, name, spec: wanted }: ClaimPart,
+): { readonly spec: object } | undefined {
+  let present: object = world.get(kind, name)!.spec;
+  let spec = wanted;
+  if (kind === 'Vpc') spec = { ...wanted, nodeAttachment: world.get(kind, name)!.spec.nodeAttachment };
+  if (kind === 'Gateway')
+    spec = {
+      ...wanted,
+      external: { ...(wanted as GatewaySpec).external, subnet: world.get(kind, name)!.spec.external.subnet },
+    };
+  if (kind === 'Subnet') {
+    const { spec: own, growth } = world.get(kind, name)!;
+    present = { ...own, cidrs: growth?.cidrs ?? own.cidrs };
+    spec = {
+      ...wanted,
+      vpc: own.vpc,
+      cidrs: (wanted as SubnetSpec).cidrs.map((cidr) => own.cidrs.find((held) => isWithin(cidr, held)) ?? cidr),
+    };
+  }
+  return equal(spec, present) ? undefined : { spec };
+}

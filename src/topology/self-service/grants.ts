@@ -1,0 +1,163 @@
+/** Chooses the ranges of all claims that wait. A claim is granted whole or not at all. */
+
+import type { VpcClaimGrant, VpcClassSpec } from '../../api/generated/types.ts';
+import type { Inputs } from '../../model/facts.ts';
+import type { Meta } from '../../model/meta.ts';
+import { byAge } from '../../model/precedence.ts';
+import type { Finding } from '../../model/verdict.ts';
+import { askedBy, undecidedClaims } from '../../model/vpc-claims.ts';
+import type { Family } from '../../net/address.ts';
+import { formatAddress } from '../../net/address.ts';
+import type { Cidr, Range } from '../../net/cidr.ts';
+import { formatCidr, gaps, isInRanges, outermost, overlaps, without } from '../../net/cidr.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { classRanges, parseCidrs, supplyOf, takenRanges } from './holdings.ts';
+import type { ClaimRequest } from './requests.ts';
+import { claimRequest } from './requests.ts';
+import type { WantedRange } from './wanted-ranges.ts';
+import { resized } from './wanted-ranges.ts';
+
+/** Networks that nothing uses. Each is as large as its position allows. */
+type FreeBlocks = readonly Cidr[];
+
+const minus = (free: FreeBlocks, taken: readonly Range[]): FreeBlocks =>
+  free.flatMap((block) => (taken.some((range) => overlaps(range, block)) ? without(block, taken) : block));
+
+/** What is free in the ranges of all classes. */
+export const freeBlocks: Derivation<Inputs, FreeBlocks> = {
+  name: 'freeBlocks',
+  compute: (world) => minus(outermost(world.derive(classRanges, '')), takenRanges(world)),
+};
+
+/** The largest free network of a family in the ranges of a class. */
+export function largestFree(free: FreeBlocks, spec: VpcClassSpec, family: Family): Cidr | undefined {
+  let largest: Cidr | undefined;
+  for (const supply of supplyOf(spec).filter((each) => each.family === family))
+    for (const block of free) {
+      const common = block.prefix > supply.prefix ? block : supply;
+      if ((!largest || common.prefix < largest.prefix) && overlaps(block, supply)) largest = common;
+    }
+  return largest;
+}
+
+/** The start of the largest free block, which leaves the most room to grow. Released ranges come last, so that a restore finds them free. */
+function choose(
+  free: FreeBlocks,
+  { meta, spec, released }: Inputs['VpcClass'],
+  { family, prefix }: WantedRange,
+): Cidr | Finding {
+  const largest = largestFree(free, spec, family);
+  if (!largest || largest.prefix > prefix) {
+    const cure =
+      largest && family === 'ipv4' && largest.prefix <= 29
+        ? `The largest free range is a /${largest.prefix}. Ask for that, or ask`
+        : 'Ask';
+    return {
+      reason: 'Exhausted',
+      message: `VpcClass ${meta.name} has no free /${prefix}. ${cure} the network admin for more ranges.`,
+    };
+  }
+  const fresh = released.length === 0 ? largest : largestFree(minus(free, parseCidrs(released)), spec, family);
+  return resized(fresh && fresh.prefix <= prefix ? fresh : largest, prefix);
+}
+
+function takenFinding(free: FreeBlocks, { cidr, held, isOwn }: WantedRange): Finding | undefined {
+  if (!cidr || isOwn || gaps(cidr, held ? [...free, held] : free).length === 0) return undefined;
+  const message = held
+    ? `${formatCidr(held)} can't grow to ${formatCidr(cidr)}, because a part of that is in use. Write prefixLength: ${held.prefix} again, and add a Subnet with the same podSelector.`
+    : `${formatCidr(cidr)} of spec.allocated is in use. Remove spec.allocated to get new ranges; fixed addresses must change then.`;
+  return { reason: 'RangeTaken', message };
+}
+
+/** The router keeps its address when a range grows or is restored. */
+function routerIn(cidr: Cidr, before: readonly string[]): string {
+  const hosts = { family: cidr.family, first: cidr.first + 1n, last: cidr.last - 1n };
+  return before.find((text) => isInRanges([hosts], text)) ?? formatAddress({ family: cidr.family, value: hosts.first });
+}
+
+function grant(
+  world: World<Inputs>,
+  { spec }: Inputs['VpcClaim'],
+  request: ClaimRequest,
+  before: FreeBlocks,
+): VpcClaimGrant | Finding {
+  const all = request.subnets.flatMap(({ ranges }) => ranges);
+  const taken = all.map((range) => takenFinding(before, range)).find(Boolean);
+  if (taken) return taken;
+  let free = minus(
+    before,
+    all.flatMap(({ cidr }) => cidr ?? []),
+  );
+  const chosen = new Map<WantedRange, Cidr>();
+  // A small range must not split the only block that fits a large one.
+  for (const range of all.sort((a, b) => a.prefix - b.prefix)) {
+    const cidr = range.cidr ?? choose(free, world.get('VpcClass', request.class)!, range);
+    if ('reason' in cidr) return cidr;
+    chosen.set(range, cidr);
+    free = minus(free, [cidr]);
+  }
+  const stray = spec.routes?.flatMap(({ nextHops }) => nextHops).find((hop) => !isInRanges([...chosen.values()], hop));
+  if (stray !== undefined)
+    return {
+      reason: 'NextHopUnreachable',
+      message: `Next hop ${stray} is in no Subnet of this claim. Use an address of one, or remove the route.`,
+    };
+  const ranges = request.subnets.map(({ name, ranges: wanted, gateways }) => {
+    const cidrs = wanted.map((range) => chosen.get(range)!);
+    return { name, cidrs: cidrs.map(formatCidr), gateways: cidrs.map((cidr) => routerIn(cidr, gateways)) };
+  });
+  return { class: request.class, ranges, ...askedBy(spec) };
+}
+
+/**
+ * The next grants and the refusals for lack of room, by the key of the claim. Claims that name their ranges go first, then the older ones.
+ * A namespace gets one grant at a time, because its next claim must be checked against that one.
+ */
+export const claimDecisions: Derivation<Inputs, ReadonlyMap<string, VpcClaimGrant | Finding>> = {
+  name: 'claimDecisions',
+  compute(world) {
+    const decisions = new Map<string, VpcClaimGrant | Finding>();
+    const waiting = world.list(undecidedClaims, '').flatMap((key) => {
+      const request = world.derive(claimRequest, key);
+      return request && !('reason' in request) ? [{ key, request, claim: world.get('VpcClaim', key)! }] : [];
+    });
+    if (waiting.length === 0) return decisions;
+    waiting.sort(
+      (a, b) =>
+        Number(!a.claim.spec.allocated?.subnets) - Number(!b.claim.spec.allocated?.subnets) || byAge(a.claim, b.claim),
+    );
+    let free = world.derive(freeBlocks, '');
+    const served = new Set<string>();
+    for (const { key, request, claim } of waiting) {
+      if (served.has(claim.meta.namespace)) continue;
+      const decision = grant(world, claim, request, free);
+      decisions.set(key, decision);
+      if ('reason' in decision) continue;
+      served.add(claim.meta.namespace);
+      free = minus(
+        free,
+        decision.ranges.flatMap(({ cidrs }) => parseCidrs(cidrs)),
+      );
+    }
+    return decisions;
+  },
+};
+
+/** A grant that is not stored yet. */
+export interface NewGrant {
+  readonly claim: Meta;
+  readonly granted: VpcClaimGrant;
+}
+
+/** The grants to store now. They do not conflict with each other. */
+export const newGrants = (world: World<Inputs>): readonly NewGrant[] =>
+  [...world.derive(claimDecisions, '')].flatMap(([key, granted]) =>
+    'reason' in granted ? [] : [{ claim: world.get('VpcClaim', key)!.meta, granted }],
+  );
+
+/** Why a claim, or its last edit, is refused. */
+export function claimRefusal(world: World<Inputs>, key: string): Finding | undefined {
+  const request = world.derive(claimRequest, key);
+  const decision = !request || 'reason' in request ? request : world.derive(claimDecisions, '').get(key);
+  return decision && 'reason' in decision ? decision : undefined;
+}

@@ -1,0 +1,109 @@
+/** What claims hold. A Subnet counts for its namespace until it is gone, also after its entry or its claim. */
+
+import type { VpcClassSpec } from '../../api/generated/types.ts';
+import { wouldCut } from '../../model/addressing/host-networks.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { ipsOfSubnet } from '../../model/indexes.ts';
+import { grantsOfClass, grantsOfNamespace, partKinds, partName, partsOfKind } from '../../model/vpc-claims.ts';
+import type { Cidr, Range } from '../../net/cidr.ts';
+import { parseCidr } from '../../net/cidr.ts';
+import { internalRanges } from '../../net/internal-ranges.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { decidedClaims } from '../addressing/decided-claims.ts';
+import { usedNetworks } from '../addressing/host-networks.ts';
+import { keepsSubnet } from '../addressing/ip-findings.ts';
+import { subnetFinding } from '../addressing/subnets.ts';
+import { heldOnNodes, holdsRanges, subnetClaims } from '../claims/held.ts';
+
+/** What a namespace holds in all its claims. */
+export interface Holdings {
+  /** The keys of its claims. */
+  readonly claims: readonly string[];
+  readonly peerings: number;
+  /** By the name of the Subnet. */
+  readonly subnets: ReadonlyMap<string, HeldSubnet>;
+}
+
+/** The ranges of one Subnet, and the key of its claim. */
+export interface HeldSubnet {
+  readonly claim: string;
+  readonly cidrs: readonly string[];
+  readonly gateways: readonly string[] | undefined;
+}
+
+/** The holdings of a namespace. */
+export const holdingsOf: Derivation<Inputs, Holdings, [namespace: string]> = {
+  name: 'holdingsOfNamespace',
+  compute(world, namespace) {
+    const subnets = new Map<string, HeldSubnet>();
+    let peerings = 0;
+    for (const name of world.list(partsOfKind('Subnet'), namespace)) {
+      const { part, spec } = world.get('Subnet', name)!;
+      subnets.set(name, { claim: part!.claim, cidrs: spec.cidrs, gateways: spec.gateways });
+    }
+    for (const claim of world.list(grantsOfNamespace, namespace)) {
+      const { meta, granted } = world.get('VpcClaim', claim)!;
+      peerings += granted!.peers?.length ?? 0;
+      for (const { name, cidrs, gateways } of granted!.ranges)
+        subnets.set(partName(meta, name), { claim, cidrs, gateways });
+    }
+    const vpcs = world.list(partsOfKind('Vpc'), namespace).map((name) => world.get('Vpc', name)!.part!);
+    return { claims: [...new Set([...subnets.values(), ...vpcs].map(({ claim }) => claim))], peerings, subnets };
+  },
+};
+
+/** Reads a list of networks. */
+export const parseCidrs = (texts: readonly string[] = []): readonly Cidr[] =>
+  texts.flatMap((text) => parseCidr(text) ?? []);
+
+/** The ranges of the nodes, of Services, of join networks and of Subnetes' own links. No claim gets one of them. */
+export const clusterRanges: Derivation<Inputs, readonly Range[]> = {
+  name: 'rangesOfCluster',
+  compute: (world) => [
+    ...(['Services', 'node', 'join', 'pool'] as const)
+      .flatMap((use) => [...world.derive(heldOnNodes, use), ...decidedClaims(world)('nodes', use)])
+      .map(({ range }) => range),
+    ...parseCidrs(Object.values(internalRanges).flatMap(({ ipv4, ipv6 }) => [ipv4, ipv6])),
+  ],
+};
+
+/** All that automatic ranges avoid. */
+export function takenRanges(world: World<Inputs>): readonly Range[] {
+  const subnets = world
+    .all('Subnet')
+    .map((name) => world.get('Subnet', name)!)
+    .filter((subnet) => subnet.part || holdsRanges(subnet) || !world.derive(subnetFinding, subnet.meta.name));
+  const grants = world.list(grantsOfClass, '').flatMap((key) => world.get('VpcClaim', key)!.granted!.ranges);
+  const supplies = world.derive(classRanges, '');
+  const hosts = world
+    .derive(usedNetworks, '')
+    .filter((network) => supplies.some((supply) => wouldCut(supply, network)));
+  return [
+    ...world.derive(clusterRanges, ''),
+    ...[...hosts, ...subnets.flatMap((subnet) => subnetClaims(subnet))].map(({ range }) => range),
+    ...grants.flatMap(({ cidrs }) => parseCidrs(cidrs)),
+  ];
+}
+
+/** The networks from which any class takes automatic ranges. */
+export const classRanges: Derivation<Inputs, readonly Cidr[]> = {
+  name: 'rangesOfClasses',
+  compute: (world) => world.all('VpcClass').flatMap((name) => supplyOf(world.get('VpcClass', name)!.spec)),
+};
+
+/** The networks from which a class takes automatic ranges. */
+export const supplyOf = ({ ranges }: VpcClassSpec): readonly Cidr[] => parseCidrs(ranges.map(({ cidr }) => cidr));
+
+/** Whether an IP has an address in a Subnet, or is about to get one. */
+export const isSubnetUsed = (world: World<Inputs>, name: string): boolean =>
+  world.list(ipsOfSubnet, name).some((key) => keepsSubnet(world, key));
+
+/** Whether that holds for any Subnet of a claim. */
+export const isClaimUsed: Derivation<Inputs, boolean> = {
+  name: 'isClaimUsed',
+  compute: (world, key) => world.list(partsOfKind('Subnet'), key).some((name) => isSubnetUsed(world, name)),
+};
+
+/** The parts of a claim that exist, as `Kind name`. */
+export const remainingParts = (world: World<Inputs>, key: string): readonly string[] =>
+  partKinds.flatMap((kind) => world.list(partsOfKind(kind), key).map((name) => `${kind} ${name}`));

@@ -1,0 +1,108 @@
+/** The ranges that one entry of a claim asks for, and whether its class permits them. */
+
+import type { VpcClaimSubnet, VpcClassSpec } from '../../api/generated/types.ts';
+import type { Inputs } from '../../model/facts.ts';
+import type { Finding } from '../../model/verdict.ts';
+import type { Family } from '../../net/address.ts';
+import { formatAddress } from '../../net/address.ts';
+import type { Cidr, Range } from '../../net/cidr.ts';
+import { formatCidr, isWithin, overlaps, parseCidr } from '../../net/cidr.ts';
+import type { World } from '../../store/store.ts';
+import { hostNetworkOverlap } from '../addressing/host-networks.ts';
+import { heldOnNodes } from '../claims/held.ts';
+import { classRanges, clusterRanges, parseCidrs } from './holdings.ts';
+
+/** One range of a Subnet. */
+export interface WantedRange {
+  readonly family: Family;
+  readonly prefix: number;
+  /** Absent if the allocator chooses. */
+  readonly cidr?: Cidr;
+  /** The part of it that the Subnet has already. */
+  readonly held?: Cidr | undefined;
+  /** Whether the team chose it in `ownRanges`, where other teams may have the same. */
+  readonly isOwn?: true;
+}
+
+/** The network of a size that contains the start of another one. */
+export const resized = ({ family, first }: Range, prefix: number): Cidr =>
+  parseCidr(`${formatAddress({ family, value: first })}/${prefix}`)!;
+
+const isInside = (inner: Cidr, outer: Cidr): boolean => outer.prefix <= inner.prefix && overlaps(inner, outer);
+
+/** The ranges of an entry. Those that it holds go before those of `spec.allocated`. */
+export function wantedRanges(
+  entry: VpcClaimSubnet,
+  { ranges }: VpcClassSpec,
+  held: readonly Cidr[],
+  allocated: readonly Cidr[],
+): readonly WantedRange[] {
+  if (entry.cidrs)
+    return parseCidrs(entry.cidrs).map((cidr, index) => ({
+      family: cidr.family,
+      prefix: cidr.prefix,
+      cidr,
+      held: held[index],
+      isOwn: true,
+    }));
+  const sizeIn = (family: Family, usual: number): number => (family === 'ipv4' ? (entry.prefixLength ?? usual) : usual);
+  const known = held.length > 0 ? held : allocated;
+  if (known.length > 0)
+    return known.map((each, index) => {
+      const prefix = sizeIn(each.family, each.prefix);
+      return { family: each.family, prefix, cidr: resized(each, prefix), held: held[index] };
+    });
+  const sizes = new Map(ranges.map(({ cidr, prefixLength }) => [parseCidr(cidr)!.family, prefixLength]));
+  return [...sizes].map(([family, usual]) => ({ family, prefix: sizeIn(family, usual) }));
+}
+
+/** The finding if a Subnet would lose addresses, or change its families. */
+export function movedRange(name: string, wanted: readonly WantedRange[], held: readonly Cidr[]): Finding | undefined {
+  const stays =
+    wanted.length === held.length && wanted.every((each) => each.cidr && each.held && isInside(each.held, each.cidr));
+  if (held.length === 0 || stays) return undefined;
+  return {
+    reason: 'Invalid',
+    message: `Subnet ${name} has ${held.map(formatCidr).join(' and ')}, and a range can only grow. Undo the change, or add a Subnet with another name.`,
+  };
+}
+
+/** Why a class does not permit a range. What a Subnet holds stays permitted. */
+export function forbiddenRange(
+  world: World<Inputs>,
+  { meta, spec }: Inputs['VpcClass'],
+  { cidr, held, isOwn }: WantedRange,
+): Finding | undefined {
+  if (!cidr || cidr.prefix === held?.prefix) return undefined;
+  const text = formatCidr(cidr);
+  const refused = (message: string): Finding => ({ reason: 'RefNotPermitted', message });
+  if (!isOwn) {
+    // No quota counts IPv6 addresses, so their size is the class's choice.
+    const fits = spec.ranges.some(
+      (each) => isWithin(text, each.cidr) && (cidr.family === 'ipv4' || cidr.prefix >= each.prefixLength),
+    );
+    const cure = held ? `Write prefixLength: ${held.prefix} again` : 'Remove spec.allocated to get new ranges';
+    return fits ? undefined : refused(`VpcClass ${meta.name} does not give out ${text}. ${cure}.`);
+  }
+  if (!spec.ownRanges) return refused(`VpcClass ${meta.name} permits no own ranges. Remove cidrs.`);
+  if (!spec.ownRanges.some((each) => isWithin(text, each)))
+    return refused(
+      `VpcClass ${meta.name} permits own ranges only in ${spec.ownRanges.join(', ')}. Choose one there, or remove cidrs.`,
+    );
+  const outside = spec.gateway && world.get('Subnet', spec.gateway.external.subnet)?.spec.cidrs;
+  const routed = (['overlay', 'physical'] as const)
+    .flatMap((use) => world.derive(heldOnNodes, use))
+    .map(({ range }) => range);
+  const reserved = [
+    ...world.derive(clusterRanges, ''),
+    ...world.derive(classRanges, ''),
+    ...routed,
+    ...parseCidrs(outside),
+  ];
+  if (!reserved.some((range) => overlaps(range, cidr)) && !hostNetworkOverlap(world, [{ range: cidr, text }]))
+    return undefined;
+  return {
+    reason: 'Overlap',
+    message: `${text} overlaps a network that the cluster uses or keeps for automatic ranges. Choose another range, or remove cidrs.`,
+  };
+}

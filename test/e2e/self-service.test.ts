@@ -1,0 +1,267 @@
+// Teams create their networks with their own tokens, and use them as a private cloud: ways out and in, a peering, a VPN, a pair with one address, rates.
+import assert from 'node:assert/strict';
+import type { VpcClaimStatus } from '../../src/api/generated/types.ts';
+import { apiVersion, backupAnnotation, classLabel } from '../../src/api/group.ts';
+import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
+import type { ExternalHost } from '../support/bed/external.ts';
+import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
+import { endpointSlices, service } from '../support/expect/objects.ts';
+import { object } from '../support/operator/controller/controller-bed.ts';
+import { announce, changeAddresses } from '../support/packets/announce.ts';
+import { assertBlocked, type Probe, tcp, untilBlocked } from '../support/packets/blocked.ts';
+import { near } from '../support/packets/rates.ts';
+import { eventually, iperf, type Runner } from '../support/packets/traffic.ts';
+import { seenAs, serveWhoAsks } from '../support/packets/who-asks.ts';
+
+const port = 7046;
+const patience = 45;
+const teams = ['shop', 'bank'] as const;
+const standard = (gateway: object = {}) =>
+  object('VpcClass', 'standard', {
+    ranges: [
+      { cidr: '10.64.0.0/12', prefixLength: 24 },
+      { cidr: 'fd00:64::/48', prefixLength: 64 },
+    ],
+    limits: { claims: 1, subnets: 2, ipv4Addresses: 1024, peerings: 1 },
+    gateway: { external: { subnet: 'campus' }, ...gateway },
+  });
+
+describe('self-service networks', function () {
+  this.timeout(240_000);
+  let cluster: Cluster;
+  let host: ExternalHost;
+  /** Pods of shop on both nodes, and one of bank. */
+  let web: RunningPod;
+  let db: RunningPod;
+  let teller: RunningPod;
+  const tokens = new Map<string, string>();
+
+  /** Applies an object of Subnetes with the token of its team. */
+  async function teamApplies(kind: 'VpcClaim' | 'IP', key: string, spec: Record<string, unknown> = {}): Promise<void> {
+    const [team = '', name] = key.split('/');
+    const path = `/apis/${apiVersion}/namespaces/${team}/${kind.toLowerCase()}s/${name}?fieldManager=team`;
+    const request = {
+      body: object(kind, key, spec),
+      type: 'application/apply-patch+yaml',
+      user: { token: tokens.get(team)! },
+    };
+    const { status, body } = await cluster.bed.kube.server.request('PATCH', path, request);
+    assert.ok(status < 300, body.message);
+  }
+  const read = async (plural: string, name: string) =>
+    (await cluster.bed.kube.request('GET', `/apis/${apiVersion}/namespaces/shop/${plural}/${name}`)).body;
+  const claimStatus = async (): Promise<VpcClaimStatus> => (await read('vpcclaims', 'main')).status;
+  const seen = (from: Runner, at: string | undefined, as: string | undefined, to = port) =>
+    eventually(
+      `${at} sees ${as}`,
+      patience,
+      async () => as !== undefined && (await seenAs(from, at ?? '', to, 1)) === as,
+    );
+  /** The addresses with one number in both ranges of shop. */
+  const inShop = async (last: number): Promise<readonly string[]> =>
+    (await claimStatus()).subnets![0]!.gateways!.map((router) => router.replace(/1$/, String(last)));
+
+  before(async () => {
+    cluster = await borrowCluster();
+    host = await cluster.bed.external.host({ name: 'campus', vlan: 100, addresses: ['192.0.2.1/24'] });
+    await serveWhoAsks(cluster.bed.manifest, host.netns, port);
+    await cluster.namespaces(...teams.map((name) => ({ name, labels: { [classLabel]: 'standard' } })));
+    await cluster.apply(
+      object('ProviderNetwork', 'physnet', { uplinks: [{ interface: 'eth1' }] }),
+      object('Subnet', 'campus', {
+        type: 'External',
+        physical: { providerNetwork: 'physnet', vlan: 100 },
+        cidrs: ['192.0.2.0/24'],
+        gateways: ['192.0.2.1'],
+        excludes: ['192.0.2.2-192.0.2.99'],
+        allowedNamespaces: { from: 'All' },
+      }),
+      object('LoadBalancerIPPool', 'campus', { subnet: 'campus' }),
+      standard(),
+      ...teams.flatMap((namespace) => [
+        { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'team', namespace } },
+        {
+          apiVersion: 'rbac.authorization.k8s.io/v1',
+          kind: 'RoleBinding',
+          metadata: { name: 'team', namespace },
+          roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'subnetes-edit' },
+          subjects: [{ kind: 'ServiceAccount', name: 'team', namespace }],
+        },
+      ]),
+    );
+    for (const team of teams) tokens.set(team, await cluster.bed.kube.server.serviceAccountToken(team, 'team'));
+    for (const team of teams) await teamApplies('VpcClaim', `${team}/main`);
+    for (const team of teams) await cluster.wait('vpcclaim/main', undefined, 60, '-n', team);
+    [web, db, teller] = await Promise.all([
+      cluster.runPod('web', { node: 'n1', namespace: 'shop', labels: { app: 'pair' } }),
+      cluster.runPod('db', { node: 'n2', namespace: 'shop', labels: { app: 'pair' } }),
+      cluster.runPod('teller', { node: 'n2', namespace: 'bank' }),
+    ]);
+    await Promise.all([web, db].map(({ netns }) => serveWhoAsks(cluster.bed.manifest, netns, port)));
+  });
+
+  after(returnCluster);
+
+  it('an empty claim is a private network with a way out, and a Service that answers outside', async () => {
+    await seen(db.from, web.ipv6, db.ipv6);
+    await assertBlocked('another team', tcp(teller.from, web.ipv4, port), tcp(db.from, web.ipv4, port));
+    await seen(web.from, '192.0.2.1', (await claimStatus()).addresses?.[0]);
+    await cluster.apply(
+      service('web', 'shop', [{ port: 80, targetPort: port }], { type: 'LoadBalancer' }),
+      ...endpointSlices('web', 'shop', [{ port }], [web]),
+    );
+    const address = await eventually('the Service has an address, and a note of it for backups', patience, async () => {
+      const { metadata, status } = (await cluster.bed.kube.request('GET', '/api/v1/namespaces/shop/services/web')).body;
+      const given: string | undefined = status.loadBalancer.ingress?.[0].ip;
+      return metadata.annotations[backupAnnotation] === JSON.stringify({ addresses: [given] }) && given;
+    });
+    await seen(host.from, address, '192.0.2.1', 80);
+  });
+
+  it('a peering needs both teams, and ends when one withdraws', async () => {
+    const probes = [tcp(teller.from, web.ipv4, port), tcp(db.from, web.ipv4, port)] as const;
+    await teamApplies('VpcClaim', 'bank/main', { peers: [{ namespace: 'shop', name: 'main' }] });
+    await cluster.wait(
+      'vpcclaim/main',
+      'jsonpath={.status.conditions[?(@.type=="Ready")].reason}=AwaitingPeer',
+      patience,
+      '-n',
+      'bank',
+    );
+    await assertBlocked('one side has agreed', ...probes);
+    await teamApplies('VpcClaim', 'shop/main', { peers: [{ namespace: 'bank', name: 'main' }] });
+    await seen(teller.from, web.ipv4, teller.ipv4);
+    await teamApplies('VpcClaim', 'shop/main');
+    await untilBlocked('one side has withdrawn', patience, ...probes);
+  });
+
+  it('a floating address follows a virtual IP', async () => {
+    const addresses = await inShop(100);
+    await teamApplies('IP', 'shop/vip', {
+      subnet: 'shop--main--pods',
+      addresses,
+      virtual: { podSelector: { matchLabels: { app: 'pair' } } },
+    });
+    await teamApplies('IP', 'shop/public', {
+      subnet: 'campus',
+      floating: true,
+      addresses: ['192.0.2.150'],
+      target: { kind: 'IP', name: 'vip' },
+    });
+    for (const { from, name } of [web, db]) {
+      await changeAddresses(from, 'add', addresses);
+      await eventually(`${name} answers outside`, patience, async () => {
+        await announce(from, addresses[0]!);
+        return (await seenAs(host.from, '192.0.2.150', port, 1)) === '192.0.2.1';
+      });
+      await changeAddresses(from, 'del', addresses);
+    }
+  });
+
+  it('a Gateway and a floating address have rates, and the lower one holds', async () => {
+    const rate = ({ netns }: RunningPod, reverse: boolean) =>
+      iperf({
+        from: netns,
+        to: { netns: host.netns, address: '192.0.2.1' },
+        udp: true,
+        rateMbit: 4,
+        length: 1200,
+        reverse,
+      });
+    const qos = (ingress: string, egress: string) => ({
+      ingress: { rate: ingress, burst: '200k' },
+      egress: { rate: egress, burst: '200k' },
+    });
+    await cluster.apply(standard({ qos: qos('3M', '2M') }));
+    await teamApplies('IP', 'shop/db', {
+      subnet: 'campus',
+      floating: true,
+      target: { kind: 'Pod', name: 'db' },
+      qos: qos('1M', '1M'),
+    });
+    await eventually(
+      'two Gateways and the address have their rows',
+      patience,
+      async () => (await cluster.bed.nbctl('--columns=bandwidth', 'list', 'QoS')).match(/burst=200\b/g)?.length === 6,
+    );
+    await cluster.bed.flowsInForce();
+    await near(() => rate(web, true), 3, 'into the Gateway');
+    await near(() => rate(db, true), 1, 'into the floating address');
+    await near(() => rate(db, false), 1, 'out of the floating address');
+    await near(() => rate(web, false), 2, 'out of the Gateway');
+    const agent = cluster.agents.get(
+      await cluster.kubectl('get', 'vgw/shop--main', '-o', 'jsonpath={.status.activeNode}'),
+    )!;
+    const bytes = async (id: string, direction: string, outcome: string): Promise<number> =>
+      Number(
+        (await agent.get('/metrics'))?.body.match(
+          `bytes_total\\{object="${id}",direction="${direction}",outcome="${outcome}".* (\\d+)`,
+        )?.[1],
+      );
+    for (const id of ['Gateway/shop--main', 'IP/shop/db'])
+      for (const direction of ['ingress', 'egress'])
+        for (const outcome of ['passed', 'dropped'])
+          await eventually(
+            `${id} has counted what its ${direction} ${outcome}`,
+            patience,
+            async () => (await bytes(id, direction, outcome)) > 100_000,
+          );
+  });
+
+  it('a pod forwards for a route in both families, and cannot send as its neighbour', async () => {
+    const hops = await inShop(10);
+    const behind = ['10.200.0.5', 'fd00:200::5'];
+    await teamApplies('IP', 'shop/vpn', {
+      subnet: 'shop--main--pods',
+      addresses: hops,
+      target: { kind: 'Pod', name: 'vpn' },
+    });
+    // Both destinations contain the Subnet.
+    await teamApplies('VpcClaim', 'shop/main', {
+      routes: ['10.0.0.0/8', 'fd00::/16'].map((destination, index) => ({
+        name: `office-${index}`,
+        destination,
+        nextHops: [hops[index]],
+      })),
+    });
+    const vpn = await cluster.runPod('vpn', { node: 'n2', namespace: 'shop' });
+    await serveWhoAsks(cluster.bed.manifest, vpn.netns, port);
+    await changeAddresses(vpn.from, 'add', behind);
+    await seen(web.from, behind[0], web.ipv4);
+    await seen(web.from, behind[1], web.ipv6);
+    const neighbours = await inShop(77);
+    await changeAddresses(vpn.from, 'add', neighbours);
+    const program =
+      'import socket, sys; socket.create_connection((sys.argv[2], int(sys.argv[3])), float(sys.argv[4]), (sys.argv[1], 0)).recv(9)';
+    for (const [index, address] of [web.ipv4!, web.ipv6!].entries()) {
+      const as =
+        (source: string): Probe =>
+        (seconds) =>
+          vpn.from('/usr/bin/python3', ['-c', program, source, address, String(port), String(seconds)]).then(
+            () => 'answered',
+            () => undefined,
+          );
+      await assertBlocked('an address of the Subnet', as(neighbours[index]!), as(behind[index]!));
+    }
+  });
+
+  it('a deleted claim serves its pods to their end, and then leaves no part', async () => {
+    await cluster.kubectl('-n', 'bank', 'delete', 'vpcclaim/main', '--wait=false');
+    await cluster.wait(
+      'vpcclaim/main',
+      'jsonpath={.status.conditions[?(@.type=="Ready")].reason}=InUse',
+      patience,
+      '-n',
+      'bank',
+    );
+    assert.ok(await seenAs(teller.from, '192.0.2.1', port, 10));
+    await cluster.deletePod('teller', 'bank');
+    await eventually(
+      'the claim is gone',
+      patience,
+      async () =>
+        (await cluster.bed.kube.request('GET', `/apis/${apiVersion}/namespaces/bank/vpcclaims/main`)).status === 404,
+    );
+    assert.doesNotMatch(await cluster.kubectl('get', 'vpc,vsub,vgw,vpeer', '-o', 'name'), /bank|claims--/);
+  });
+});

@@ -1,0 +1,108 @@
+// Many VpcClaims at once with a real API server, and what tenants are told when Kubernetes refuses something.
+import assert from 'node:assert/strict';
+import { apiVersion, classLabel } from '../../../../src/api/group.ts';
+import { ControllerBed, conditionOf, keyOf, object } from '../../../support/operator/controller/controller-bed.ts';
+
+describe('tenants and the controller', function () {
+  this.timeout(240_000);
+  let bed: ControllerBed;
+  const claims = (reason: string) =>
+    bed.list('vpcclaims').filter((claim) => conditionOf(claim, 'Ready')?.reason === reason);
+  const claimsOf = (namespace: string | undefined) => `/apis/${apiVersion}/namespaces/${namespace}/vpcclaims`;
+
+  before(async () => {
+    bed = await ControllerBed.up();
+  });
+
+  after(() => bed?.down());
+
+  it('grants what fits across a crash, without overlap, and admits the oldest claim when one goes', async () => {
+    const { api } = bed.bed.kube;
+    const teams = Array.from({ length: 25 }, (_, index) => `team-${10 + index}`);
+    await Promise.all(teams.map((team) => bed.namespace(team, { [classLabel]: 'small' })));
+    for (const team of teams) await api.call('POST', claimsOf(team), object('VpcClaim', `${team}/main`));
+    await bed.until('all wait for the class', () => claims('RefNotFound').length === teams.length);
+    const pod = await bed.createPod('early', { namespace: 'team-10' });
+    await api.call(
+      'POST',
+      `/apis/${apiVersion}/vpcclasses`,
+      object('VpcClass', 'small', {
+        ranges: [{ cidr: '10.64.0.0/20', prefixLength: 24 }],
+        limits: { claims: 1, subnets: 1, ipv4Addresses: 256 },
+      }),
+    );
+    await bed.until('the first range is written', () => bed.list('vpcclaims').some(({ spec }) => spec?.allocated));
+    await bed.killController();
+    await bed.startController();
+    await bed.until(
+      '16 are Ready, and the others wait',
+      () => claims('Ready').length === 16 && claims('Exhausted').length === 9,
+    );
+    assert.equal(new Set(claims('Ready').map(({ status }) => status?.ranges)).size, 16);
+    assert.equal((await bed.ipOf(pod)).spec?.subnet, 'team-10--main--pods');
+    const [oldest = ''] = claims('Exhausted').map(keyOf).sort();
+    await api.call('DELETE', `${claimsOf('team-11')}/main`);
+    await bed.ready('vpcclaims', oldest);
+    await bed.gone('vpcs', 'team-11--main');
+  });
+
+  it('refuses a claim without the label, and the label without the verb use', async () => {
+    const { kube } = bed.bed;
+    await assert.rejects(
+      kube.api.call('POST', claimsOf('default'), object('VpcClaim', 'default/main')),
+      /ask the network admin for a class/,
+    );
+    const rbac = { apiVersion: 'rbac.authorization.k8s.io/v1', metadata: { name: 'labeller' } };
+    await bed.apply(
+      { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'labeller', namespace: 'default' } },
+      { ...rbac, kind: 'ClusterRole', rules: [{ apiGroups: [''], resources: ['namespaces'], verbs: ['patch'] }] },
+      {
+        ...rbac,
+        kind: 'ClusterRoleBinding',
+        roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'labeller' },
+        subjects: [{ kind: 'ServiceAccount', name: 'labeller', namespace: 'default' }],
+      },
+    );
+    await bed.namespace('labelled', { [classLabel]: 'small' });
+    const user = { token: await kube.server.serviceAccountToken('default', 'labeller') };
+    const label = (labels: object) =>
+      kube.server.request('PATCH', '/api/v1/namespaces/labelled', {
+        body: { metadata: { labels } },
+        type: 'application/merge-patch+json',
+        user,
+      });
+    await bed.untilAsync('other labels can be changed', async () => (await label({ colour: 'red' })).status === 200);
+    for (const value of [null, 'large'])
+      assert.match((await label({ [classLabel]: value })).body.message, /needs the verb use/);
+  });
+
+  it('tells a pod that a ResourceQuota refuses its IP', async () => {
+    const { api } = bed.bed.kube;
+    const path = '/api/v1/namespaces/counted';
+    const hard = { 'count/ips.subnetes.io': '0' };
+    await bed.namespace('counted');
+    await api.call('POST', `${path}/resourcequotas`, {
+      apiVersion: 'v1',
+      kind: 'ResourceQuota',
+      metadata: { name: 'ips' },
+      spec: { hard },
+    });
+    // No controller manager runs here that would count.
+    await api.call('PATCH', `${path}/resourcequotas/ips/status`, { status: { hard, used: hard } });
+    await bed.untilAsync(
+      'the quota is in force',
+      async () =>
+        (
+          await bed.bed.kube.request(
+            'POST',
+            `/apis/${apiVersion}/namespaces/counted/ips?dryRun=All`,
+            object('IP', 'counted/probe', { subnet: 'default' }),
+          )
+        ).status === 403,
+    );
+    await bed.createPod('web', { namespace: 'counted' });
+    await bed.untilAsync('the pod has the event', async () =>
+      /refuses its IP object.*exceeded quota/.test(JSON.stringify(await api.call('GET', `${path}/events`))),
+    );
+  });
+});

@@ -1,0 +1,212 @@
+// VpcClaims through their life, on the functions that the controller and the preview share.
+import assert from 'node:assert/strict';
+import { why } from '../../../src/explain/why.ts';
+import { idOf } from '../../../src/manifests/complete.ts';
+import { isInRanges } from '../../../src/net/cidr.ts';
+import { plan } from '../../../src/preview/plan/plan.ts';
+import { parseCidrs } from '../../../src/topology/self-service/holdings.ts';
+import { campus, History, sketch } from '../../support/topology/history.ts';
+
+const offer = (more = '', cidr = '10.64.0.0/16'): string =>
+  `VpcClass standard {ranges: [{cidr: ${cidr}, prefixLength: 24}], limits: {claims: 2, subnets: 3, ipv4Addresses: 1024, peerings: 1}, ${more}}`;
+const wayOut = 'gateway: {external: {subnet: campus}}';
+const team = (name: string, className = 'standard'): string =>
+  `Namespace ${name} with {labels: {subnetes.io/vpc-class: ${className}}}`;
+const claim = (spec = '', namespace = 'shop'): string => `VpcClaim ${namespace}/main {${spec}}`;
+const pod = (name: string): string => `Pod shop/${name} {nodeName: n1} with {labels: {app: ${name}}}`;
+const pods = (more = ''): string => `{name: pods, podSelector: {}, ${more}}`;
+const main = 'VpcClaim/shop/main';
+const start = (...lines: readonly string[]): History =>
+  History.of(...campus, team('shop'), team('bank'), offer(), ...lines);
+const specOf = ({ now }: History, id: string) => now.objects.get(id)?.spec;
+const parts = ({ now }: History): readonly string[] =>
+  [...now.objects.keys()].filter((id) => id.includes('--') && !id.startsWith('IP/')).sort();
+/** The Subnet of a pod, or what it waits for. */
+const placeOf = (history: History, name: string): string =>
+  String(specOf(history, `IP/shop/${name}`)?.subnet ?? why(history.now, `Pod/shop/${name}`)?.causes[0]?.message);
+const deleted = (history: History, id: string): History =>
+  history.stored((each) =>
+    idOf(each) === id ? { ...each, metadata: { ...each.metadata, deletionTimestamp: '2026-01-01T00:00:00Z' } } : each,
+  );
+
+describe('a VpcClaim', () => {
+  it('gets its pods in every order of class, claim and pod', () => {
+    const before = History.of(
+      ...campus,
+      team('shop'),
+      'Subnet all {vpc: default, cidrs: [10.9.0.0/24], namespaceSelector: {}}',
+    );
+    const lines = [offer(), claim(), pod('web')];
+    for (const order of ['012', '021', '102', '120', '201', '210']) {
+      const after = [...order].reduce((history, index) => history.apply(lines[Number(index)]!), before);
+      assert.deepEqual([placeOf(after, 'web'), after.says(main)], ['shop--main--pods', 'Ready: '], order);
+    }
+  });
+
+  it('lets pods wait for a misspelt class, and for their own Subnet in a refused edit', () => {
+    assert.match(placeOf(start(team('shop', 'standrad'), claim(), pod('web')), 'web'), /no VpcClass standrad/);
+    const edit = (size: number) =>
+      claim(`subnets: [${pods()}, {name: db, podSelector: {matchLabels: {app: db}}, prefixLength: ${size}}]`);
+    const ill = start(claim()).apply(edit(20), pod('db'), pod('web'));
+    assert.equal(placeOf(ill, 'web'), 'shop--main--pods');
+    assert.match(
+      placeOf(ill, 'db'),
+      /needs 4,096 addresses, and namespace shop has 768 of 1,024 left. Write prefixLength: 23/,
+    );
+    assert.equal(placeOf(ill.apply(edit(23)), 'db'), 'shop--main--db');
+  });
+
+  it('holds nothing when it is refused', () => {
+    const before = start(
+      offer('ownRanges: [172.16.0.0/12, 10.0.0.0/8]'),
+      'Subnet shop--main--taken {vpc: default, cidrs: [10.9.0.0/24]}',
+    );
+    for (const [reason, spec] of [
+      ['QuotaExceeded', 'subnets: [{name: a}, {name: b}, {name: c}, {name: d}]'],
+      ['QuotaExceeded', 'peers: [{namespace: a, name: a}, {namespace: b, name: b}]'],
+      ['QuotaExceeded', 'allocated: {subnets: [{name: pods, cidrs: [10.64.0.0/21]}]}'],
+      ['RefNotPermitted', 'allocated: {subnets: [{name: pods, cidrs: [10.244.0.0/24]}]}'],
+      ['RefNotPermitted', 'subnets: [{name: a, cidrs: [192.168.0.0/24]}]'],
+      ['RefNotPermitted', 'subnets: [{name: a, egress: Gateway}]'],
+      ['Overlap', 'subnets: [{name: a, cidrs: [172.30.0.0/24]}]'],
+      ['Overlap', 'subnets: [{name: a, cidrs: [10.64.0.0/24]}]'],
+      ['Overlap', 'subnets: [{name: a, cidrs: [172.16.0.0/24]}, {name: b, cidrs: [172.16.0.0/25]}]'],
+      ['NextHopUnreachable', 'routes: [{name: a, destination: 0.0.0.0/0, nextHops: [10.244.0.9]}]'],
+      ['Invalid', 'subnets: [{name: a, allowFrom: [b]}]'],
+      ['NameTaken', 'subnets: [{name: taken}]'],
+    ]) {
+      const after = before.apply(claim(spec), 'VpcClaim shop/next {subnets: [{name: a, prefixLength: 22}]}');
+
+      assert.match(before.apply(claim(spec)).says(main), new RegExp(`^${reason}`), spec);
+      assert.equal(after.status('VpcClaim/shop/next').ranges, '10.64.0.0/22', spec);
+    }
+  });
+
+  it('grows in place, and never shrinks or takes its neighbour', () => {
+    const sized = (size: number) => claim(`subnets: [${pods(`prefixLength: ${size}`)}]`);
+    const grown = start(offer('', '10.64.0.0/22'), claim(), pod('web')).apply(claim('', 'bank')).apply(sized(23));
+    assert.deepEqual(grown.status('Subnet/shop--main--pods').cidrs, ['10.64.0.0/23']);
+    assert.match(grown.apply(sized(22)).says(main), /^RangeTaken(?!.*bank)/);
+    assert.match(grown.apply(sized(24)).says(main), /can only grow/);
+  });
+
+  it('follows its class, reverts edits of its parts, and keeps its fence without the label', () => {
+    const before = start(offer(wayOut), claim(), pod('web'));
+    const after = before.apply(
+      offer('subnet: {qos: {egress: {rate: 1M}}}', '10.80.0.0/16'),
+      'Vpc shop--main {multicast: Joined}',
+    );
+    const { qos, egress, cidrs } = after.now.world.get('Subnet', 'shop--main--pods')!.spec;
+    assert.deepEqual(
+      [qos.egress?.rate, egress.mode, cidrs, specOf(after, 'Vpc/shop--main')?.multicast],
+      ['1M', 'Auto', ['10.64.0.0/24'], undefined],
+    );
+    assert.deepEqual(parts(after), ['Subnet/shop--main--pods', 'Vpc/shop--main']);
+    const unlabelled = before.apply('Namespace shop with {labels: {}}', pod('db'));
+    assert.equal(placeOf(unlabelled, 'db'), 'shop--main--pods');
+    assert.match(unlabelled.says(main), /^NoClass/);
+  });
+
+  it('keeps its parts until the last pod, and they count until then, also if its finalizer is removed', () => {
+    const before = start(offer(wayOut), claim(`subnets: [${pods('prefixLength: 22')}]`), pod('web'));
+    for (const ending of [deleted(before, main), before.remove(main)]) {
+      assert.deepEqual(parts(ending), parts(before));
+      assert.match(placeOf(ending.apply(pod('db')), 'db'), /being deleted|no VpcClaim/);
+      assert.match(
+        ending.apply('VpcClaim shop/next {subnets: [{name: a}]}').says('VpcClaim/shop/next'),
+        /^QuotaExceeded/,
+      );
+      assert.deepEqual(parts(ending.remove('Pod/shop/web')), []);
+    }
+  });
+
+  it('comes back from its spec with the same range and outside address, and restored IPs go before pods', () => {
+    const before = start(offer(wayOut), claim('', 'bank')).apply(claim());
+    const after = start(
+      offer(wayOut),
+      pod('web'),
+      'IP shop/kept {subnet: shop--main--pods, addresses: [10.64.128.2]}',
+    ).apply(`VpcClaim shop/main ${JSON.stringify(specOf(before, main))}`);
+    for (const field of ['ranges', 'addresses'])
+      assert.deepEqual(after.status(main)[field], before.status(main)[field]);
+    assert.deepEqual(
+      [after.status('IP/shop/kept').ipv4, after.status('IP/shop/web').ipv4],
+      ['10.64.128.2', '10.64.128.3'],
+    );
+  });
+
+  it('gives consent to one object, and withdraws it also in a refused edit', () => {
+    const naming = (namespace: string, more = '') => `peers: [{namespace: ${namespace}, name: main, ${more}}]`;
+    const isPeered = (history: History) => parts(history).some((id) => id.startsWith('VpcPeering/'));
+    const peered = start(claim(naming('bank')), claim(naming('shop'), 'bank'));
+    const stranger = peered.stored((each) =>
+      idOf(each) === 'VpcClaim/bank/main' ? { ...each, metadata: { ...each.metadata, uid: 'new' } } : each,
+    );
+    assert.match(stranger.says(main), /^AwaitingPeer: .* write uid: new /);
+    const withdrawn = peered.apply(claim(`subnets: [${pods('prefixLength: 16')}]`));
+    assert.deepEqual([peered, stranger, stranger.apply(claim(naming('bank', 'uid: new'))), withdrawn].map(isPeered), [
+      true,
+      false,
+      true,
+      false,
+    ]);
+  });
+
+  it('makes closed Subnets in a shared Vpc, or Subnets for additional interfaces', () => {
+    const shared = start(offer('sharedVpc: default, allowFrom: [{subnet: default}]'), claim(), pod('web'));
+    assert.deepEqual(specOf(shared, `Subnet/${placeOf(shared, 'web')}`)?.isolation, {
+      mode: 'Private',
+      allowFrom: [{ subnet: 'default' }],
+    });
+    assert.deepEqual(shared.status('Subnet/shop--main--pods').egress, { mode: 'Distributed', gateways: [] });
+    const second = start(
+      offer('interfaces: Additional'),
+      claim(),
+      pod('web'),
+      'NetworkAttachment shop/own {podSelector: {}, interface: net1, subnet: shop--main--pods}',
+    );
+    assert.deepEqual([placeOf(second, 'web'), second.status('IP/shop/web-net1').ipv4], ['default', '10.64.0.2']);
+  });
+
+  it('shows its parts in a plan, and the pods that stay outside', () => {
+    const stored = ({ now }: History) => [...now.objects.values()];
+    const manifests = [{ apiVersion: 'subnetes.io/v1alpha1', ...sketch(claim()) }];
+    const all = (action: string) =>
+      [main, 'Subnet/shop--main--pods', 'Vpc/shop--main'].map((object) => ({ object, action }));
+    const created = plan(stored(History.of(...campus, pod('web')).apply(offer(), team('shop'))), manifests);
+    assert.deepEqual(created.objects, all('create'));
+    assert.match(String(created.notes), /new pods do not reach them: web/);
+    assert.deepEqual(plan(stored(start(claim())), manifests, true).objects, all('delete'));
+  });
+});
+
+describe('a route to a pod', () => {
+  const routed = (more: string, ...lines: readonly string[]) =>
+    History.of(
+      ...campus,
+      `Vpc default {nodeAttachment: {}, staticRoutes: [{name: vpn, destination: 0.0.0.0/0, nextHops: [10.244.0.2], ${more}}]}`,
+      ...lines,
+    ).apply(pod('vpn'));
+  const written = 'IP shop/vpn {subnet: default, addresses: [10.244.0.2], target: {kind: Pod, name: vpn}}';
+  const permits = (history: History, address: string): boolean => {
+    const [entry = ''] = history.rows('IP/shop/vpn')[0]!.columns.port_security as Set<string>;
+    return isInRanges(parseCidrs(entry.split(' ')), address);
+  };
+
+  it('opens its port for the destination, without pods, nodes, Services and links', () => {
+    const history = routed('forwarding: true', written);
+    assert.deepEqual(
+      ['198.51.100.7', '10.244.0.3', '172.30.0.11', '10.96.0.1', '169.254.128.2'].filter((address) =>
+        permits(history, address),
+      ),
+      ['198.51.100.7'],
+    );
+  });
+
+  it('opens nothing without forwarding, or for an address that a pod has by chance, and the Vpc says so', () => {
+    for (const history of [routed('', written), routed('forwarding: true')]) {
+      assert.equal(permits(history, '198.51.100.7'), false);
+      assert.match(history.says('Vpc/default'), /10.244.0.2 of route vpn drops/);
+    }
+  });
+});
