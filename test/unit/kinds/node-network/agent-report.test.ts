@@ -123,6 +123,7 @@ describe("an agent's report on its node", () => {
       ports: 0,
       privateProbes: undefined,
       awaitsTunnels: undefined,
+      bandwidthPlugin: undefined,
       mirrors: undefined,
       flowExports: undefined,
       bgp: undefined,
