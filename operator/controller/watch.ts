@@ -232,6 +232,7 @@ function databaseFacts(database: OvsdbClient): Inputs['Database'] {
       ...(tiers ? (['acl-tiers'] as const) : []),
       // OVN 26.03. EVPN has only options, so no column shows it.
       ...(database.schema.version.localeCompare('7.18.0', 'en', { numeric: true }) >= 0 ? (['evpn'] as const) : []),
+      ...(values('Load_Balancer', 'selection_fields').includes('ipv6_src') ? (['ipv6-hash'] as const) : []),
       // OVN 24.03.
       ...(database.schema.tables.get('NAT')?.columns.has('match') ? (['nat-match'] as const) : []),
     ],

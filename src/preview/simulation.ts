@@ -107,7 +107,7 @@ class Run implements Simulation {
       connected: true,
       schema: '7.0.0',
       root: '00000000-0000-0000-0000-000000000000',
-      features: ['acl-samples', 'acl-tiers', 'evpn', 'nat-match'],
+      features: ['acl-samples', 'acl-tiers', 'evpn', 'ipv6-hash', 'nat-match'],
     });
     const all = [...manifests, ...manifests.flatMap(podsOf)].filter(isSource).map(complete);
     for (const object of all) this.#putFacts(object);

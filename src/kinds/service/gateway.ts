@@ -41,7 +41,7 @@ export function gatewayOutput(context: Northbound, world: World<Inputs>, key: st
       name: `service/${key}/gateway/${gateway}/${protocol}`,
       protocol: protocol.toLowerCase(),
       vips: new Map(own.flatMap((route) => vips(route, addresses))),
-      selection_fields: new Set(selectionFields(service, protocol)),
+      selection_fields: new Set(selectionFields(world, service, protocol)),
       // The Vpc's own balancer has the same address. An endpoint that asks itself there may come as what either of them says.
       options: map({
         reject: 'true',
@@ -85,9 +85,14 @@ export function gatewayOutput(context: Northbound, world: World<Inputs>, key: st
  * What chooses the endpoint. Without fields the datapath's hash does, which differs between machines: a node that takes the Gateway over would
  * send open connections to other endpoints. Fields cost an upcall for each new connection, which is too much for single datagrams.
  */
-function selectionFields({ affinitySeconds }: ServiceFacts, protocol: string): readonly ('ip_src' | 'tp_src')[] {
+function selectionFields(
+  world: World<Inputs>,
+  { affinitySeconds }: ServiceFacts,
+  protocol: string,
+): readonly ('ip_src' | 'ipv6_src' | 'tp_src')[] {
   // By the client's address: the MAC is that of the router outside.
-  if (affinitySeconds !== undefined) return ['ip_src'];
+  if (affinitySeconds !== undefined)
+    return world.get('Database', 'northbound')?.features?.includes('ipv6-hash') ? ['ip_src', 'ipv6_src'] : ['ip_src'];
   return protocol === 'UDP' ? [] : ['ip_src', 'tp_src'];
 }
 

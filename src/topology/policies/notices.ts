@@ -11,7 +11,7 @@ import { governingPolicies } from '../qos/qos.ts';
 import { servedExternalIPs } from '../services/external-ips.ts';
 import { isPastDoorLimit, MAX_NODE_DOORS, placeOfPod } from '../services/node-doors.ts';
 import { vpcsOfService } from '../services/service-vpcs.ts';
-import { endpointsOfService } from '../services/services.ts';
+import { endpointsOfService, isForwarded } from '../services/services.ts';
 import { limits, setsOfPod } from './pod-set-members.ts';
 
 /** The content of a warning event. */
@@ -58,6 +58,12 @@ export function serviceNotices(world: World<Inputs>, key: string): readonly Noti
     notices.push({
       reason: 'ServiceCIDRNotListed',
       message: `Pods on physical networks and nodes without a default route do not reach ${unlisted}. Ask the cluster's admin to add its ServiceCIDR to spec.serviceCidrs of NetworkConfig default.`,
+    });
+  if (service.affinitySeconds !== undefined && isForwarded(service))
+    notices.push({
+      reason: 'AffinityNotRemembered',
+      message:
+        'At the ClusterIP, at a Gateway and for pods, a hash of the client chooses the endpoint. A client can get another one there when endpoints come or go, and timeoutSeconds has no effect. Clients outside are remembered at node ports and at the addresses that nodes serve.',
     });
   return notices;
 }
