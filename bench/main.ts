@@ -23,6 +23,7 @@
 //   ways          PORTS_BESIDE=5000 FLOATING=1000;  WAYS=10 of each sort
 //   cni           ADDS=40 of each sort, in ROUNDS=4 parts
 //   agent-cost    VPCS=5 private Vpcs, each with a first pod and POD_ROUNDS=7 further ones;  IDLE_SECONDS=60
+//   node-ports    NODE_PORTS=5000 on a node;  DOOR_PORTS=50 at the addresses of NODES=100 in OVN
 //   first-packet  IN_PLACE=100,10000 pods, beyond 1,000 copies in SUBNETS=300;  FIRST_PACKETS=50 of each sort;  CHURN_ROUNDS=3
 //   pod-start     LONE_PODS=4 one by one, and BURST=50 at once, in START_ROUNDS=3
 //   data-path     DATA_POLICIES=100;  DATA_SECONDS=1 of TCP for each path, in DATA_ROUNDS=3
@@ -45,6 +46,7 @@ import { firstPacket } from './first-packet.ts';
 import { flows } from './flows.ts';
 import { latency } from './latency.ts';
 import { type Finding, type ItemName, itemNames, judged } from './measurement.ts';
+import { nodePorts } from './node-ports.ts';
 import { ovsdbClient } from './ovsdb-client.ts';
 import { podStart } from './pod-start.ts';
 import { eventLoop, podsToRows } from './pods.ts';
@@ -72,6 +74,7 @@ const items: Readonly<Record<ItemName, { readonly title: string; readonly measur
   ways: { title: 'What ways in and out cost ovn-northd', measure: ways },
   cni: { title: 'CNI ADD', measure: cni },
   'agent-cost': { title: 'What an agent costs its node', measure: agentCost },
+  'node-ports': { title: 'What node ports cost', measure: nodePorts },
   'first-packet': { title: 'From a bound pod to its first packet', measure: firstPacket },
   'pod-start': { title: 'From a new pod until it is Ready', measure: podStart },
   'kernel-path': { title: "Packets on the kernel's datapath", measure: kernelPath },

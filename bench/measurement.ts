@@ -15,6 +15,7 @@ export const itemNames = [
   'ways',
   'cni',
   'agent-cost',
+  'node-ports',
   'first-packet',
   'pod-start',
   'kernel-path',

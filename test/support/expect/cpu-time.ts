@@ -56,6 +56,12 @@ export function processorSeconds(pid: number): number {
   return timesOf(pid).own;
 }
 
+/** The same, with the children that have ended. */
+export function allSeconds(pid: number): number {
+  const { own, ended } = timesOf(pid);
+  return own + ended;
+}
+
 // A daemon with a monitor does its work in a child; what lives below containerd are not its children.
 function timesOf(pid: number): { readonly own: number; readonly ended: number } {
   const { own, ended } = read(pid);
