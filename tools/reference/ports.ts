@@ -43,7 +43,7 @@ const byFeature: readonly Row[] = [
     'each other',
     '[the hybrid overlay](../guides/hybrid-overlay.md)',
   ],
-  [`UDP ${evpnPort}`, 'nodes with a VNI', "the fabric's VTEPs", '[EVPN](../guides/fabric.md#evpn)'],
+  [`UDP ${evpnPort}`, 'nodes with a VNI', "the fabric's VTEPs", '[EVPN](../guides/evpn.md)'],
   [`UDP ${relayUdpPort}`, 'the node of a sink pod', nodes, '[mirrors](../guides/traffic-mirroring.md)'],
   ['TCP 179', 'routers', 'nodes with BGP', '[BGP](../guides/bgp.md)'],
   ['UDP 3784, or 4784 with `maxHops`', 'nodes with BGP', 'their routers', 'BFD'],
