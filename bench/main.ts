@@ -21,6 +21,7 @@
 //   agents        AGENTS=200,2000 that watch;  AGENT_CHANGES=300 of each sort, in each of three rounds
 //   economy       NODES=100 SUBNETS=300 ECONOMY_PORTS=10000 POLICIES=1000;  one change of each sort in ECONOMY_ROUNDS=5
 //   ways          PORTS_BESIDE=5000 FLOATING=1000;  WAYS=10 of each sort
+//   claims        CLAIMS=100 at once, in CLAIM_ROUNDS=3
 //   cni           ADDS=40 of each sort, in ROUNDS=4 parts
 //   agent-cost    VPCS=5 private Vpcs, each with a first pod and POD_ROUNDS=7 further ones;  IDLE_SECONDS=60
 //   node-ports    NODE_PORTS=5000 on a node;  DOOR_PORTS=50 at the addresses of NODES=100 in OVN
@@ -36,6 +37,7 @@ import { fileURLToPath } from 'node:url';
 import { agentCost } from './agent-cost.ts';
 import { agents } from './agents.ts';
 import { change } from './change.ts';
+import { claims } from './claims.ts';
 import { removeBenchCluster } from './cluster.ts';
 import { cni } from './cni.ts';
 import { dataPath, kernelPath } from './data-path.ts';
@@ -72,6 +74,7 @@ const items: Readonly<Record<ItemName, { readonly title: string; readonly measur
   agents: { title: 'What the watches of agents cost the API server', measure: agents },
   economy: { title: 'What a topology costs the databases', measure: economy },
   ways: { title: 'What ways in and out cost ovn-northd', measure: ways },
+  claims: { title: 'Self-service networks', measure: claims },
   cni: { title: 'CNI ADD', measure: cni },
   'agent-cost': { title: 'What an agent costs its node', measure: agentCost },
   'node-ports': { title: 'What node ports cost', measure: nodePorts },

@@ -13,6 +13,7 @@ export const itemNames = [
   'agents',
   'economy',
   'ways',
+  'claims',
   'cni',
   'agent-cost',
   'node-ports',
