@@ -13,6 +13,7 @@ import type { External } from '../bed/external.ts';
 import { freePorts } from '../bed/free-ports.ts';
 import { Daemon } from '../bed/processes.ts';
 import { kubeadmFiles, settingsFolder } from './kubeadm-settings.ts';
+import { rareProbes } from './rare-probes.ts';
 import type { Server } from './server.ts';
 import { bootServers } from './servers.ts';
 
@@ -66,6 +67,7 @@ export class KubeadmCluster {
       await first.importImage(system.controlPlane);
       log('kubeadm init …');
       await cluster.#init(first);
+      await cluster.kubectl('create', '--validate=false', '-f', await cluster.manifest('probes', rareProbes));
       log('kubeadm join …');
       await cluster.join(second);
       return cluster;

@@ -1,6 +1,7 @@
 // What kubeadm is told on servers. Beside the ranges, all of it makes room for a control plane on one slow processor.
 import { kubeadmVersion } from '../../../tools/kind/kubeadm.ts';
 import { serviceCidrs } from '../bed/api-server-flags.ts';
+import { rareProbesFlags } from './rare-probes.ts';
 
 /** The folder of the files on a server. */
 export const settingsFolder = '/etc/kubeadm';
@@ -11,7 +12,8 @@ const withoutElection = { extraArgs: [{ name: 'leader-elect', value: 'false' }] 
 /** kubeadm's own requests would leave no room for other pods, and its probes would restart servers that are only slow. */
 function staticPodPatch(name: string): object {
   const probe = { failureThreshold: 100 };
-  const container = { name, resources: { requests: { cpu: '25m' } }, livenessProbe: probe, startupProbe: probe };
+  const cpu = name === 'kube-apiserver' ? '150m' : name === 'etcd' ? '50m' : '25m';
+  const container = { name, resources: { requests: { cpu } }, livenessProbe: probe, startupProbe: probe };
   return { spec: { containers: [container] } };
 }
 
@@ -33,7 +35,7 @@ export function kubeadmFiles(endpoint: string): Readonly<Record<string, string>>
     networking: { podSubnet: '10.244.0.0/16,fd00:10:244::/56', serviceSubnet: serviceCidrs.join() },
     encryptionAlgorithm: 'ECDSA-P256',
     // The test reaches the API server through a relay on the host's loopback.
-    apiServer: { certSANs: ['127.0.0.1'] },
+    apiServer: { certSANs: ['127.0.0.1'], extraArgs: rareProbesFlags },
     controllerManager: withoutElection,
     scheduler: withoutElection,
   };
