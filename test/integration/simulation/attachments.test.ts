@@ -255,7 +255,10 @@ describe('a simulated pod with an additional interface', function () {
       await time.sleep(10_000);
       assert.equal(cluster.nodes[0]!.running.length, 0);
       const told = cluster.story.findLast((line) => line.includes('ADD of default/p1 failed')) ?? '';
-      assert.match(told, /interface net1: IP default\/p1-\w+: RefNotFound: There is no Subnet storag\. Reference another one/);
+      assert.match(
+        told,
+        /interface net1: IP default\/p1-\w+: RefNotFound: There is no Subnet storag\. Reference another one/,
+      );
       const key = 'default/storage';
       const wrong = api.all('NetworkAttachment').get(key)!;
       api.call('PUT', kinds.NetworkAttachment, { ...wrong, spec: { ...wrong.spec, subnet: 'storage' } });
