@@ -160,7 +160,7 @@ const hidesClients: Outcomes = {
 };
 const hidesClientsIn = (place: Place): Outcomes => (place === 'tenant' ? {} : hidesClients);
 
-/** docs/guides/ways-in.md: "pods that leave through a Gateway" reach the addresses of other Vpcs. The annex has no route to the campus. */
+/** docs/guides/floating-ips.md: "pods that leave through a Gateway" reach the addresses of other Vpcs. The annex has no route to the campus. */
 const publicPodFrom = (place: Place, outcome: Outcome): Outcomes =>
   place === 'tenant' ? { 'to a Service on a Gateway': outcome, 'to a floating address': outcome } : {};
 
@@ -263,7 +263,7 @@ export const features: Readonly<Record<string, Feature>> = {
         ? {}
         : {
             ...hidesClientsIn(place),
-            // docs/guides/ways-in.md: a pod answers through one Gateway, and that of its floating address goes first.
+            // docs/guides/load-balancers.md: a pod answers through one Gateway, and that of its floating address goes first.
             'from outside to its Service on a Gateway': before['from outside to its distributed address']
               ? 'dropped'
               : 'pod as campus',
