@@ -6,9 +6,10 @@
 
 import { mkdir, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
+import { usualNetwork } from '../operator/cli/install/usual-network.ts';
 import { apiVersion } from '../src/api/group.ts';
 import { Bed } from '../test/support/bed/bed.ts';
-import { Cluster } from '../test/support/bed/cluster.ts';
+import { Cluster, defaultNetworkConfig } from '../test/support/bed/cluster.ts';
 import { clusterDns } from '../test/support/bed/cluster-dns.ts';
 import {
   clusterNetworkPolicyCrd,
@@ -51,7 +52,9 @@ screen.step(
 // The pods of "subnetes capture" and "subnetes check" use the product's image.
 const images = { ownImages: await demoImages(screen.step), preloaded: [productImage] };
 const options = { nodes: 3, kubelets: true, external: true, controller: { supervised: true } } as const;
-const cluster = await Cluster.up({ ...options, ...images, log: screen.step }).catch((error: unknown) => {
+// With the settings of "subnetes install", the guides work here as they are written.
+const networkConfig = { ...usualNetwork(defaultNetworkConfig.serviceCidrs) };
+const cluster = await Cluster.up({ ...options, networkConfig, ...images, log: screen.step }).catch((error: unknown) => {
   screen.text(`\nThe cluster did not come up: ${error instanceof Error ? error.message : String(error)}`);
   screen.text('Nothing of it is left. A machine that is busy with other things may have been too slow: try again.');
   process.exit(1);

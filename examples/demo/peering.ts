@@ -31,6 +31,17 @@ export async function joined(cluster: Cluster, pod: Pods): Promise<readonly Expe
       prove: () => ask(baker, 10, 'mill-orders-0'),
     },
     {
+      from: place(baker),
+      to: 'orders.mill:80',
+      what: 'by name: every Vpc has cluster DNS',
+      seen: 'mill/orders-0 answers',
+      prove: async () => {
+        const curl = ['curl', '-sS', '--max-time', '20', 'http://orders.mill/hostname'];
+        const said = await cluster.kubectl('exec', '-n', 'bakery', 'baker-0', '--', ...curl);
+        if (said.trim() !== 'mill-orders-0') throw new Error(`${said} answered`);
+      },
+    },
+    {
       from: place(miller),
       to: `${address}:80`,
       what: 'the policy lets in the joined Vpc alone',

@@ -19,6 +19,7 @@ describe('make demo', function () {
     assert.match(stdout, /^node\/n3 +Ready .+ containerd:/m);
     assert.match(stdout, /^pod\/hello-1 +1\/1 +Running .+ 10\.244\.0\.\d+ +n1$/m);
     assert.match(stdout, /^✓ {2}http:\/\/web is answered by each of its 6 pods, and by nobody else$/m);
+    assert.match(stdout, /every Vpc has cluster DNS +mill\/orders-0 answers$/m);
     assert.match(stdout, /its NodePort, IPv6 +each of its 6 pods answers$/m);
     assert.match(stdout, /^curl: \(28\) .+\n.*exit code 28\n✓ {2}a guest is not: no answer$/m);
     assert.match(stdout, /^✓ {2}Deny: though the NetworkPolicy would let it in$/m);
