@@ -10,7 +10,7 @@ import committed from './times.json' with { type: 'json' };
 const fileOf = (full: boolean): string => cachePath(`test${full ? '-all' : ''}-times.json`);
 
 const crossings = 'test/e2e/extended/crossings.test.ts';
-const damage = 'test/integration/operator/agent/kernel/damage.test.ts';
+const damage = 'test/integration/operator/agent/kernel/alone/damage.test.ts';
 const simulation = 'test/integration/simulation/simulation.test.ts';
 
 /** Seconds by the path of a test file. */

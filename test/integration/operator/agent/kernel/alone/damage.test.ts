@@ -1,9 +1,9 @@
 // Whatever other programs do to an object of the agent, and wherever the agent is killed: the node has the same state again within 5 s.
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { type KernelObject, nameOf } from '../../../../../src/kernel/objects.ts';
-import { seed } from '../../../../support/fuzz/seed.ts';
-import { BusyNode } from '../../../../support/operator/agent/kernel/busy-node.ts';
+import { type KernelObject, nameOf } from '../../../../../../src/kernel/objects.ts';
+import { seed } from '../../../../../support/fuzz/seed.ts';
+import { BusyNode } from '../../../../../support/operator/agent/kernel/busy-node.ts';
 
 /** A new kind of object does not compile without an entry. These have tests in firewall.test.ts, or need the kernel's datapath (test/kernel). */
 type Kind = Exclude<
