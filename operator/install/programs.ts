@@ -46,9 +46,15 @@ export const onNodes = <Term extends object>(nodeSelectorTerms: readonly Term[])
 });
 
 /** The `affinity` of pods that need no special node. It names Linux too, because the settings can replace the controller's `nodeSelector`. */
-export const onOwnNodes = onNodes([
-  { matchExpressions: [{ key: osLabel, operator: 'In', values: ['linux'] }, notForeign] },
-]);
+export const onOwnNodes = onOwnNodesExcept([]);
+
+/** The same, without the nodes of these names. */
+export function onOwnNodesExcept(names: readonly string[]): ReturnType<typeof onNodes> {
+  const matchExpressions = [{ key: osLabel, operator: 'In', values: ['linux'] }, notForeign];
+  // A requirement for a field takes only one value.
+  const matchFields = names.map((name) => ({ key: 'metadata.name', operator: 'NotIn', values: [name] }));
+  return onNodes([{ matchExpressions, ...(names.length > 0 && { matchFields }) }]);
+}
 
 export const controlPlaneLabel = 'node-role.kubernetes.io/control-plane';
 

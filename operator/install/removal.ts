@@ -12,6 +12,7 @@ import {
   healthPorts,
   inNodeNetwork,
   onEveryNode,
+  onOwnNodesExcept,
   pathsOf,
   pullSecrets,
 } from './programs.ts';
@@ -37,8 +38,8 @@ const metadata = {
 };
 const clusterMetadata = { name: `subnetes-${removalName}`, labels: metadata.labels };
 
-/** The objects of the uninstallation. */
-export function removal(settings: InstallSettings = {}): readonly Manifest[] {
+/** The objects of the uninstallation. The Job tolerates every taint, so it must be kept off the nodes that are `down`. */
+export function removal(settings: InstallSettings = {}, down: readonly string[] = []): readonly Manifest[] {
   const { labels } = metadata;
   const subjects = [{ kind: 'ServiceAccount', name: removalName, namespace: systemNamespace }];
   const roleRef = { apiGroup: 'rbac.authorization.k8s.io' };
@@ -72,7 +73,10 @@ export function removal(settings: InstallSettings = {}): readonly Manifest[] {
       kind: 'Job',
       metadata,
       // It can start again at any point.
-      spec: { backoffLimit: 20, template: { metadata: { labels: installationLabels }, spec: clusterPod(settings) } },
+      spec: {
+        backoffLimit: 20,
+        template: { metadata: { labels: installationLabels }, spec: clusterPod(settings, down) },
+      },
     },
   ];
 }
@@ -89,7 +93,7 @@ function nodePod(settings: InstallSettings) {
   );
 }
 
-function clusterPod(settings: InstallSettings) {
+function clusterPod(settings: InstallSettings, down: readonly string[]) {
   const { livenessProbe: _alive, readinessProbe: _ready, ...program } = container('uninstall', settings);
   return {
     serviceAccountName: removalName,
@@ -97,6 +101,7 @@ function clusterPod(settings: InstallSettings) {
     restartPolicy: 'OnFailure',
     ...pullSecrets(settings),
     ...onEveryNode,
+    affinity: onOwnNodesExcept(down),
     securityContext: { runAsNonRoot: true, runAsUser: 65532, seccompProfile: { type: 'RuntimeDefault' } },
     containers: [
       {

@@ -33,6 +33,7 @@ import { describeRelease, type OvnRelease, ovnReleaseOf } from '../cluster/ovn-r
 import { UsageError } from '../errors.ts';
 import { isIdle, type Rollout, rolloutOf } from '../install/apply.ts';
 import { settingsInForce } from '../install/installed-settings.ts';
+import { isUninstalling } from '../install/uninstallation-objects.ts';
 import { doing, type Format, type Level, marked, result } from '../report.ts';
 import { type BGPStatus, bgpLines, bgpOf } from './bgp-status.ts';
 import { remoteClusterLines } from './cluster-status.ts';
@@ -65,6 +66,8 @@ export interface Problem {
 /** The state of an installation. */
 export interface Status {
   readonly ready: boolean;
+  /** Present while an uninstallation has begun and not ended. */
+  readonly uninstalling?: true;
   readonly programs: readonly Rollout[];
   /** The controller that leads. */
   readonly leader: string | undefined;
@@ -183,8 +186,11 @@ export async function readStatus(api: Api): Promise<Status> {
   const holder = (lease?.spec as { readonly holderIdentity?: string } | undefined)?.holderIdentity;
   const encryption = encryptionOf(config as NetworkConfig | undefined);
   const hybridOverlay = hybridOf(config as NetworkConfig | undefined);
+  const uninstalling = (await unlessForbidden(isUninstalling(api))) === true;
   return {
+    ...(uninstalling && { uninstalling }),
     ready:
+      !uninstalling &&
       programs.every(({ done }) => done) &&
       isSettled &&
       encryption?.ready !== false &&
@@ -295,6 +301,7 @@ export function screen(status: Status): string {
   const { programs, leader, database, nodesNotReady, objects, problems } = status;
   const running = objects.total - objects.expired;
   const lines = [
+    ...(status.uninstalling ? [line(false, 'an uninstallation has begun: finish it with "subnetes uninstall"')] : []),
     ...programs.map((program) => line(program.done, programLine(program, leader))),
     connectionLine(database),
     ...(database.placement === undefined ? [] : [line(false, database.placement)]),

@@ -11,12 +11,13 @@ import { type InstallSettings, isBundled } from '../../install/settings.ts';
 import { Api, resourceOf, unlessMissing } from '../cluster/api.ts';
 import { type NodeObject, nodes } from '../cluster/cluster-facts.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
-import { isOwn } from '../cluster/node-states.ts';
+import { isOwn, nodeNames } from '../cluster/node-states.ts';
 import { Retries } from '../cluster/retries.ts';
 import { UsageError } from '../errors.ts';
 import { kindSchemas } from '../kind-schemas.ts';
 import { type Format, progress, result } from '../report.ts';
 import { applyAll } from './apply.ts';
+import { downNodes, forgetDeletedPods } from './down-nodes.ts';
 import { releaseFlannel } from './flannel.ts';
 import { settingsInForce } from './installed-settings.ts';
 import { removeBundledOvn } from './ovn-removal.ts';
@@ -55,7 +56,7 @@ export async function uninstall(flags: UninstallFlags, signal: AbortSignal): Pro
       ? 'Flannel runs on all nodes again. Restart those that ran Subnetes, so that their pods get its network.'
       : 'Pods that still run have no network: install a network plugin, then delete them.';
     // Last: a run that is interrupted before this still finds the installation.
-    await deleteAll(api, [namespaceObject], signal);
+    await deleteNamespace(api, signal);
     progress('ok', 'all objects are deleted');
     result(flags.output, { removed: true }, `Subnetes is uninstalled.${allAreForeign ? '' : ` ${lost}`}`);
   } finally {
@@ -87,17 +88,35 @@ interface Job {
   };
 }
 
-/** Runs the Job, which cleans nodes and databases and deletes the objects of our kinds. */
-async function cleanUp(api: Api, settings: InstallSettings, timeoutMs: number, signal: AbortSignal): Promise<void> {
+/** Starts the Job on a node that is not down, and returns it. */
+async function startJob(
+  api: Api,
+  settings: InstallSettings,
+  down: readonly NodeObject[],
+  signal: AbortSignal,
+): Promise<Manifest> {
+  if (down.length > 0)
+    progress(
+      'warning',
+      `no answer from ${nodeNames(down)}: the uninstallation waits five minutes, and then leaves such nodes as they are`,
+    );
+  const names = down.map(({ metadata }) => metadata.name);
   const isJob = ({ kind }: Manifest): boolean => kind === 'Job';
   const annotations = { [confirmationAnnotation]: confirmationValue };
-  const removing = removal(settings).map((manifest) =>
+  const removing = removal(settings, names).map((manifest) =>
     isJob(manifest) ? { ...manifest, metadata: { ...manifest.metadata, annotations } } : manifest,
   );
   const job = removing.find(isJob)!;
   // Its template can't be changed: one that an earlier try left is replaced.
   await deleteAll(api, [job], signal);
   await applyAll(api, removing, signal);
+  return job;
+}
+
+/** Runs the Job, which cleans nodes and databases and deletes the objects of our kinds. */
+async function cleanUp(api: Api, settings: InstallSettings, timeoutMs: number, signal: AbortSignal): Promise<void> {
+  let avoided = await downNodes(api);
+  const job = await startJob(api, settings, avoided, signal);
   progress('ok', 'the uninstallation runs: programs, nodes, databases, then objects');
   const deadline = performance.now() + timeoutMs;
   for (;;) {
@@ -108,7 +127,14 @@ async function cleanUp(api: Api, settings: InstallSettings, timeoutMs: number, s
       throw new UsageError(
         `the uninstallation ${failed ? `failed: ${failed.message}` : `did not end within ${timeoutMs / 1000} s`}\nSee "kubectl logs -n ${systemNamespace} job/${job.metadata.name}", then run the same command again`,
       );
-    await delay(1000, undefined, { signal });
+    const down = await downNodes(api);
+    await forgetDeletedPods(api, down);
+    // A node that has just gone down may have the Job's pod.
+    if (down.some(({ metadata }) => !avoided.some((node) => node.metadata.name === metadata.name))) {
+      avoided = down;
+      await startJob(api, settings, avoided, signal);
+    }
+    await delay(2000, undefined, { signal });
   }
   progress('ok', 'nodes and databases are clean');
 }
@@ -138,6 +164,15 @@ async function removeTheRest(api: Api, settings: InstallSettings, signal: AbortS
   }
   const objects = [...removal(settings), ...installation(await kindSchemas(), settings)];
   await deleteAll(api, objects.filter(({ kind }) => kind !== 'Namespace').reverse(), signal);
+}
+
+/** A namespace goes only after its last pod. */
+async function deleteNamespace(api: Api, signal: AbortSignal): Promise<void> {
+  await api.remove(resourceOf(namespaceObject), namespaceObject.metadata, { propagationPolicy: 'Background' });
+  while ((await api.find(resourceOf(namespaceObject), systemNamespace)) !== undefined) {
+    await forgetDeletedPods(api, await downNodes(api));
+    await delay(1000, undefined, { signal });
+  }
 }
 
 /** Deletes objects and waits until they are gone. */

@@ -1,6 +1,6 @@
 /** The objects of uninstall.yaml, as a person or a tool may have left them in the cluster. */
 import { systemNamespace } from '../../../src/api/index.ts';
-import { removal, removalName } from '../../install/removal.ts';
+import { confirmationAnnotation, confirmationValue, removal, removalName } from '../../install/removal.ts';
 import { type Api, resourceOf } from '../cluster/api.ts';
 
 /**
@@ -16,4 +16,10 @@ export async function deleteUninstallation(api: Api): Promise<boolean> {
   for (const manifest of [...objects].reverse())
     await api.remove(resourceOf(manifest), manifest.metadata, { propagationPolicy: 'Background' });
   return true;
+}
+
+/** Whether somebody has confirmed an uninstallation, whose objects are still there. */
+export async function isUninstalling(api: Api): Promise<boolean> {
+  const job = await api.find(resourceOf(removal().find(({ kind }) => kind === 'Job')!), removalName, systemNamespace);
+  return job?.metadata.annotations?.[confirmationAnnotation] === confirmationValue;
 }

@@ -202,6 +202,24 @@ describe('subnetes', function () {
     assert.match(await api.kubectl(['get', 'deployments', '-A', '-o', 'name']), /controller/);
   });
 
+  it('keeps the uninstallation off a node that is down, does not wait for its pods, and shows in the status', async () => {
+    const inSystem = (...args: readonly string[]) => api.kubectl(['-n', 'subnetes-system', ...args]);
+    const status = { conditions: [{ type: 'Ready', status: 'Unknown' }] };
+    const node = { apiVersion: 'v1', kind: 'Node', metadata: { name: 'dead' }, status };
+    await api.kubectl(['create', '-f', '-'], JSON.stringify(node));
+    await inSystem('run', 'stuck', '--image=none', '--overrides={"spec":{"nodeName":"dead"}}');
+    await inSystem('delete', 'pod/stuck', '--wait=false');
+    assert.match(await inSystem('get', 'pods'), /stuck.*Terminating/);
+
+    // Nothing runs the Job here.
+    const { stderr } = await subnetes(['uninstall', '--yes', '--timeout=5s']);
+    assert.match(stderr, /no answer from node dead.*did not end/s);
+    assert.doesNotMatch(await inSystem('get', 'pods'), /stuck/);
+    assert.match(await inSystem('get', 'job/uninstall', '-o', 'jsonpath={..matchFields}'), /NotIn.*dead/);
+    assert.match((await subnetes(['status'])).stdout, /an uninstallation has begun/);
+    await inSystem('delete', 'job/uninstall', 'daemonset/uninstall', 'node/dead');
+  });
+
   it('finds programs that run beside the cluster', async () => {
     await api.kubectl(['delete', 'deployments,daemonsets', '--all', '-n', 'subnetes-system']);
     assert.match((await subnetes(['status'])).stderr, /not installed/);

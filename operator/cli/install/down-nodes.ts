@@ -1,0 +1,19 @@
+/** Keeps nodes that are down from holding up an uninstallation: no kubelet starts a pod there, or confirms that one has ended. */
+import { systemNamespace } from '../../../src/api/index.ts';
+import type { KubeObject } from '../../../src/kube/index.ts';
+import { pods } from '../../ovn/workloads.ts';
+import type { Api } from '../cluster/api.ts';
+import { type NodeObject, nodes } from '../cluster/cluster-facts.ts';
+import { isDown, isOwn } from '../cluster/node-states.ts';
+
+export const downNodes = async (api: Api): Promise<readonly NodeObject[]> =>
+  (await api.listAll<NodeObject>(nodes)).filter((node) => isOwn(node) && isDown(node));
+
+/** Removes our deleted pods of these nodes from the API server. A kubelet that returns stops their containers. */
+export async function forgetDeletedPods(api: Api, down: readonly NodeObject[]): Promise<void> {
+  for (const node of down) {
+    const selection = { namespace: systemNamespace, fieldSelector: `spec.nodeName=${node.metadata.name}` };
+    for (const { metadata } of await api.listAll<KubeObject>(pods, selection))
+      if (metadata.deletionTimestamp !== undefined) await api.remove(pods, metadata, { gracePeriodSeconds: 0 });
+  }
+}
