@@ -40,6 +40,7 @@ const known = new Map<string, ResourceType>(
 
 /** What the CustomResourceDefinitions give a new object (src/generate/custom-resource-definition.ts). */
 const initialStatus = {
+  observedGeneration: -1,
   conditions: ['Accepted', 'ResolvedRefs', 'Programmed', 'Ready'].map((type) => ({
     type,
     status: 'Unknown',
