@@ -44,7 +44,7 @@ async function compile(
   await installPackages(log, ['gcc', 'libc6-dev', 'make', 'flex', 'bison', 'bc', 'kmod', 'xz-utils']);
   const started = performance.now();
   const seconds = (): string => ((performance.now() - started) / 1000).toFixed(0);
-  log('guest kernel: compiling Linux (once, 5 to 25 minutes on two cores) …');
+  log('guest kernel: compiling Linux (once, 10 to 25 minutes on two cores) …');
   const progress = setInterval(() => log(`guest kernel: still compiling after ${seconds()} s …`), 60_000);
   try {
     const source = await unpackSource(deb, work);
