@@ -1,15 +1,10 @@
 /** What an agent needs to know of its node and of its surroundings. */
 
-import type { NeighbourTable } from '../../src/kernel/neighbour-tables.ts';
+import type { Registry } from 'prom-client';
 import type { KubeClient, KubeConnection } from '../../src/kube/index.ts';
 import type { Log } from '../../src/log.ts';
-import type { LineObserver } from '../../src/reconcile/line.ts';
-import type { Drops } from './flows/drop-counters.ts';
-import type { OutsideBytes } from './gateways/byte-metrics.ts';
 import type { LocalDatabaseOptions } from './local-database.ts';
-import type { ProbeObserver } from './metrics.ts';
 import type { Datapath } from './pods/pod-link.ts';
-import type { AddTimes } from './pods/sandboxes.ts';
 
 /** How an agent is set up. */
 export type AgentOptions = {
@@ -33,24 +28,13 @@ export type AgentOptions = {
   /** The kind of datapath; found out when absent. */
   readonly datapath: Datapath | undefined;
   /** How the agent probes other nodes through the overlay; absent: not at all. */
-  readonly probes?: { readonly intervalMs: number; readonly observer: ProbeObserver } | undefined;
+  readonly probes?: { readonly intervalMs: number } | undefined;
   /** The agent's version. */
   readonly version: string;
   readonly log: Log;
   readonly observeCall?: NonNullable<ConstructorParameters<typeof KubeClient>[1]>['observe'];
-  readonly observer?: LineObserver;
-  /** Told how long each part of an ADD took. */
-  readonly observeAdd?: (times: AddTimes) => void;
-  /** Called after each change of the kernel, with the kind of its object. */
-  readonly observeKernel?: (kind: string) => void;
-  /** Called with the packets that policies have dropped; they are not counted when absent. */
-  readonly observeDrops?: (drops: Drops) => void;
-  /** Called with each reading of the meters of Gateways and floating addresses; they are not read when absent. */
-  readonly observeOutsideBytes?: (all: readonly OutsideBytes[]) => void;
-  /** Called with each reading of the kernel's neighbour tables; they are not read when absent. */
-  readonly observeNeighbours?: (tables: readonly NeighbourTable[]) => void;
-  /** Called with the number of commands that changed the BGP speaker. */
-  readonly observeSpeaker?: (commands: number) => void;
+  /** Where each task adds its metrics. Without it, the agent reads no counters of the kernel or of Open vSwitch. */
+  readonly registry?: Registry;
   /** Called with a bug of the agent: its state is unknown, so the process must end. */
   readonly onBug: (error: unknown) => void;
 };

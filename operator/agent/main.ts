@@ -6,18 +6,6 @@ import { loadConnection } from '../../src/kube/index.ts';
 import { createLog, createMetrics, HealthServer, onShutdown, readFlags } from '../process/index.ts';
 import { Agent } from './agent.ts';
 import { agentFlags } from './flags.ts';
-import { outsideByteMetrics } from './gateways/byte-metrics.ts';
-import {
-  addMetrics,
-  bgpMetrics,
-  conntrackMetrics,
-  dropMetrics,
-  kernelMetrics,
-  lineMetrics,
-  neighbourMetrics,
-  probeMetrics,
-  sandboxMetrics,
-} from './metrics.ts';
 import { claimStoredState } from './stored-state.ts';
 
 const { values } = readFlags('agent', agentFlags);
@@ -65,7 +53,7 @@ await claimStoredState({
   onForeign: () => shutdown.end("the node has another cluster's state, which the next start sets aside", 1),
   log,
 });
-const agent: Agent = new Agent({
+const agent = new Agent({
   node,
   connection,
   ovs: values.ovs,
@@ -75,24 +63,16 @@ const agent: Agent = new Agent({
   plugin: values.plugin === undefined ? undefined : { source: values.plugin, folder: values['cni-bin-dir'] },
   nodeRoot: values['node-root'],
   datapath: datapathOf(values.datapath),
-  probes: intervalMs > 0 ? { intervalMs, observer: probeMetrics(metrics.registry) } : undefined,
+  probes: intervalMs > 0 ? { intervalMs } : undefined,
   version: packageFile.version,
   log,
   observeCall: metrics.observeCall,
-  observer: lineMetrics(metrics.registry),
-  observeAdd: addMetrics(metrics.registry),
-  observeSpeaker: bgpMetrics(metrics.registry, () => agent.bgpSessions),
-  observeKernel: kernelMetrics(metrics.registry, () => agent.kernelFailures),
-  observeDrops: dropMetrics(metrics.registry),
-  observeOutsideBytes: outsideByteMetrics(metrics.registry),
-  observeNeighbours: neighbourMetrics(metrics.registry),
+  registry: metrics.registry,
   onBug: (error) => {
     log.error('fatal error', { error });
     shutdown.end('a bug', 1);
   },
 });
-sandboxMetrics(metrics.registry, () => agent.sandboxes);
-conntrackMetrics(metrics.registry);
 const [host, port] = splitAddress(values['health-address']);
 const health = new HealthServer({
   host,

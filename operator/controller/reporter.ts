@@ -11,10 +11,9 @@ import {
   findCondition,
   type KindName,
   kinds as kindDescriptors,
-  type ReasonEntry,
-  reasonEntries,
   sameConditions,
 } from '../../src/api/index.ts';
+import { isEndedByPerson } from '../../src/api/reason-lookup.ts';
 import { allKinds } from '../../src/kinds/index.ts';
 import type { News, Report } from '../../src/kinds/kind.ts';
 import type { EventRecorder } from '../../src/kube/index.ts';
@@ -115,7 +114,7 @@ export class Reporter {
       !said.patient ||
       ready?.status === 'True' ||
       (before?.status === 'True' && !said.leaving) ||
-      [ready, before].some((condition) => condition !== undefined && endedByPerson(condition.reason));
+      [ready, before].some((condition) => condition !== undefined && isEndedByPerson(condition.reason));
     if (news) {
       this.#waitingSince.delete(id);
       return 0;
@@ -135,7 +134,7 @@ export class Reporter {
       if (
         now?.status !== 'False' ||
         (before?.status === 'False' && before.reason === now.reason) ||
-        !endedByPerson(now.reason)
+        !isEndedByPerson(now.reason)
       )
         continue;
       this.#record(kind, object, 'Warning', { reason: now.reason, note: now.message });
@@ -177,9 +176,4 @@ function newStatus(
     observedGeneration: generation,
     conditions,
   };
-}
-
-function endedByPerson(reason: string): boolean {
-  const entries: readonly ReasonEntry[] = reasonEntries;
-  return entries.find((entry) => entry.reason === reason)?.endedBy === 'person';
 }

@@ -3,14 +3,8 @@
  * Argo CD) read out of them. Pure: the time comes from the caller.
  */
 import type { Condition } from './generated/types.ts';
-import {
-  type ConditionStatus,
-  type ConditionType,
-  conditionTypes,
-  type Reason,
-  type ReasonEntry,
-  reasonEntries,
-} from './reasons.ts';
+import { isEndedByPerson } from './reason-lookup.ts';
+import { type ConditionStatus, type ConditionType, conditionTypes, type Reason } from './reasons.ts';
 
 export type { Condition } from './generated/types.ts';
 export * from './reasons.ts';
@@ -52,7 +46,7 @@ export function buildConditions(verdicts: Verdicts, context: ConditionContext): 
   const ready = cause ?? verdicts.Ready;
   const built = conditionTypes.map((type) => condition(type, type === 'Ready' ? ready : verdicts[type], context));
   if (ready.status === 'True') return built;
-  const extra = endedBy(ready.reason) === 'person' ? 'Stalled' : 'Reconciling';
+  const extra = isEndedByPerson(ready.reason) ? 'Stalled' : 'Reconciling';
   return [...built, condition(extra, { ...ready, status: 'True' }, context)];
 }
 
@@ -109,9 +103,4 @@ function condition(type: string, verdict: Verdict, { generation, previous, now }
 /** RFC 3339 in whole seconds, as metav1 `Time` is stored. */
 function timestamp(time: Date): string {
   return `${time.toISOString().slice(0, 19)}Z`;
-}
-
-function endedBy(reason: Reason): 'person' | 'time' {
-  const entries: readonly ReasonEntry[] = reasonEntries;
-  return entries.find((entry) => entry.reason === reason)?.endedBy ?? 'time';
 }

@@ -13,6 +13,25 @@ export type ConditionType = (typeof conditionTypes)[number];
 /** `status` of a condition (metav1 `ConditionStatus`). */
 export type ConditionStatus = 'True' | 'False' | 'Unknown';
 
+/** What code concludes from a reason. */
+type Trait =
+  /** Only nodes can cause it, so it says nothing about manifests that have no Nodes. */
+  | 'fromNodes'
+  /** An object is missing that may be in the cluster, although the manifests lack it. */
+  | 'mayBeElsewhere'
+  /** The object is Ready, and does less than its spec says. */
+  | 'withoutEffect'
+  /** A new object has it for a moment, while the objects that it names are being created. */
+  | 'starting'
+  /** The port of an IP with this reason has been up. */
+  | 'portWasUp'
+  /** The node is not Ready, but has set up its tunnels. */
+  | 'hasTunnels'
+  /** The node's agent attaches no new pods. */
+  | 'refusesPods'
+  /** The last attempt to read the offer of another cluster failed. */
+  | 'offerUnheard';
+
 /** The meaning of a reason, and the condition, status and kinds that it belongs to. */
 export interface ReasonEntry {
   readonly reason: string;
@@ -25,6 +44,11 @@ export interface ReasonEntry {
   readonly cure: string;
   /** What ends the state: `person` adds Stalled=True, `time` adds Reconciling=True (kstatus). Only for conditions that are not True. */
   readonly endedBy?: 'person' | 'time';
+  /** Marks a True condition of an object that works less well than it should. The severity of the others follows from `status` and `endedBy`. */
+  readonly severity?: 'risk';
+  /** Of several findings of a node, the condition shows the one with the lowest rank. A cause ranks before its effects, and no rank is last. */
+  readonly rank?: number;
+  readonly traits?: readonly Trait[];
 }
 
 /** The reasons, by condition, the good ones first. `Ready` also repeats the reason of the first other condition that is not True. */
@@ -41,6 +65,7 @@ export const reasonEntries = [
     type: 'Accepted',
     status: 'Unknown',
     endedBy: 'time',
+    traits: ['starting'],
     meaning: 'The controller has not processed this resource yet.',
     cure: 'Wait a moment. If this stays, check whether the controller runs: kubectl -n subnetes-system get pods,leases.',
   },
@@ -260,6 +285,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['VpcClaim'],
     endedBy: 'person',
+    traits: ['mayBeElsewhere'],
     meaning: 'The namespace has no label subnetes.io/vpc-class, or another one than when the claim was granted.',
     cure: 'Ask the network admin to label the namespace.',
   },
@@ -324,6 +350,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['NetworkConfig', 'NodeNetwork'],
     endedBy: 'person',
+    traits: ['hasTunnels'],
     meaning: 'The hybrid overlay cannot share UDP port 4789 with EVPN or VXLAN tunnels. Whichever came first keeps it.',
     cure: 'Give the hybrid overlay and the foreign nodes another port, or remove one of the two.',
   },
@@ -366,6 +393,7 @@ export const reasonEntries = [
     type: 'ResolvedRefs',
     status: 'False',
     endedBy: 'person',
+    traits: ['mayBeElsewhere'],
     meaning: 'The cluster has no NetworkConfig named default.',
     cure: 'Create it. kubectl get networkconfigs lists the present ones.',
   },
@@ -374,6 +402,7 @@ export const reasonEntries = [
     type: 'ResolvedRefs',
     status: 'False',
     endedBy: 'person',
+    traits: ['mayBeElsewhere', 'offerUnheard'],
     meaning: 'A referenced object does not exist.',
     cure: 'Create the object that the message names, or correct the name.',
   },
@@ -410,6 +439,7 @@ export const reasonEntries = [
     type: 'ResolvedRefs',
     status: 'False',
     endedBy: 'person',
+    traits: ['starting'],
     meaning: 'A referenced object is not accepted, or is being deleted.',
     cure: 'See the conditions of the object that the message names.',
   },
@@ -418,6 +448,7 @@ export const reasonEntries = [
     type: 'ResolvedRefs',
     status: 'False',
     endedBy: 'person',
+    traits: ['mayBeElsewhere'],
     meaning: 'A referenced object does not permit this namespace.',
     cure: "Ask the network admin to add the namespace to the Subnet's spec.allowedNamespaces, and for a virtual IP also to spec.virtualIPs.",
   },
@@ -576,6 +607,7 @@ export const reasonEntries = [
     type: 'Programmed',
     status: 'False',
     endedBy: 'time',
+    traits: ['starting'],
     meaning: 'Nothing is in the database, because the resource is not accepted or a reference is missing.',
     cure: 'See Accepted and ResolvedRefs.',
   },
@@ -642,6 +674,7 @@ export const reasonEntries = [
     type: 'Ready',
     status: 'True',
     kinds: ['VpcPeering'],
+    traits: ['withoutEffect'],
     meaning: 'One side reaches nothing of the other: there is no Subnet yet, or none that the spec lists.',
     cure: 'Create a Subnet, or change cidrs and peerCidrs.',
   },
@@ -650,6 +683,8 @@ export const reasonEntries = [
     type: 'Ready',
     status: 'True',
     kinds: ['VpcPeering'],
+    severity: 'risk',
+    traits: ['withoutEffect'],
     meaning: 'A range is left out: it overlaps another one that is reached already, or no Subnet has it.',
     cure: 'Replace the Subnet by one with another range, or correct cidrs and peerCidrs.',
   },
@@ -658,6 +693,7 @@ export const reasonEntries = [
     type: 'Ready',
     status: 'True',
     kinds: ['Subnet', 'VpcClass', 'VpcClaim'],
+    severity: 'risk',
     meaning:
       'Its pods work, but it or one of its pools has no free address. A VpcClaim is not accepted for this reason while its class has no free range.',
     cure: 'Widen spec.cidrs or create a second Subnet, as the message says, or add ranges to the pool.',
@@ -683,6 +719,7 @@ export const reasonEntries = [
     type: 'Ready',
     status: 'True',
     kinds: ['IP'],
+    traits: ['portWasUp'],
     meaning: "The pod's port is connected.",
     cure: '',
   },
@@ -692,6 +729,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['IP'],
     endedBy: 'person',
+    traits: ['portWasUp'],
     meaning: 'A node arrived with the same address. The IP keeps it, and both answer on the physical network.',
     cure: 'Give the node another address, or replace the IP.',
   },
@@ -700,6 +738,7 @@ export const reasonEntries = [
     type: 'Ready',
     status: 'True',
     kinds: ['IP'],
+    traits: ['portWasUp'],
     meaning: "The pod's port is connected, but its node cannot lead the kubelet's network probes into the Vpc.",
     cure: 'Use exec probes, set spec.nodeAttachment of the Vpc, or see status.privateProbes of the NodeNetwork.',
   },
@@ -740,6 +779,7 @@ export const reasonEntries = [
     type: 'Ready',
     status: 'True',
     kinds: ['NodeNetwork'],
+    rank: 140,
     meaning:
       'Open vSwitch applies a change of spec.hardwareOffload or spec.dpdk when it starts, and has not been restarted since.',
     cure: 'Restart ovs-vswitchd on the node.',
@@ -749,6 +789,7 @@ export const reasonEntries = [
     type: 'Ready',
     status: 'True',
     kinds: ['NodeNetwork'],
+    rank: 130,
     meaning: 'Some of the nodes that the agent probes through the overlay do not answer, or only to small packets.',
     cure: 'Check the tunnel port and the MTU on the path to the nodes that the message names.',
   },
@@ -790,6 +831,7 @@ export const reasonEntries = [
     type: 'Ready',
     status: 'True',
     kinds: ['BGPPeer'],
+    severity: 'risk',
     meaning: 'Some sessions work, and others have a problem.',
     cure: 'See the message and status.failing.',
   },
@@ -814,6 +856,8 @@ export const reasonEntries = [
     type: 'Ready',
     status: 'True',
     kinds: ['QoSPolicy', 'Egress', 'NetworkAttachment', 'FlowExport'],
+    severity: 'risk',
+    traits: ['withoutEffect'],
     meaning: 'Another object governs all selected pods or nodes.',
     cure: 'See the message. Often other priorities or narrower selectors help.',
   },
@@ -838,6 +882,7 @@ export const reasonEntries = [
     type: 'Ready',
     status: 'True',
     kinds: ['Gateway'],
+    severity: 'risk',
     meaning: 'A node carries the traffic, and fewer nodes than requested are ready.',
     cure: 'Select more nodes, or lower placement.replicas.',
   },
@@ -862,6 +907,7 @@ export const reasonEntries = [
     type: 'Ready',
     status: 'False',
     endedBy: 'time',
+    traits: ['fromNodes', 'starting'],
     meaning: 'Some nodes have not applied it yet.',
     cure: 'Wait. If this stays, see the NodeNetworks that are not ready.',
   },
@@ -870,6 +916,7 @@ export const reasonEntries = [
     type: 'Ready',
     status: 'Unknown',
     endedBy: 'time',
+    traits: ['portWasUp'],
     meaning: "The pod's node does not answer.",
     cure: 'See the Node that the message names.',
   },
@@ -878,6 +925,7 @@ export const reasonEntries = [
     type: 'Ready',
     status: 'False',
     endedBy: 'person',
+    traits: ['portWasUp'],
     meaning: 'It is being deleted, and keeps working until nothing uses it.',
     cure: 'Delete the objects that the message names, or wait until they are gone.',
   },
@@ -896,6 +944,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['IP'],
     endedBy: 'time',
+    traits: ['portWasUp'],
     meaning: "The pod's port is no longer connected.",
     cure: "See the node's NodeNetwork.",
   },
@@ -905,6 +954,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['IP'],
     endedBy: 'person',
+    traits: ['portWasUp'],
     meaning: 'The VirtualMachine has another macAddress than its IP, so the port drops what the guest sends.',
     cure: 'Remove macAddress and restart the machine, or replace the IP by one with that spec.mac.',
   },
@@ -923,6 +973,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['IP'],
     endedBy: 'time',
+    traits: ['fromNodes'],
     meaning: 'No node carries the Gateway that translates the floating address.',
     cure: 'See the conditions of the Gateway.',
   },
@@ -932,6 +983,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['Subnet', 'Egress'],
     endedBy: 'time',
+    traits: ['fromNodes', 'starting'],
     meaning: 'None of the named Gateways carries traffic.',
     cure: 'See the conditions of the Gateways.',
   },
@@ -941,6 +993,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['Subnet'],
     endedBy: 'time',
+    traits: ['fromNodes'],
     meaning: 'The ProviderNetwork is ready on no node.',
     cure: 'See the conditions of the ProviderNetwork.',
   },
@@ -950,6 +1003,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['Gateway', 'RemoteCluster', 'VpcPeering'],
     endedBy: 'person',
+    traits: ['fromNodes'],
     meaning: 'No selected node is ready, allows gateways and, for a Gateway, is connected to the ProviderNetwork.',
     cure: 'See status.nodes, the NodeNetworks and the ProviderNetwork.',
   },
@@ -968,6 +1022,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['Gateway'],
     endedBy: 'time',
+    traits: ['fromNodes'],
     meaning: 'No node has claimed the Gateway yet.',
     cure: 'See the NodeNetworks of the nodes that status.nodes names.',
   },
@@ -977,6 +1032,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['Gateway'],
     endedBy: 'person',
+    traits: ['fromNodes'],
     meaning: 'The eligible nodes have no NIC in the ProviderNetwork, or the NIC has no link.',
     cure: 'See status.failing of the ProviderNetwork.',
   },
@@ -986,6 +1042,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['RemoteCluster'],
     endedBy: 'time',
+    traits: ['offerUnheard'],
     meaning: 'The other API server does not answer, or its certificate is not trusted. What was heard stays in force.',
     cure: 'Check spec.server, the way there, and ca.crt in the Secret.',
   },
@@ -995,6 +1052,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['RemoteCluster'],
     endedBy: 'person',
+    traits: ['offerUnheard'],
     meaning: 'The other API server refuses the token. What was heard stays in force.',
     cure: 'Run subnetes connect again.',
   },
@@ -1004,6 +1062,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['RemoteCluster'],
     endedBy: 'person',
+    traits: ['offerUnheard'],
     meaning: 'spec.server leads to a cluster of another name.',
     cure: 'Correct spec.server, or create the RemoteCluster again with that name.',
   },
@@ -1013,6 +1072,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['RemoteCluster'],
     endedBy: 'person',
+    traits: ['offerUnheard'],
     meaning: 'The offer of the other cluster is malformed. The last valid one stays in force.',
     cure: 'Run the same release in both clusters, and let only the controller write the status there.',
   },
@@ -1095,6 +1155,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['ProviderNetwork', 'FlowExport'],
     endedBy: 'person',
+    traits: ['fromNodes'],
     meaning: 'Some selected nodes are not connected.',
     cure: 'See status.failing, and correct the interface or the nodeSelector.',
   },
@@ -1130,6 +1191,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['NodeNetwork'],
     endedBy: 'time',
+    rank: 10,
     meaning: 'Open vSwitch does not answer on the node.',
     cure: 'Start ovsdb-server and ovs-vswitchd on the node.',
   },
@@ -1139,6 +1201,8 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['NodeNetwork'],
     endedBy: 'time',
+    rank: 30,
+    traits: ['refusesPods'],
     meaning: 'ovn-controller has not registered the node in OVN_Southbound.',
     cure: 'Check that ovn-controller runs on the node and reaches the southbound database.',
   },
@@ -1148,6 +1212,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['NodeNetwork'],
     endedBy: 'time',
+    rank: 40,
     meaning: "The node's interface in a Vpc is missing or down, or the Vpc's router does not answer on it.",
     cure: "See the agent's log on the node, and whether ovn-controller runs there.",
   },
@@ -1157,6 +1222,8 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['NodeNetwork'],
     endedBy: 'person',
+    rank: 50,
+    traits: ['fromNodes', 'hasTunnels'],
     meaning:
       "The node's nftables rules are not in place: pods may send with their own addresses, and Vpcs may reach each other.",
     cure: "Install nftables on the node; see the agent's log there.",
@@ -1167,6 +1234,8 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['NodeNetwork'],
     endedBy: 'person',
+    rank: 60,
+    traits: ['hasTunnels'],
     meaning:
       "The node's own firewall denies tunnels, the southbound database or traffic of pods, or the agent cannot read it.",
     cure: 'Add the rule that the message names. docs/install/requirements.md lists all ports.',
@@ -1177,6 +1246,8 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['NodeNetwork'],
     endedBy: 'time',
+    rank: 110,
+    traits: ['hasTunnels'],
     meaning:
       "The node's kernel refuses an interface, route, rule, setting or nftables table that a feature needs. The agent retries.",
     cure: 'Remove the cause that the message names, for example a route of another program or a missing kernel module.',
@@ -1196,6 +1267,8 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['NodeNetwork'],
     endedBy: 'person',
+    rank: 100,
+    traits: ['hasTunnels'],
     meaning: "Another program's VXLAN device has the port and the VNI of the hybrid overlay.",
     cure: 'Restart a node that has left another network plugin, or choose another hybridOverlay.port.',
   },
@@ -1204,6 +1277,7 @@ export const reasonEntries = [
     type: 'Ready',
     status: 'True',
     kinds: ['NetworkConfig'],
+    severity: 'risk',
     meaning: 'The hybrid overlay leaves out some nodes or endpoints, or ignores their latest change. The others work.',
     cure: 'Follow the messages in status.hybridOverlay.omitted.',
   },
@@ -1212,6 +1286,7 @@ export const reasonEntries = [
     type: 'Ready',
     status: 'True',
     kinds: ['NetworkConfig'],
+    severity: 'risk',
     meaning:
       'Encryption is enforced, and some Ready nodes have no encrypted path between them: their traffic is dropped.',
     cure: 'Open UDP 51880 and 51881 between the nodes in status.encryption.failing, and check that their agents run.',
@@ -1222,6 +1297,8 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['NodeNetwork'],
     endedBy: 'person',
+    rank: 20,
+    traits: ['refusesPods'],
     meaning: 'Encryption is enforced, and the node cannot encrypt. It gets no pods and no Gateway.',
     cure: "Give the node the module wireguard and the kernel's datapath without hardware offload, or remove it from the cluster.",
   },
@@ -1231,6 +1308,8 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['NodeNetwork'],
     endedBy: 'person',
+    rank: 120,
+    traits: ['hasTunnels'],
     meaning: 'None of the nodes that the agent probes through the overlay answers full-size packets.',
     cure: 'Open the tunnel port between the nodes, or correct the MTU, as the message says.',
   },
@@ -1249,6 +1328,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['NodeNetwork'],
     endedBy: 'time',
+    rank: 70,
     meaning: 'Open vSwitch is switching to DPDK or back.',
     cure: 'Wait a moment. If this stays, see kubectl -n subnetes-system describe pods -l app.kubernetes.io/component=openvswitch-dpdk.',
   },
@@ -1258,6 +1338,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['NodeNetwork'],
     endedBy: 'person',
+    rank: 70,
     meaning: 'The node, or the pod of openvswitch-dpdk, has too few huge pages for spec.dpdk.',
     cure: 'Reserve huge pages on the node and restart its kubelet, or lower spec.dpdk.memoryGiB.',
   },
@@ -1267,6 +1348,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['NodeNetwork'],
     endedBy: 'person',
+    rank: 70,
     meaning: 'The NIC of spec.dpdk.nic does not exist, the kernel uses it, or DPDK cannot drive it.',
     cure: 'Correct spec.dpdk.nic, or bind the NIC to vfio-pci.',
   },
@@ -1276,6 +1358,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['NodeNetwork'],
     endedBy: 'person',
+    rank: 70,
     meaning:
       'The node cannot use DPDK as spec.dpdk asks, because of its Open vSwitch, its CPUs, its uplinks or encryption.',
     cure: 'Do what the message says, or remove spec.dpdk.',
@@ -1286,6 +1369,8 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['NodeNetwork'],
     endedBy: 'person',
+    rank: 90,
+    traits: ['hasTunnels'],
     meaning: "The node's interface carries smaller packets than the pods' MTU and the tunnel need.",
     cure: "Raise the MTU of the node's interface, or lower spec.mtu of the Subnets or of the NetworkConfig.",
   },
@@ -1295,6 +1380,8 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['NodeNetwork'],
     endedBy: 'person',
+    rank: 80,
+    traits: ['hasTunnels'],
     meaning: 'Moving a NIC into its bridge cut off the node, so the change was reverted.',
     cure: 'See status.providerNetworks, and check what the NIC is connected to.',
   },

@@ -1,5 +1,6 @@
 /** Compares the wanted links and routes of one network namespace with what it has, and returns commands of `ip` in an order that works. */
 
+import type { Reason } from '../api/index.ts';
 import { formatCidr, parseCidr } from '../net/cidr.ts';
 import { isEvpnDevice } from '../net/evpn.ts';
 import { hybridDevice } from '../net/hybrid.ts';
@@ -53,7 +54,12 @@ export interface SeenNetwork {
 export type IpStep = { readonly object?: KernelObject; readonly ip: readonly string[] };
 
 /** What keeps an object from working, as a sentence. No command of the agent helps. */
-export type Obstacle = { readonly object: KernelObject; readonly problem: string };
+export type Obstacle = {
+  readonly object: KernelObject;
+  readonly problem: string;
+  /** The reason for the node's condition, if the problem has one of its own. */
+  readonly reason?: Reason;
+};
 
 /** The steps from what a namespace has to what is wanted there. There are none when both agree. */
 export function diffLinks(wanted: readonly (Link | Route)[], seen: SeenNetwork): readonly (IpStep | Obstacle)[] {

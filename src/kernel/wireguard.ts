@@ -92,3 +92,7 @@ export function diffTunnelRoutes(object: TunnelRoutes | undefined, seen: SeenNet
     steps.push({ ip: ['route', 'delete', destination, 'table', table] });
   return steps;
 }
+
+/** A failure of the kernel, with its cure if the module is missing. */
+export const wireGuardNote = (problem: string): string =>
+  /Unknown device type|not supported/.test(problem) ? `${problem} Install the kernel module wireguard.` : problem;

@@ -1,10 +1,10 @@
 /** Results of the checks that kinds do. A message names the object and the field, the cause, and what to do. */
-import type { Reason, Verdict } from '../api/index.ts';
+import type { ConditionType, Reason, Verdict } from '../api/index.ts';
+import { reasonEntry } from '../api/reason-lookup.ts';
 import { getOrCreate } from '../store/get-or-create.ts';
-import type { Meta } from './meta.ts';
-import { keyOf } from './meta.ts';
+import { keyOf, type Meta } from './meta.ts';
 
-/** What is wrong: reason and message of a condition. */
+/** What a check has found. Code decides by the reason and its entry in src/api/reasons.ts; the message is only for people. */
 export interface Finding {
   readonly reason: Reason;
   readonly message: string;
@@ -15,6 +15,28 @@ export function verdict(good: Reason, finding: Finding | undefined, fine = ''): 
   if (finding) return { status: 'False', ...finding };
   return fine === '' ? trueFor(good) : { status: 'True', reason: good, message: fine };
 }
+
+/**
+ * One condition from the findings of independent checks. The table of reasons says which findings belong to it, and which of them are faults.
+ * The fault with the lowest rank decides alone. Without a fault the condition is True, and has the messages of all its findings.
+ */
+export function verdictFrom(type: ConditionType, findings: readonly Finding[]): Verdict {
+  // A reason from a program of a later release counts as a fault of Ready.
+  const own = findings.filter(({ reason }) => (reasonEntry(reason)?.type ?? 'Ready') === type);
+  const statusOf = ({ reason }: Finding) => reasonEntry(reason)?.status ?? 'False';
+  const rankOf = ({ reason }: Finding) => reasonEntry(reason)?.rank ?? Number.MAX_SAFE_INTEGER;
+  const ranked = own.toSorted((a, b) => rankOf(a) - rankOf(b));
+  const fault = ranked.find((finding) => statusOf(finding) !== 'True');
+  if (fault) return { status: statusOf(fault), ...fault };
+  return verdict(ranked[0]?.reason ?? type, undefined, withoutRepeats(own.map(({ message }) => message)).join(' '));
+}
+
+/** Leaves out each text that a longer one contains. A finding that was recalled from the status has the whole earlier message. */
+const withoutRepeats = (texts: readonly string[]): readonly string[] =>
+  texts.filter((text) => !texts.some((other) => other !== text && other.includes(text)));
+
+/** A finding that only adds a sentence to a condition Ready that is True. */
+export const remark = (message: string): Finding => ({ reason: 'Ready', message });
 
 const trueVerdicts = new Map<Reason, Verdict>();
 

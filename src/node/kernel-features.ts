@@ -1,6 +1,8 @@
 /** What the agent wants of its node's kernel: one line for each feature. */
 
 import { type KernelObject, type WantedKernel, withoutIPv6 } from '../kernel/objects.ts';
+import { wireGuardNote } from '../kernel/wireguard.ts';
+import { type Finding, remark } from '../model/verdict.ts';
 import type { Derivation, World } from '../store/store.ts';
 import { attachmentsKernel, mirrorsKernel } from './attachments/kernel.ts';
 import { bgpKernel } from './bgp/kernel.ts';
@@ -9,9 +11,9 @@ import { egressKernel } from './egress/kernel.ts';
 import { podRoutesKernel } from './egress/pod-routes-kernel.ts';
 import { encryptedRoutesKernel, guardKernel, routesOwner, wireGuardKernel } from './encryption/kernel.ts';
 import { encryptedMtuKernel } from './encryption/mtu.ts';
-import { encryptionNote } from './encryption/report.ts';
 import { evpnKernel } from './evpn/vteps.ts';
 import { type AgentInputs, leftovers, local } from './facts.ts';
+import type { NodeFeature } from './feature.ts';
 import { conntrackKernel, untrackedTunnelsKernel } from './firewall/conntrack.ts';
 import { firewallKernel, kubeProxyKernel } from './firewall/firewall.ts';
 import { sharedLimitsKernel } from './host/shared-limits.ts';
@@ -75,9 +77,9 @@ export const kernelFeatures: readonly KernelFeature[] = [
   { name: 'pod-routes', kernel: podRoutesKernel, note: String },
   { name: 'bgp', kernel: bgpKernel, note: String },
   { name: 'encryption-guard', kernel: guardKernel, note: String, isLocal: true },
-  { name: 'encryption', kernel: wireGuardKernel, note: encryptionNote },
+  { name: 'encryption', kernel: wireGuardKernel, note: wireGuardNote },
   { name: routesOwner, kernel: encryptedRoutesKernel, note: String },
-  { name: 'border', kernel: borderKernel, note: encryptionNote },
+  { name: 'border', kernel: borderKernel, note: wireGuardNote },
   { name: 'encrypted-mtu', kernel: encryptedMtuKernel, note: String },
 ];
 
@@ -117,7 +119,7 @@ export function wantedKernel(known: ReadonlyMap<string, OwnedObjects>): WantedKe
 const featureOf = (owner: string): string => owner.split('/', 1)[0] ?? '';
 
 /** Whether the reconciler has reported on every owner. */
-export const isKernelChecked = (world: World<AgentInputs>, node: string): boolean =>
+const isKernelChecked = (world: World<AgentInputs>, node: string): boolean =>
   kernelFeatures.every(({ name }) =>
     [...(world.derive(kernelOfFeature, node, name)?.keys() ?? [])].every((owner) => world.get('Kernel', owner)),
   );
@@ -133,18 +135,8 @@ export function kernelFailures(world: World<AgentInputs>): ReadonlyMap<string, n
   return new Map(names.map((name) => [name, failed.filter((owner) => featureOf(owner) === name).length]));
 }
 
-/** The first failure that no report of a feature shows. */
-export function kernelFailure(world: World<AgentInputs>): { owner: string; problem: string } | undefined {
-  for (const owner of world.all('Kernel')) {
-    const problem = world.get('Kernel', owner)?.problem;
-    const feature = kernelFeatures.find(({ name }) => name === featureOf(owner));
-    if (problem !== undefined && !feature?.reportsItself && !feature?.note) return { owner, problem };
-  }
-  return undefined;
-}
-
 /** The first failure of each feature without which the node stays Ready, as sentences. */
-export const kernelNotes = (world: World<AgentInputs>): readonly string[] =>
+const kernelNotes = (world: World<AgentInputs>): readonly string[] =>
   kernelFeatures.flatMap(({ name, note }) => {
     if (!note) return [];
     const owners = world.all('Kernel').filter((owner) => featureOf(owner) === name);
@@ -153,3 +145,28 @@ export const kernelNotes = (world: World<AgentInputs>): readonly string[] =>
       .slice(0, 1)
       .map((problem) => note(problem));
   });
+
+/** The failure of one owner, unless its feature reports it in another way. */
+function ownerFinding(world: World<AgentInputs>, node: string, owner: string): Finding | undefined {
+  const { problem, reason } = world.get('Kernel', owner) ?? {};
+  if (problem === undefined) return undefined;
+  if (reason !== undefined) return { reason, message: problem };
+  const feature = kernelFeatures.find(({ name }) => name === featureOf(owner));
+  if (feature?.reportsItself || feature?.note) return undefined;
+  return { reason: 'NodeNotConfigured', message: `${owner}: ${problem} See the log of the agent on node ${node}.` };
+}
+
+/** Whether the kernel has the objects of all features. */
+export const kernelHealth: NodeFeature = {
+  isChecked: isKernelChecked,
+  *findings(world, node) {
+    const tables = tablesProblem(world);
+    if (tables !== undefined)
+      yield {
+        reason: 'EgressDown',
+        message: `${tables} Until this is fixed, node ${node} may not masquerade pod traffic, isolate Vpcs or forward Services.`,
+      };
+    for (const owner of world.all('Kernel')) yield ownerFinding(world, node, owner);
+    yield* kernelNotes(world).map(remark);
+  },
+};

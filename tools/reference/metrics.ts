@@ -1,7 +1,13 @@
 /** The reference of metrics, from what the programs register. test/unit/manual.test.ts notices a metric that is missing here. */
 import { Registry } from 'prom-client';
+import { bgpMetrics } from '../../operator/agent/bgp/metrics.ts';
+import { dropMetrics } from '../../operator/agent/flows/metrics.ts';
 import { outsideByteMetrics } from '../../operator/agent/gateways/byte-metrics.ts';
-import * as agent from '../../operator/agent/metrics.ts';
+import { conntrackMetrics, neighbourMetrics } from '../../operator/agent/host/metrics.ts';
+import { kernelMetrics } from '../../operator/agent/kernel/metrics.ts';
+import { lineMetrics as agentLineMetrics } from '../../operator/agent/line-metrics.ts';
+import { addMetrics, sandboxMetrics } from '../../operator/agent/pods/metrics.ts';
+import { probeMetrics } from '../../operator/agent/tasks/tunnel-metrics.ts';
 import { encryptionMetrics } from '../../operator/controller/encryption/encryption-metrics.ts';
 import { lineMetrics } from '../../operator/controller/line-metrics.ts';
 import { OvnMetrics } from '../../operator/controller/ovn-metrics.ts';
@@ -18,15 +24,15 @@ const ofController: readonly Register[] = [
 ];
 
 const ofAgent: readonly Register[] = [
-  agent.addMetrics,
-  agent.bgpMetrics,
-  agent.conntrackMetrics,
-  agent.dropMetrics,
-  agent.kernelMetrics,
-  agent.lineMetrics,
-  agent.neighbourMetrics,
-  agent.probeMetrics,
-  agent.sandboxMetrics,
+  addMetrics,
+  bgpMetrics,
+  conntrackMetrics,
+  dropMetrics,
+  kernelMetrics,
+  agentLineMetrics,
+  neighbourMetrics,
+  probeMetrics,
+  sandboxMetrics,
   outsideByteMetrics,
 ];
 

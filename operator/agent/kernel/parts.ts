@@ -1,5 +1,6 @@
 /** Sorts the wanted objects into parts: what one driver has to do in one namespace. The reconciler checks a part when it is due. */
 import { type KernelObject, nameOf, type WantedKernel } from '../../../src/kernel/objects.ts';
+import type { KernelFacts } from '../../../src/node/facts.ts';
 import { equal } from '../../../src/store/equal.ts';
 import { getOrCreate } from '../../../src/store/get-or-create.ts';
 import type { Driver } from './driver.ts';
@@ -20,7 +21,7 @@ export class Part {
   /** Where it was checked last; `undefined` before that, and if the namespace of its pod is gone. */
   place: Pick<Place, 'path'> | undefined;
   /** What was wrong at the last check, by owner. */
-  readonly problems = new Map<string, string>();
+  readonly problems = new Map<string, KernelFacts>();
   /** Whether a command failed at the last check. */
   hasFailed = false;
   /** Owners whose steps were left out at the last check, because an earlier object of theirs had a problem. */
@@ -33,7 +34,7 @@ export class Part {
 }
 
 /** The parts for what is wanted now, and a sentence for each owner that contradicts an earlier one. */
-export type Sorted = { readonly parts: readonly Part[]; readonly conflicts: ReadonlyMap<string, string> };
+export type Sorted = { readonly parts: readonly Part[]; readonly conflicts: ReadonlyMap<string, KernelFacts> };
 
 /** Updates the parts, and makes those due whose objects changed. Every driver has a part on the node, to remove what is left over. */
 export function sortIntoParts(drivers: readonly Driver[], wanted: WantedKernel, before: readonly Part[]): Sorted {
@@ -45,7 +46,7 @@ export function sortIntoParts(drivers: readonly Driver[], wanted: WantedKernel, 
     return { part, ...getOrCreate(contents, part, () => ({ objects: new Map(), owners: new Map() })) };
   };
   for (const driver of drivers) contentOf(driver, undefined);
-  const conflicts = new Map<string, string>();
+  const conflicts = new Map<string, KernelFacts>();
   for (const [owner, all] of wanted.owners) {
     for (const object of all) {
       const driver = drivers.find(({ kinds }) => kinds.includes(object.kind));
@@ -55,7 +56,7 @@ export function sortIntoParts(drivers: readonly Driver[], wanted: WantedKernel, 
       const last = part.objects.get(name);
       const first = getOrCreate(objects, name, () => (last && equal(last, object) ? last : object));
       if (equal(first, object)) getOrCreate(owners, first, () => []).push(owner);
-      else conflicts.set(owner, `${owners.get(first)?.[0]} wants ${name} to be different.`);
+      else conflicts.set(owner, { problem: `${owners.get(first)?.[0]} wants ${name} to be different.` });
     }
   }
   for (const [part, { objects, owners }] of contents) {

@@ -145,7 +145,7 @@ export class KernelReconciler {
     const placeOf = async (name: string | undefined): Promise<Place | undefined> =>
       name === undefined ? node : getOrCreate(places, name, () => innerPlace(name, node));
     /** The first problem of each owner. */
-    const problems = new Map<string, string>();
+    const problems = new Map<string, KernelFacts>();
     for (const driver of this.#drivers) {
       const parts = this.#sorted.parts.filter((part) => part.driver === driver);
       const due = parts.filter(({ isDue, waitsFor }) => isDue || [...waitsFor].some((owner) => !problems.has(owner)));
@@ -201,12 +201,12 @@ export class KernelReconciler {
     const mayRemove = this.#sortedFor?.isComplete === true;
     const objects = [...part.objects.values()];
     const ownersOf = (object: KernelObject | undefined) => (object && part.owners.get(object)) ?? [leftovers];
-    const note = (object: KernelObject | undefined, problem: string): void => {
+    const note = (object: KernelObject | undefined, problem: KernelFacts): void => {
       for (const owner of ownersOf(object)) if (!part.problems.has(owner)) part.problems.set(owner, problem);
     };
     const fail = (object: KernelObject | undefined, error: Error): void => {
       part.hasFailed = true;
-      note(object, sentenceOf(object, error));
+      note(object, { problem: sentenceOf(object, error) });
     };
     const mayChange = (object: KernelObject | undefined): boolean => {
       if (!object) return mayRemove;
@@ -224,7 +224,7 @@ export class KernelReconciler {
       for (const object of objects.length > 0 ? objects : [undefined]) fail(object, refusal(error));
       return [];
     });
-    for (const step of steps) if ('problem' in step) note(step.object, step.problem);
+    for (const { object, ...problem } of steps.filter((step) => 'problem' in step)) note(object, problem);
     const changes = steps.filter((step): step is Change => !('problem' in step) && mayChange(step.object));
     const touched = [...new Set(changes.flatMap(({ object }) => object ?? []))];
     for (const object of touched) onChanging?.(object);
@@ -238,7 +238,7 @@ export class KernelReconciler {
     return touched;
   }
 
-  #report({ owners }: WantedKernel, problems: ReadonlyMap<string, string>): void {
+  #report({ owners }: WantedKernel, problems: ReadonlyMap<string, KernelFacts>): void {
     const { onFacts, log } = this.#options;
     const current = new Set([...owners.keys(), ...problems.keys()]);
     for (const owner of this.#reported.keys()) {
@@ -247,7 +247,7 @@ export class KernelReconciler {
       onFacts(owner, undefined);
     }
     for (const owner of current) {
-      const facts = { problem: problems.get(owner) };
+      const facts = problems.get(owner) ?? { problem: undefined };
       if (equal(facts, this.#reported.get(owner))) continue;
       this.#reported.set(owner, facts);
       if (facts.problem !== undefined) log.warn('the kernel is not configured yet', { owner, problem: facts.problem });

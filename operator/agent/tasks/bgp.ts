@@ -11,17 +11,20 @@ import { tablesProblem } from '../../../src/node/kernel-features.ts';
 import { routedPrefixes } from '../../../src/node/routed/routes.ts';
 import type { World } from '../../../src/store/store.ts';
 import { SpeakerDriver, type WantedSpeaker } from '../bgp/driver.ts';
+import { bgpMetrics } from '../bgp/metrics.ts';
 import { SpeakerFolder } from '../bgp/speaker-folder.ts';
 import type { Core, Task } from '../task.ts';
 
 /** The task. */
 export function bgp({ options, node, client, store, followed, facts, kernel, log }: Core): Task {
+  const sessions = () => store.world.get('BGP', local)?.status?.sessions ?? [];
+  const countCommands = options.registry && bgpMetrics(options.registry, sessions);
   const driver = new SpeakerDriver({
     folder: new SpeakerFolder(dirname(options.cniSocket)),
     served: async () => (await kernel.settled('services')) === undefined,
     reported: () => store.world.get('NodeNetwork', node)?.bgp,
     onStatus: (status) => facts('BGP')(local, { status }),
-    onCommands: (count) => options.observeSpeaker?.(count),
+    onCommands: (count) => countCommands?.(count),
     log,
   });
   let passwords: Reflector<Secret> | undefined;

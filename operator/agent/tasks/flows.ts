@@ -5,6 +5,7 @@ import { integrationBridge } from '../../../src/model/port-names.ts';
 import { ipBehindSandbox } from '../../../src/node/pods/sandbox-ip.ts';
 import { DropCounters } from '../flows/drop-counters.ts';
 import { IsolatingPolicies } from '../flows/isolating-policies.ts';
+import { dropMetrics } from '../flows/metrics.ts';
 import type { PodPort } from '../flows/open-connections.ts';
 import { FlowReporter } from '../flows/reporter.ts';
 import { exchange } from '../host/bridge-socket.ts';
@@ -54,8 +55,9 @@ const podPorts = (world: Core['store']['world']): readonly PodPort[] =>
 
 /** The task that counts. */
 export function dropCounts({ options, client, store: { world }, database, log }: Core): Task {
-  const { observeDrops, onBug } = options;
-  if (!observeDrops) return {};
+  const { registry, onBug } = options;
+  if (!registry) return {};
+  const observeDrops = dropMetrics(registry);
   const stopping = new AbortController();
   const policies = new IsolatingPolicies(client, world);
   const counters = new DropCounters({

@@ -6,11 +6,13 @@ import { integrationBridge } from '../../../src/node/ownership.ts';
 import { databaseLinks } from '../host/database-link.ts';
 import { isHostInterfaceName } from '../host/host-interface-name.ts';
 import { LateClaims } from '../host/late-claims.ts';
+import { conntrackMetrics } from '../host/metrics.ts';
 import { SwitchStart } from '../host/switch-start.ts';
 import type { Core, Task } from '../task.ts';
 
 /** Has the node's facts read again when they may have changed. */
-export function hostWatch({ node, followed, host }: Core): Task {
+export function hostWatch({ options: { registry }, node, followed, host }: Core): Task {
+  if (registry) conntrackMetrics(registry);
   followed.add(
     'attachments',
     (world) => world.derive(nodeAttachments, node),

@@ -1,6 +1,7 @@
 /** Watches the kernel's neighbour tables. */
 import type { NeighbourTable } from '../../../src/kernel/neighbour-tables.ts';
 import { enlargeCommand, MIN_NEIGHBOURS, neighbourLimitPath } from '../../../src/node/host/shared-limits.ts';
+import { neighbourMetrics } from '../host/metrics.ts';
 import { NeighbourOverflows } from '../host/neighbour-overflows.ts';
 import { Poller } from '../host/poller.ts';
 import { isWritable } from '../host/sysctl.ts';
@@ -10,8 +11,9 @@ import type { Core, Task } from '../task.ts';
 const INTERVAL_MS = 15_000;
 
 /** Reports the tables' counters, their overflows, and limits that the agent can't raise. */
-export function neighbourTables({ options: { observeNeighbours }, host, log }: Core): Task {
-  if (!observeNeighbours) return {};
+export function neighbourTables({ options: { registry }, host, log }: Core): Task {
+  if (!registry) return {};
+  const observeNeighbours = neighbourMetrics(registry);
   const overflows = new NeighbourOverflows();
   let hasWarned = false;
 

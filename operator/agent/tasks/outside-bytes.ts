@@ -3,9 +3,8 @@
 import { addressRequest, meterBytes, meterOfFlows, metersRequest } from '../../../src/kernel/flow-statistics.ts';
 import { integrationBridge } from '../../../src/model/port-names.ts';
 import { outsideRatePriorities } from '../../../src/net/rate.ts';
-import type { RatedObject } from '../../../src/node/gateways/gateways-on-node.ts';
-import { ratedOnNode } from '../../../src/node/gateways/gateways-on-node.ts';
-import type { OutsideBytes } from '../gateways/byte-metrics.ts';
+import { type RatedObject, ratedOnNode } from '../../../src/node/gateways/gateways-on-node.ts';
+import { type OutsideBytes, outsideByteMetrics } from '../gateways/byte-metrics.ts';
 import { exchange } from '../host/bridge-socket.ts';
 import { CommandError } from '../host/command.ts';
 import type { Core, Task } from '../task.ts';
@@ -31,8 +30,9 @@ async function readBytes(rated: readonly RatedObject[]): Promise<readonly Outsid
 }
 
 /** The task. */
-export function outsideBytes({ options: { observeOutsideBytes, onBug }, node, store, log }: Core): Task {
-  if (!observeOutsideBytes) return {};
+export function outsideBytes({ options: { registry, onBug }, node, store, log }: Core): Task {
+  if (!registry) return {};
+  const observeOutsideBytes = outsideByteMetrics(registry);
   let timer: NodeJS.Timeout | undefined;
   let isStopped = false;
   const read = async (): Promise<void> => {

@@ -17,6 +17,7 @@ import { CniConfiguration } from '../pods/cni-configuration.ts';
 import { CniServer } from '../pods/cni-server.ts';
 import { LinkRepair } from '../pods/link-repair.ts';
 import { shieldLink } from '../pods/link-shield.ts';
+import { addMetrics, sandboxMetrics } from '../pods/metrics.ts';
 import { hostInterfaces, releaseOrphans } from '../pods/orphans.ts';
 import { announce, refitPodLink } from '../pods/pod-link.ts';
 import type { Sandbox } from '../pods/sandbox.ts';
@@ -29,7 +30,7 @@ import { AddressChecks, ownerOfAddress } from '../uplinks/address-checks.ts';
 /** The task. */
 export function pods(core: Core): Task {
   const { options, node, client, store, ports, host, readiness, log } = core;
-  const { cniSocket: socket, cniConfDirectory: folder, plugin, nodeRoot } = options;
+  const { cniSocket: socket, cniConfDirectory: folder, plugin, nodeRoot, registry } = options;
   const assignments = new StoreAssignments({
     node,
     store,
@@ -45,6 +46,8 @@ export function pods(core: Core): Task {
   const onBandwidth = (honoursBandwidth: boolean) => core.facts('CniChain')(local, { honoursBandwidth });
   const configuration = new CniConfiguration({ folder, socket, plugin, served, listenAgain, onBandwidth, log });
   const refit = refitting(core);
+  const observeAdd = registry && addMetrics(registry);
+  if (registry) sandboxMetrics(registry, () => ports.list().length);
   const sandboxes = () =>
     new PodSandboxes({
       node,
@@ -71,7 +74,7 @@ export function pods(core: Core): Task {
       obstacle: (pod, ifname) => readiness.withoutRecentNews ?? assignments.obstacle(pod, ifname),
       observeAdd: (times) => {
         log.debug('an interface was attached', { ...times });
-        options.observeAdd?.(times);
+        observeAdd?.(times);
       },
       log,
     });

@@ -21,6 +21,7 @@ import { equal } from '../../../src/store/equal.ts';
 import { encryptionState } from '../../../src/topology/encryption/state.ts';
 import { sendProbe } from '../host/udp-probe.ts';
 import type { Core, Task } from '../task.ts';
+import { probeMetrics } from './tunnel-metrics.ts';
 import { TunnelProber } from './tunnel-prober.ts';
 
 /** Milliseconds that the API server gets. A small MTU on the path can stall its answers too. */
@@ -29,7 +30,8 @@ const ANSWER_MS = 5_000;
 /** The task. */
 export function tunnelProbes({ options, node, client, store, followed, facts, readiness, log }: Core): Task {
   if (!options.probes) return {};
-  const { intervalMs, observer } = options.probes;
+  const { intervalMs } = options.probes;
+  const observer = options.registry && probeMetrics(options.registry);
   const stopping = new AbortController();
   const { signal } = stopping;
   let own: readonly NodeAttachment[] = [];
@@ -56,7 +58,7 @@ export function tunnelProbes({ options, node, client, store, followed, facts, re
           },
         ),
     send: (address, bytes) => sendProbe(address, probePort, bytes),
-    onProbe: observer.probed,
+    onProbe: (size, isAnswered) => observer?.probed(size, isAnswered),
   });
   const conclude = (now: TunnelFacts | undefined): void => {
     if (equal(now, found)) return;
@@ -98,7 +100,7 @@ export function tunnelProbes({ options, node, client, store, followed, facts, re
     if (signal.aborted) return;
     const now = tunnelFacts(results, ports);
     if (!isSettled && found) return;
-    observer.judged(results);
+    observer?.judged(results);
     conclude(now);
   }
 

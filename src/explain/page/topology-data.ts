@@ -1,6 +1,7 @@
 /** What the topology page reads, and what `subnetes topology -o json` prints. */
 
 import type { Gateway, Subnet } from '../../api/index.ts';
+import type { Severity } from '../../api/reason-lookup.ts';
 import type { HybridState } from '../../model/hybrid/hybrid-facts.ts';
 import type { PeerEntry } from '../../preview/bgp.ts';
 import type { EgressPath } from '../../topology/egress/egress-paths.ts';
@@ -9,8 +10,7 @@ import type { TrafficMap } from './map-data.ts';
 
 /** The first condition of an object that is not as it should be. */
 export interface Problem {
-  /** In this order: a user must act; it ends by itself; no program reports a status; it works, but not for long. */
-  readonly severity: 'broken' | 'settling' | 'unknown' | 'risk';
+  readonly severity: Severity;
   readonly type: string;
   readonly reason: string;
   readonly message: string;

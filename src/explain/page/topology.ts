@@ -8,12 +8,11 @@ import {
   hasEndedAsPlanned,
   type InspectionHop,
   type IP,
-  type ReasonEntry,
-  reasonEntries,
   type Subnet,
   type Vpc,
   type VpcPeering,
 } from '../../api/index.ts';
+import { hasTrait, reasonEntry, severityOf } from '../../api/reason-lookup.ts';
 import { allKinds } from '../../kinds/index.ts';
 import type { StoredObject } from '../../manifests/complete.ts';
 import { ipOfPod } from '../../model/addressing/pod-ip.ts';
@@ -24,7 +23,6 @@ import { ipsByTarget, targetKey } from '../../model/indexes.ts';
 import { formatAddress } from '../../net/address.ts';
 import { formatCidr, parseCidr } from '../../net/cidr.ts';
 import { peerEntry, prefixSentences } from '../../preview/bgp.ts';
-import { mayBeElsewhere } from '../../preview/lint/lint.ts';
 import type { Plan, PodChange } from '../../preview/plan/plan.ts';
 import type { Simulation } from '../../preview/simulation.ts';
 import { addressesOf, missingFamilies } from '../../topology/addressing/ip.ts';
@@ -55,12 +53,6 @@ import type {
 } from './topology-data.ts';
 
 type Cluster = Pick<Simulation, 'world' | 'objects'>;
-
-/** What follows from nodes alone. Manifests seldom have any, and then it is unknown. */
-const fromNodes: ReadonlySet<string> = new Set([
-  ...['NoEligibleNode', 'NoActiveNode', 'NoGatewayReady', 'ProviderNetworkDown', 'EgressDown', 'NodesFailing'],
-  ...['NodesPending', 'UplinkMissing', 'GatewayNotReady'],
-]);
 
 /** Whether the objects are only a part of a cluster: every cluster has Nodes. */
 const isPartial = ({ world }: Cluster): boolean => world.all('Node').length === 0;
@@ -276,32 +268,17 @@ function others(cluster: Cluster): readonly OtherEntry[] {
   });
 }
 
-/** Reasons with which an object works, though not as well as it should. */
-const risks: ReadonlySet<string> = new Set([
-  ...['Exhausted', 'ReducedRedundancy', 'Contested', 'NodesFailing', 'Shadowed', 'PartlyReachable', 'PairsDown'],
-  'SessionsDown',
-  'PeersOmitted',
-]);
-
 function problemIn(object: StoredObject | undefined, partial = false): { readonly problem?: Problem } {
   const conditions = object?.status?.conditions as readonly Condition[] | undefined;
   const ready = findCondition(conditions, 'Ready');
-  if (!ready || (ready.status === 'True' && !risks.has(ready.reason))) return {};
-  if (hasEndedAsPlanned(ready) || (partial && fromNodes.has(ready.reason))) return {};
+  const usual = ready && severityOf(ready);
+  if (!ready || !usual || hasEndedAsPlanned(ready) || (partial && hasTrait(ready.reason, 'fromNodes'))) return {};
   const cause = conditions?.find(({ type, status }) => type !== 'Ready' && status === ready.status) ?? ready;
-  const entry = (reasonEntries as readonly ReasonEntry[]).find(({ reason }) => reason === ready.reason);
-  const severity =
-    ready.status === 'True'
-      ? 'risk'
-      : ready.status === 'Unknown' || (partial && mayBeElsewhere.has(ready.reason))
-        ? 'unknown'
-        : entry?.endedBy === 'person'
-          ? 'broken'
-          : 'settling';
+  const severity = partial && hasTrait(ready.reason, 'mayBeElsewhere') ? 'unknown' : usual;
   const { reason, message, lastTransitionTime } = ready;
   // Conditions that were only simulated have no time.
   const since = lastTransitionTime.startsWith('1970') ? '' : lastTransitionTime;
-  return { problem: { severity, type: cause.type, reason, message, cure: entry?.cure ?? '', since } };
+  return { problem: { severity, type: cause.type, reason, message, cure: reasonEntry(reason)?.cure ?? '', since } };
 }
 
 /** Builds the overlay from a plan and the data after it. A loss of pods stands at the changed Subnet whose range they lose, else in the notes. */

@@ -1,8 +1,8 @@
 /** What `kubectl get vpcclaim` shows: all that a team can't read from the parts, which are cluster-scoped. */
 
 import type { Verdict } from '../../api/conditions.ts';
+import { hasTrait, reasonEntry } from '../../api/reason-lookup.ts';
 import type { Reason } from '../../api/reasons.ts';
-import { reasonEntries } from '../../api/reasons.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { keyOf } from '../../model/meta.ts';
 import { firstNames, trueFor, verdict } from '../../model/verdict.ts';
@@ -53,9 +53,6 @@ function ending(world: World<Inputs>, { meta }: Claim): Verdict {
   return inUse(parts.length, 'part', parts, cure);
 }
 
-/** The reasons that a part has for a moment, while the part that it names is being created. */
-const startingReasons: readonly string[] = ['Pending', 'NodesPending', 'Withheld', 'RefNotAccepted', 'NoGatewayReady'];
-
 /** The first part that is not Ready. Its own message is for the admin and may name other teams, so only the reason is repeated. */
 function partsVerdict(world: World<Inputs>, key: string): Verdict | undefined {
   const parts = world.derive(expansionOf, key).map((part) => ({ ...part, facts: world.get(part.kind, part.name) }));
@@ -66,9 +63,9 @@ function partsVerdict(world: World<Inputs>, key: string): Verdict | undefined {
   for (const { kind, name, facts } of parts) {
     const { status, reason } = facts!.part!.ready!;
     if (status === 'True') continue;
-    if (startingReasons.includes(reason) || (kind === 'Vpc' && reason === 'NextHopUnreachable'))
+    if (hasTrait(reason, 'starting') || (kind === 'Vpc' && reason === 'NextHopUnreachable'))
       return pending(`Waiting for ${kind} ${name} (${reason}). If this stays, ask the network admin.`);
-    const entry = reasonEntries.find((each) => each.reason === reason);
+    const entry = reasonEntry(reason);
     return {
       status,
       reason: entry?.reason ?? 'Internal',

@@ -1,7 +1,7 @@
 // What translations may read of an IP. A controller keeps one of these for each pod, so their shape decides its memory.
 import { findCondition, type IP, type IPAttachment, type IPSpec, labels } from '../../api/index.ts';
-import type { BackupFacts } from '../backup-note.ts';
-import { backupFacts } from '../backup-note.ts';
+import { hasTrait } from '../../api/reason-lookup.ts';
+import { type BackupFacts, backupFacts } from '../backup-note.ts';
 import { type Keeper, keeperOf } from '../kubernetes/stateful-sets.ts';
 import { type ResourceFacts, resourceFacts } from '../resource-facts.ts';
 
@@ -57,15 +57,7 @@ export function ipFacts(ip: IP): IPFacts {
     made,
     held: heldBy(status),
     bound: uid && node ? { uid, node } : undefined,
-    wasUp: [
-      'PortUp',
-      'ProbesUnreachable',
-      'PortDown',
-      'InUse',
-      'NodeUnreachable',
-      'AddressShared',
-      'MACMismatch',
-    ].includes(findCondition(status?.conditions, 'Ready')?.reason ?? ''),
+    wasUp: hasTrait(findCondition(status?.conditions, 'Ready')?.reason, 'portWasUp'),
     // Only of an IP that was edited since, which few are.
     ...(acceptedGeneration === undefined || acceptedGeneration === meta.generation ? {} : { acceptedGeneration }),
     ...(attachment ? { attachment } : {}),

@@ -1,11 +1,6 @@
 /** The facts of other clusters. */
-import {
-  type ClusterOffer,
-  findCondition,
-  type Reason,
-  type RemoteCluster,
-  type RemoteClusterSpec,
-} from '../../api/index.ts';
+import { type ClusterOffer, findCondition, type RemoteCluster, type RemoteClusterSpec } from '../../api/index.ts';
+import { hasTrait, reasonEntry } from '../../api/reason-lookup.ts';
 import { type ResourceFacts, resourceFacts } from '../resource-facts.ts';
 import type { Finding } from '../verdict.ts';
 
@@ -24,19 +19,11 @@ export type HearingFacts =
   /** Without an offer, the other cluster has no RemoteCluster for this one. */
   { readonly offer: ClusterOffer | undefined; readonly failure?: never } | { readonly failure: Finding };
 
-const failures: readonly Reason[] = [
-  'RefNotFound',
-  'ClusterUnreachable',
-  'AccessDenied',
-  'WrongCluster',
-  'InvalidOffer',
-];
-
 /** Facts of a RemoteCluster. */
 export function remoteClusterFacts(cluster: RemoteCluster): RemoteClusterFacts {
   const { nodes = [], heard, conditions } = cluster.status ?? {};
   const ready = findCondition(conditions, 'Ready');
-  const reason = failures.find((each) => each === ready?.reason);
+  const reason = ready && hasTrait(ready.reason, 'offerUnheard') ? reasonEntry(ready.reason)?.reason : undefined;
   const lastFailure = reason && { reason, message: ready?.message ?? '' };
   return { ...resourceFacts(cluster, cluster.spec), nodes, heard, lastFailure };
 }

@@ -1,11 +1,13 @@
 /** Which nodes an agent probes through the overlay, and what it concludes from the answers. */
 import { type Condition, findCondition, type NodeNetwork } from '../../api/index.ts';
+import { hasTrait } from '../../api/reason-lookup.ts';
 import { ownNodes } from '../../model/hybrid/own-nodes.ts';
 import { nameHash } from '../../model/name-hash.ts';
 import { compare } from '../../model/precedence.ts';
 import { familyOf } from '../../net/address.ts';
 import type { World } from '../../store/store.ts';
-import type { AgentInputs, TunnelFacts } from '../facts.ts';
+import { type AgentInputs, local, type TunnelFacts } from '../facts.ts';
+import type { NodeFeature } from '../feature.ts';
 import type { NodeAttachment } from './node-attachments.ts';
 
 /** A UDP port on which nothing listens, so the other node's kernel answers "port unreachable". Its agent need not run. */
@@ -36,21 +38,9 @@ export function probedNodes(members: readonly string[], node: string): readonly 
   return [...new Set(near)].filter((name) => name !== node).sort();
 }
 
-/** Reasons of a node that is not Ready although it has set up its tunnels. */
-const despiteTunnels: ReadonlySet<string> = new Set([
-  'TunnelsBroken',
-  'FirewallBlocks',
-  'MTUTooSmall',
-  'RolledBack',
-  'EgressDown',
-  'NodeNotConfigured',
-  'ForeignDevice',
-  'VXLANPortTaken',
-]);
-
 /** Whether a node's tunnels should work, by its condition Ready. One that starts, or whose Open vSwitch is down, says so itself. */
 export const hasTunnels = (ready: { readonly status: string; readonly reason: string } | undefined): boolean =>
-  ready !== undefined && (ready.status === 'True' || despiteTunnels.has(ready.reason));
+  ready !== undefined && (ready.status === 'True' || hasTrait(ready.reason, 'hasTunnels'));
 
 /** Where probes go. */
 export interface ProbeTarget {
@@ -85,8 +75,6 @@ export interface ProbeResult {
   readonly mtu: number;
 }
 
-const start = 'Probes through the tunnels fail.';
-
 /** The finding, if any node does not answer. @param ports the UDP ports between the nodes, as a text */
 export function tunnelFacts(results: readonly ProbeResult[], ports: string): TunnelFacts | undefined {
   const losing = (what: ProbeResult['loses']) => results.filter(({ loses }) => loses === what);
@@ -95,7 +83,7 @@ export function tunnelFacts(results: readonly ProbeResult[], ports: string): Tun
   const names = (all: readonly ProbeResult[]): string =>
     `${all.length === 1 ? 'node' : 'nodes'} ${all.map(({ node }) => node).join(', ')}`;
   const sentences = [
-    start,
+    'Probes through the tunnels fail.',
     silent.length > 0 &&
       `No answer comes from ${names(silent)}: open UDP ${ports} between the nodes, also in firewalls outside of them.`,
     narrow.length > 0 &&
@@ -108,5 +96,13 @@ export function tunnelFacts(results: readonly ProbeResult[], ports: string): Tun
 export function earlierTunnelFacts(conditions: readonly Condition[] | undefined): TunnelFacts | undefined {
   const { reason, message = '' } = findCondition(conditions, 'Ready') ?? {};
   if (reason !== 'TunnelsBroken' && reason !== 'SomeTunnelsBroken') return undefined;
-  return { isAlone: reason === 'TunnelsBroken', message: message.slice(Math.max(0, message.indexOf(start))) };
+  return { isAlone: reason === 'TunnelsBroken', message };
 }
+
+/** The node stays Ready while some of the probed nodes answer. */
+export const tunnelProbesHealth: NodeFeature = {
+  *findings(world) {
+    const found = world.get('Tunnels', local);
+    if (found) yield { reason: found.isAlone ? 'TunnelsBroken' : 'SomeTunnelsBroken', message: found.message };
+  },
+};

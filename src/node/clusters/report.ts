@@ -1,7 +1,9 @@
 /** What an agent reports of its links to other clusters. It follows from what Open vSwitch and the kernel have. */
 import type { NodeNetworkBorder, NodeNetworkPeering } from '../../api/index.ts';
+import { wireGuardNote } from '../../kernel/wireguard.ts';
 import type { World } from '../../store/store.ts';
 import { type AgentInputs, local } from '../facts.ts';
+import type { NodeFeature } from '../feature.ts';
 import { borderLinks, tunnelName } from './bridges.ts';
 import { borderDeviceOwner, encryptsLinks } from './kernel.ts';
 
@@ -11,12 +13,8 @@ const [MOST_PEERINGS, LONGEST_PROBLEM] = [256, 1024];
 /** Every field is present, so that a merge patch removes those without a value. */
 type Report = { readonly [field in keyof NodeNetworkBorder]-?: NodeNetworkBorder[field] | undefined };
 
-/** `NodeNetwork.status.border`; `undefined` unless the node is a border node. @param explain adds the cure to a failure of the kernel */
-export function borderReport(
-  world: World<AgentInputs>,
-  node: string,
-  explain: (problem: string) => string,
-): Report | undefined {
+/** `NodeNetwork.status.border`; `undefined` unless the node is a border node. */
+export function borderReport(world: World<AgentInputs>, node: string): Report | undefined {
   const links = world.derive(borderLinks, node);
   if (links.length === 0) return undefined;
   const before = world.get('NodeNetwork', node)?.border;
@@ -42,7 +40,10 @@ export function borderReport(
   const problem = isEncrypted ? world.get('Kernel', borderDeviceOwner)?.problem : undefined;
   return {
     publicKey: isEncrypted ? (world.get('BorderKey', local) ?? before)?.publicKey : undefined,
-    problem: problem && explain(problem).slice(0, LONGEST_PROBLEM),
+    problem: problem && wireGuardNote(problem).slice(0, LONGEST_PROBLEM),
     peerings: peerings.slice(0, MOST_PEERINGS),
   };
 }
+
+/** The controller judges the links by this report. */
+export const clustersHealth: NodeFeature = { status: (world, node) => ({ border: borderReport(world, node) }) };

@@ -1,5 +1,6 @@
 /** What an agent reports of encryption. It follows from what the kernel has, never from what is wanted. */
 import type { NodeNetworkEncryption } from '../../api/index.ts';
+import { wireGuardNote } from '../../kernel/wireguard.ts';
 import type { EncryptionState } from '../../model/encryption.ts';
 import { ownNodes } from '../../model/hybrid/own-nodes.ts';
 import type { Finding } from '../../model/verdict.ts';
@@ -15,7 +16,8 @@ import {
   newestGeneration,
 } from '../../topology/encryption/state.ts';
 import { type AgentInputs, handshakeKey, local, type WireGuardFacts } from '../facts.ts';
-import { bypassOf, guardOwner, isGuarded, keepsEncryption } from '../host/tunnel-guard.ts';
+import type { NodeFeature } from '../feature.ts';
+import { bypassOf, guardOwner, isGuarded, isPhaseUnknown, keepsEncryption } from '../host/tunnel-guard.ts';
 import { guardedPortsKey } from '../ownership.ts';
 import { deviceOwner, routesOwner } from './kernel.ts';
 
@@ -115,18 +117,27 @@ function kernelProblem(world: World<AgentInputs>, { generations }: EncryptionSta
   const [problem] = [guardOwner, ...generations.map(deviceOwner), routesOwner].flatMap(
     (owner) => world.get('Kernel', owner)?.problem ?? [],
   );
-  return problem && encryptionNote(problem);
+  return problem && wireGuardNote(problem);
 }
 
-/** A failure of the kernel, with its cure if the module is missing. */
-export const encryptionNote = (problem: string): string =>
-  /Unknown device type|not supported/.test(problem) ? `${problem} Install the kernel module wireguard.` : problem;
-
 /** Why the node must not get pods. */
-export function encryptionFinding(world: World<AgentInputs>, node: string): Finding | undefined {
+function encryptionFinding(world: World<AgentInputs>, node: string): Finding | undefined {
   if (world.derive(encryptionState, '')?.phase !== 'Enforced') return undefined;
   const report = world.derive(encryptionReport, node);
   if (report?.problem === undefined || (isGuarded(world, node) && !cannotEncrypt(report))) return undefined;
   const message = `Encryption is enforced, and node ${node} cannot encrypt. ${report.problem}`;
   return { reason: 'EncryptionUnsupported', message };
 }
+
+/** The node's keys and peers, and whether it can encrypt. */
+export const encryptionHealth: NodeFeature = {
+  isChecked: isEncryptionChecked,
+  status(world, node) {
+    const hasTunnels = world.get('OpenVSwitch', local)?.present['ovn-encap-type'] !== undefined;
+    return {
+      encryption: world.derive(encryptionReport, node),
+      awaitsTunnels: (isPhaseUnknown(world) && !hasTunnels) || undefined,
+    };
+  },
+  findings: (world, node) => [encryptionFinding(world, node)],
+};

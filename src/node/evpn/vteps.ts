@@ -4,6 +4,7 @@
  */
 import { chain } from '../../kernel/nft.ts';
 import { type KernelObject, link, sysctl, table } from '../../kernel/objects.ts';
+import { remark } from '../../model/verdict.ts';
 import { familyOf } from '../../net/address.ts';
 import { evpnDevices } from '../../net/evpn.ts';
 import { macOf } from '../../net/mac.ts';
@@ -12,6 +13,7 @@ import { subnetFamily } from '../../topology/addressing/subnet-ranges.ts';
 import { entriesInForce } from '../../topology/bgp/announcements.ts';
 import { peersOfNode } from '../../topology/bgp/peers.ts';
 import type { AgentInputs } from '../facts.ts';
+import type { NodeFeature } from '../feature.ts';
 
 /** The VNIs that a node's sessions announce, each with its Subnet. */
 export const nodeVnis: Derivation<AgentInputs, ReadonlyMap<number, string>> = {
@@ -31,11 +33,15 @@ export function vtepAddress(world: World<AgentInputs>, node: string): string | u
   return [own, world.get('Node', node)?.internalAddresses ?? []].flat().find((each) => familyOf(each) === 'ipv4');
 }
 
-/** Why a node is no VTEP although it has VNIs. */
-export const vtepNote = (world: World<AgentInputs>, node: string): string | undefined =>
-  world.derive(nodeVnis, node).size > 0 && vtepAddress(world, node) === undefined
-    ? `EVPN needs an IPv4 address, and node ${node} has none as its InternalIP or in spec.tunnel.address.`
-    : undefined;
+/** Says why a node is no VTEP although it has VNIs. */
+export const evpnHealth: NodeFeature = {
+  *findings(world, node) {
+    if (world.derive(nodeVnis, node).size > 0 && vtepAddress(world, node) === undefined)
+      yield remark(
+        `EVPN needs an IPv4 address, and node ${node} has none as its InternalIP or in spec.tunnel.address.`,
+      );
+  },
+};
 
 /** The kernel's VXLAN devices need a port of their own, because Open vSwitch has the real one. */
 const UNUSED_PORT = 14_789;

@@ -15,6 +15,7 @@ import { encryptionState } from '../../topology/encryption/state.ts';
 import { nodeAttachments } from '../attachments/node-attachments.ts';
 import { encryptsLinks } from '../clusters/kernel.ts';
 import { type AgentInputs, local } from '../facts.ts';
+import type { NodeFeature } from '../feature.ts';
 import { encapsulationOf, hasAddress, tunnelAddressOf } from '../host/chassis.ts';
 import { hybridEnd } from '../hybrid/device.ts';
 import { routedDevices } from '../routed/uplinks.ts';
@@ -120,3 +121,11 @@ function interfaceTo(world: World<AgentInputs>, text: string): string | undefine
   });
   return routes.toSorted((a, b) => lengthOf(b.destination) - lengthOf(a.destination))[0]?.interface;
 }
+
+/** Says so if the node's own firewall drops what Subnetes needs. */
+export const firewallHealth: NodeFeature = {
+  *findings(world) {
+    const message = world.get('Kernel', 'firewall')?.problem;
+    if (message !== undefined) yield { reason: 'FirewallBlocks', message };
+  },
+};

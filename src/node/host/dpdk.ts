@@ -5,6 +5,7 @@ import type { Finding } from '../../model/verdict.ts';
 import type { World } from '../../store/store.ts';
 import { encryptionState, isEncryptionWanted } from '../../topology/encryption/state.ts';
 import { type AgentInputs, local } from '../facts.ts';
+import type { NodeFeature } from '../feature.ts';
 
 const specText = (world: World<AgentInputs>, node: string): string | undefined =>
   dpdkText(world.get('NodeNetwork', node)?.spec ?? {});
@@ -86,3 +87,13 @@ export function switchedDatapath(facts: AgentInputs['OpenVSwitch'] | undefined):
   if (type === undefined) return undefined;
   return type === 'netdev' ? 'Userspace' : 'System';
 }
+
+/** Whether the node forwards as `spec.dpdk` says. */
+export const dpdkHealth: NodeFeature = {
+  status: (world) => ({ dpdk: dpdkStatus(world) }),
+  *findings(world, node) {
+    yield dpdkFinding(world, node);
+    const restart = dpdkRestartNote(world, node);
+    if (restart !== undefined) yield { reason: 'RestartNeeded', message: restart };
+  },
+};

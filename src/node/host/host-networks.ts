@@ -8,6 +8,7 @@ import { parseCidr } from '../../net/cidr.ts';
 import type { Derivation } from '../../store/store.ts';
 import { centralAddresses, hostNetworkOf, withoutServiceAddresses } from '../../topology/addressing/host-networks.ts';
 import { type AgentInputs, type HostRoute, local } from '../facts.ts';
+import type { NodeFeature } from '../feature.ts';
 
 /** In this order they are reported, so that a long list loses what matters least. */
 const uses: readonly NodeNetworkHostNetwork['use'][] = ['APIServer', 'Database', 'NextHop', 'Connected', 'Routed'];
@@ -50,3 +51,14 @@ export function cutBy(destination: string, used: readonly HostNetwork[]): HostNe
   const wanted = parseCidr(destination);
   return wanted && used.find((each) => wouldCut(wanted, each));
 }
+
+/** Entries of `status.hostNetworks`. */
+const MOST_HOST_NETWORKS = 128;
+
+/** Reports what the node uses itself, so that the controller keeps Subnets away from it. */
+export const hostNetworksHealth: NodeFeature = {
+  status(world, node) {
+    const known = world.get('Host', local)?.routes && world.derive(hostNetworks, node);
+    return { hostNetworks: known?.slice(0, MOST_HOST_NETWORKS).map(({ range: _range, ...network }) => network) };
+  },
+};

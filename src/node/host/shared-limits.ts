@@ -1,9 +1,10 @@
 /** Limits of the kernel that all pods of a node share. The connection table has its own file, firewall/conntrack.ts. */
 import type { NeighbourTable } from '../../kernel/neighbour-tables.ts';
 import { type KernelObject, sysctl } from '../../kernel/objects.ts';
+import { remark } from '../../model/verdict.ts';
 import type { Family } from '../../net/address.ts';
-import type { World } from '../../store/store.ts';
-import { type AgentInputs, local } from '../facts.ts';
+import { local } from '../facts.ts';
+import type { NodeFeature } from '../feature.ts';
 
 /** The least size of each neighbour table. A pod needs an entry for each peer in its Subnet, and Linux allows 1,024 for the whole machine. */
 export const MIN_NEIGHBOURS = 131_072;
@@ -40,9 +41,13 @@ export function enlargeCommand(tables: readonly Pick<NeighbourTable, 'family' | 
   return `sysctl -w ${settings.map(([path, value]) => `${path.replaceAll('/', '.')}=${value}`).join(' ')}`;
 }
 
-/** The sentences for the condition Ready of a node whose neighbour table has overflowed lately. */
-export function neighboursNote(world: World<AgentInputs>, node: string): string | undefined {
-  const full = world.get('Host', local)?.fullNeighbourTables ?? [];
-  if (full.length === 0) return undefined;
-  return `The neighbour table of node ${node} has overflowed, so its pods lose packets to new peers. Run on its machine, outside any container: ${enlargeCommand(full)}.`;
-}
+/** Says so if the node's neighbour table has overflowed lately. */
+export const sharedLimitsHealth: NodeFeature = {
+  *findings(world, node) {
+    const full = world.get('Host', local)?.fullNeighbourTables ?? [];
+    if (full.length > 0)
+      yield remark(
+        `The neighbour table of node ${node} has overflowed, so its pods lose packets to new peers. Run on its machine, outside any container: ${enlargeCommand(full)}.`,
+      );
+  },
+};

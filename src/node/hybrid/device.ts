@@ -1,7 +1,7 @@
 /** A node's end of the hybrid overlay: what its VXLAN device is like, and whom it sends to. */
 import type { HybridOverlayPeer, NodeNetworkHybridOverlay } from '../../api/index.ts';
 import { hybridState, hybridVpc } from '../../model/hybrid/hybrid-overlay.ts';
-import type { Finding } from '../../model/verdict.ts';
+import { remark } from '../../model/verdict.ts';
 import { familyOf, parseAddress } from '../../net/address.ts';
 import { formatCidr, overlaps, parseCidr } from '../../net/cidr.ts';
 import { hybridMacOf } from '../../net/hybrid.ts';
@@ -11,6 +11,7 @@ import { configOf } from '../../topology/addressing/join-network.ts';
 import { internalIPv4, protocols } from '../../topology/hybrid/agents.ts';
 import { hybridSpec, rangeOfNode, sharedRange } from '../../topology/hybrid/ranges.ts';
 import { type AgentInputs, local } from '../facts.ts';
+import type { NodeFeature } from '../feature.ts';
 import { cutBy, hostNetworks } from '../host/host-networks.ts';
 
 /** The device, and what its packet filter must know. */
@@ -82,17 +83,13 @@ export function hybridReport(world: World<AgentInputs>, node: string): NodeNetwo
   return { address, mac, cidr, vni };
 }
 
-/** Why a node with a range has no device. */
-export const hybridNote = (world: World<AgentInputs>, node: string): string | undefined =>
-  world.derive(hybridState, '') && !addressOf(world, node)
-    ? `The hybrid overlay needs an IPv4 address, and no interface of node ${node} has one as its InternalIP.`
-    : undefined;
-
-/** How the problem of a device begins that another one keeps from its port and VNI. */
-export const rivalProblem = 'Another VXLAN device,';
-
-/** The finding if that is so. */
-export function rivalFinding(world: World<AgentInputs>): Finding | undefined {
-  const problem = world.get('Kernel', hybridOwner)?.problem;
-  return problem?.startsWith(rivalProblem) ? { reason: 'ForeignDevice', message: problem } : undefined;
-}
+/** Reports the device, or why a node with a range has none. */
+export const hybridHealth: NodeFeature = {
+  status: (world, node) => ({ hybridOverlay: hybridReport(world, node) }),
+  *findings(world, node) {
+    if (world.derive(hybridState, '') && !addressOf(world, node))
+      yield remark(
+        `The hybrid overlay needs an IPv4 address, and no interface of node ${node} has one as its InternalIP.`,
+      );
+  },
+};

@@ -5,6 +5,7 @@ import { type KernelObject, route, type Table, table } from '../../kernel/object
 import { familyOf } from '../../net/address.ts';
 import type { World } from '../../store/store.ts';
 import { type AgentInputs, type KubeletGroup, local, type ProbeSteeringState } from '../facts.ts';
+import type { NodeFeature } from '../feature.ts';
 import { type NodeLink, nodeLinks } from './node-links.ts';
 
 const families = ['ipv4', 'ipv6'] as const;
@@ -72,3 +73,6 @@ export function probeSteeringState(world: World<AgentInputs>): ProbeSteeringStat
     kubelet.problem ?? (world.get('Kernel', 'probes/table')?.problem === undefined ? 'Supported' : 'SocketMatchMissing')
   );
 }
+
+/** Reports whether the kubelet's probes reach pods of private Vpcs. */
+export const probeSteeringHealth: NodeFeature = { status: (world) => ({ privateProbes: probeSteeringState(world) }) };

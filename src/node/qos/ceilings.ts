@@ -10,6 +10,7 @@ import type { KernelObject, Qdisc } from '../../kernel/objects.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { ceilingOf, type Direction } from '../../topology/qos/qos.ts';
 import { type AgentInputs, local, type SandboxFacts } from '../facts.ts';
+import type { NodeFeature } from '../feature.ts';
 import { ipBehindSandbox } from '../pods/sandbox-ip.ts';
 
 /** What a link may carry, by the direction that the pod sees. */
@@ -61,3 +62,12 @@ export const ceilingsNote = (problem: string): string =>
   lacksTbf(problem)
     ? `${problem} The kernel or tc of this node knows no token bucket filter: where several rules of QoSPolicies limit one pod, each is held to the ceiling of its Subnet by itself, not their sum.`
     : problem;
+
+/** Reports whether a chained CNI plugin limits the bandwidth of pods. */
+export const qosHealth: NodeFeature = {
+  status: (world, node) => ({
+    bandwidthPlugin:
+      (world.get('CniChain', local)?.honoursBandwidth ?? world.get('NodeNetwork', node)?.hasBandwidthPlugin) ||
+      undefined,
+  }),
+};

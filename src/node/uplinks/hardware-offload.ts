@@ -3,9 +3,11 @@
  * takes a change up when it starts, and the database does not show with which value it runs. So the agent notes that beside the setting.
  */
 import type { NodeNetworkStatus } from '../../api/index.ts';
+import { remark } from '../../model/verdict.ts';
 import type { World } from '../../store/store.ts';
 import { encryptionState, isEncryptionWanted } from '../../topology/encryption/state.ts';
 import { type AgentInputs, local } from '../facts.ts';
+import type { NodeFeature } from '../feature.ts';
 
 /** A node's hardware offload. */
 export interface HardwareOffload {
@@ -38,3 +40,16 @@ export function hardwareOffload(world: World<AgentInputs>, node: string): Hardwa
   if (wanted === undefined && running === 'false') return {};
   return { setting, note: `${started} ${running}`, state: running === setting ? state : 'RestartNeeded' };
 }
+
+/** Whether ovs-vswitchd runs as `spec.hardwareOffload` says. */
+export const hardwareOffloadHealth: NodeFeature = {
+  status: (world, node) => ({ hardwareOffload: hardwareOffload(world, node).state }),
+  *findings(world, node) {
+    if (hardwareOffload(world, node).state === 'RestartNeeded')
+      yield {
+        reason: 'RestartNeeded',
+        message: `Restart ovs-vswitchd on node ${node}: it still runs without the change of spec.hardwareOffload.`,
+      };
+    if (isOffloadWithheld(world, node)) yield remark('Hardware offload stays off while encryption is on.');
+  },
+};

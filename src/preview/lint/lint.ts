@@ -1,6 +1,7 @@
 /** Finds mistakes in manifests before anything is applied: in single objects, and between the objects of all files. */
-import { type Condition, type ReasonEntry, reasonEntries } from '../../api/index.ts';
+import type { Condition } from '../../api/index.ts';
 import { mostWrong, nearest } from '../../api/nearest.ts';
+import { hasTrait, isEndedByPerson } from '../../api/reason-lookup.ts';
 import { groupOf, nameOf, ownKind, placed, sourceKind } from '../../manifests/complete.ts';
 import type { ManifestDocument, ManifestFile, ManifestObject } from '../../manifests/documents.ts';
 import { paced, type Tick } from '../../manifests/tick.ts';
@@ -20,20 +21,9 @@ import { servingFindings } from './serving.ts';
 
 export { fieldFindings, type LintFinding };
 
-/** What an object refers to may be in the cluster already. */
-export const mayBeElsewhere: ReadonlySet<string> = new Set([
-  'RefNotFound',
-  'RefNotPermitted',
-  'NoNetworkConfig',
-  'NoClass',
-]);
-
-/** Reasons of objects that are Ready, and do less than they say. */
-const withoutEffect: ReadonlySet<string> = new Set(['Shadowed', 'PartlyReachable', 'NothingToReach']);
-
 /** Without `cidrs`, the Subnets to reach may be in the cluster. */
 const isWithoutEffect = (reason: string, { spec }: ManifestObject): boolean =>
-  withoutEffect.has(reason) && (reason !== 'NothingToReach' || Boolean(spec?.cidrs ?? spec?.peerCidrs));
+  hasTrait(reason, 'withoutEffect') && (reason !== 'NothingToReach' || Boolean(spec?.cidrs ?? spec?.peerCidrs));
 
 /** Checks the objects of some files together. */
 export function lint(files: readonly ManifestFile[], tick?: Tick): readonly LintFinding[] {
@@ -103,13 +93,14 @@ function conflicts(
     const name = nameOf(object);
     const conditions = (objects.get(name)?.status?.conditions ?? []) as readonly Condition[];
     const condition = conditions.find(({ type, status, reason }) =>
-      type === 'Ready' ? isWithoutEffect(reason, object) : status === 'False' && isMistake(reason),
+      type === 'Ready' ? isWithoutEffect(reason, object) : status === 'False' && isEndedByPerson(reason),
     );
     if (!condition || ownKind(object) === undefined) return [];
     const { reason: code } = condition;
     const { field, value } = namedField(object, condition.message);
     if (code === 'RefNotFound' && (unsound.has(value) || missesSurroundings(condition.message))) return [];
-    const isCertain = !mayBeElsewhere.has(code) && !withoutEffect.has(code) && !isAboutAny(condition.message, around);
+    const isCertain =
+      !hasTrait(code, 'mayBeElsewhere') && !hasTrait(code, 'withoutEffect') && !isAboutAny(condition.message, around);
     const severity = isCertain ? ('error' as const) : ('warning' as const);
     const meant = code === 'RefNotFound' ? meantObject(value, condition.message, present) : undefined;
     const message = meant === undefined ? condition.message : `${condition.message} These files have ${meant}.`;
@@ -170,10 +161,6 @@ function sizeFindings(world: World<Inputs>, object: ManifestObject) {
 }
 
 const isClusterPolicy = (object: ManifestObject): boolean => sourceKind(object) === 'ClusterNetworkPolicy';
-
-/** Whether only a person can end it: what time ends is no mistake in a file. */
-const isMistake = (reason: string): boolean =>
-  (reasonEntries as readonly ReasonEntry[]).some((entry) => entry.reason === reason && entry.endedBy === 'person');
 
 /** An object of a kind that the message names, whose name is nearly the one that was not found, or the same in another namespace. */
 function meantObject(name: string, message: string, present: readonly ManifestObject[]): string | undefined {

@@ -51,7 +51,7 @@ describe('a link to another cluster on a node', () => {
       [rowsOf(store, 'Bridge'), borderMappings(world, 'n2'), borderKernel(world, 'n2').size],
       [[], [], 0],
     );
-    assert.equal(borderReport(world, 'n2', String), undefined);
+    assert.equal(borderReport(world, 'n2'), undefined);
   });
 
   it('is a bridge whose ports cannot reach each other, with a guard against what pods send', () => {
@@ -75,7 +75,7 @@ describe('a link to another cluster on a node', () => {
 
   it('is reported as Open vSwitch has it, and as before while that is not known', () => {
     const store = nodeWith(encrypted);
-    const report = () => borderReport(store.world, 'n1', String);
+    const report = () => borderReport(store.world, 'n1');
     assert.deepEqual(report(), { publicKey, problem: undefined, peerings: [] });
     const [link] = store.world.derive(borderLinks, 'n1');
     store.put('BorderBridge', link!.bridge, {
@@ -89,6 +89,6 @@ describe('a link to another cluster on a node', () => {
       problem: undefined,
       peerings: [{ name: 'across', reached: ['198.51.100.1'] }],
     });
-    assert.deepEqual(borderReport(nodeWith(encrypted, 'n1', false).world, 'n1', String)?.peerings, said.peerings);
+    assert.deepEqual(borderReport(nodeWith(encrypted, 'n1', false).world, 'n1')?.peerings, said.peerings);
   });
 });

@@ -1,8 +1,8 @@
 /** The neighbour tables: what the agent sets, reads and reports. */
 import assert from 'node:assert/strict';
 import { Registry } from 'prom-client';
+import { neighbourMetrics } from '../../../operator/agent/host/metrics.ts';
 import { NeighbourOverflows } from '../../../operator/agent/host/neighbour-overflows.ts';
-import { neighbourMetrics } from '../../../operator/agent/metrics.ts';
 import { type NeighbourTable, parseNeighbourTables } from '../../../src/kernel/neighbour-tables.ts';
 import { enlargeCommand, sharedLimitsKernel } from '../../../src/node/host/shared-limits.ts';
 

@@ -2,7 +2,6 @@
 import { batchText } from '../../../../src/kernel/batch.ts';
 import { parseList } from '../../../../src/kernel/listings.ts';
 import type { Vxlan, VxlanPeers } from '../../../../src/kernel/objects.ts';
-import { rivalProblem } from '../../../../src/node/hybrid/device.ts';
 import type { Driver, Step } from '../driver.ts';
 import type { Place } from '../place.ts';
 
@@ -53,8 +52,8 @@ export class VxlanDriver implements Driver<Vxlan> {
     });
     if (rival) {
       this.#hasRival = true;
-      const problem = `${rivalProblem} ${rival.ifname}, has UDP port ${port} and VNI ${vni} of the hybrid overlay. If it is left from another network plugin, restart the node. Otherwise choose another spec.hybridOverlay.port in the NetworkConfig.`;
-      return [{ object, problem }];
+      const problem = `Another VXLAN device, ${rival.ifname}, has UDP port ${port} and VNI ${vni} of the hybrid overlay. If it is left from another network plugin, restart the node. Otherwise choose another spec.hybridOverlay.port in the NetworkConfig.`;
+      return [{ object, problem, reason: 'ForeignDevice' }];
     }
     const tunnel = ['type', 'vxlan', 'id', String(vni), 'dstport', String(port), 'local', address, 'nolearning'];
     return [

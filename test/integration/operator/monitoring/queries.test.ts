@@ -11,13 +11,11 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Gauge } from 'prom-client';
 import { stringify } from 'yaml';
-import {
-  addMetrics,
-  lineMetrics as agentLine,
-  bgpMetrics,
-  dropMetrics,
-  probeMetrics,
-} from '../../../../operator/agent/metrics.ts';
+import { bgpMetrics } from '../../../../operator/agent/bgp/metrics.ts';
+import { dropMetrics } from '../../../../operator/agent/flows/metrics.ts';
+import { lineMetrics as agentLine } from '../../../../operator/agent/line-metrics.ts';
+import { addMetrics } from '../../../../operator/agent/pods/metrics.ts';
+import { probeMetrics } from '../../../../operator/agent/tasks/tunnel-metrics.ts';
 import { lineMetrics as controllerLine } from '../../../../operator/controller/line-metrics.ts';
 import { alerts } from '../../../../operator/monitoring/alerts.ts';
 import { panels } from '../../../../operator/monitoring/dashboard.ts';

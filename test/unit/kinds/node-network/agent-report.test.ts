@@ -1,7 +1,9 @@
 /** What an agent says about its node: each condition by the facts that make it so. */
 import assert from 'node:assert/strict';
+import { buildConditions } from '../../../../src/api/index.ts';
 import { report } from '../../../../src/kinds/node-network/agent-report.ts';
 import { indexes } from '../../../../src/model/indexes.ts';
+import { earlierTunnelFacts } from '../../../../src/node/attachments/tunnel-probes.ts';
 import { type AgentInputs, local } from '../../../../src/node/facts.ts';
 import { type Index, Store } from '../../../../src/store/store.ts';
 
@@ -315,5 +317,27 @@ describe("an agent's report on its node", () => {
     assert.deepEqual(cause(states(refused)), ['False', 'NameTaken', 'ovn0 is taken']);
     assert.equal(said(states({ state: 'held', realised: false }))?.verdicts.Programmed.reason, 'Held');
     assert.deepEqual(cause(states({ state: 'withheld', realised: false })).slice(0, 2), ['False', 'Withheld']);
+  });
+});
+
+describe('the findings of several features', () => {
+  it('give the reason with the lowest rank, wherever its feature is in the list', () => {
+    const Tunnels = { [local]: { isAlone: true, message: 'No answer.' } };
+    const failed = { 'fallback-route': { problem: 'No route.' } };
+    const rival = { 'hybrid-overlay': { problem: 'Any words.', reason: 'ForeignDevice' } } as const;
+    const blocked = { firewall: { problem: 'Dropped.' }, services: { problem: 'No table.' } };
+    assert.equal(cause({ Tunnels })[1], 'TunnelsBroken');
+    assert.equal(cause({ Kernel: failed })[1], 'NodeNotConfigured');
+    assert.deepEqual(cause({ Kernel: { ...failed, ...rival } }), ['False', 'ForeignDevice', 'Any words.']);
+    assert.equal(cause({ Tunnels, Kernel: { ...rival, ...blocked } })[1], 'EgressDown');
+  });
+
+  it('are all in the message of a node that stays Ready, and the same after a restart of its agent', () => {
+    const Host = { [local]: { ...host, southboundLost: true } };
+    const { verdicts } = said({ Host, Tunnels: { [local]: { isAlone: false, message: 'No answer.' } } })!;
+    assert.equal(verdicts.Ready.reason, 'SomeTunnelsBroken');
+    assert.match(verdicts.Ready.message, /^ovn-controller .* No answer\.$/);
+    const recalled = earlierTunnelFacts(buildConditions(verdicts, { generation: 1, previous: [], now: new Date(0) }))!;
+    assert.deepEqual(said({ Host, Tunnels: { [local]: recalled } })?.verdicts, verdicts);
   });
 });

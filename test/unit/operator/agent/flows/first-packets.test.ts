@@ -3,10 +3,10 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { Registry } from 'prom-client';
 import { FirstPackets } from '../../../../../operator/agent/flows/first-packets.ts';
-import { dropMetrics } from '../../../../../operator/agent/metrics.ts';
 import { type LoggedPacket, readHeaders, readLoggedPacket } from '../../../../../src/kernel/packet-ins.ts';
 import { digestOf, type Mark, markText, mostInBatch, pack, unpack } from '../../../../../src/model/flows/sightings.ts';
 import '../../../../support/fuzz/seed.ts';
+import { dropMetrics } from '../../../../../operator/agent/flows/metrics.ts';
 
 /** As Open vSwitch 3.1 sent it: a SYN to 10.0.0.2:80 that conntrack translated, logged by an ACL named "ab". */
 const packetIn = Buffer.from(

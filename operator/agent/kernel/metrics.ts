@@ -1,0 +1,26 @@
+/** Prometheus metrics of the reconciler of the node's kernel. */
+import { Counter, Gauge, type Registry } from 'prom-client';
+
+/**
+ * An observer of the changes of the node's kernel.
+ * @param failures how many owners of each feature have a problem now
+ */
+export function kernelMetrics(registry: Registry, failures: () => ReadonlyMap<string, number>): (kind: string) => void {
+  const registers = [registry];
+  new Gauge({
+    name: 'subnetes_kernel_failures',
+    help: "Groups of objects that the agent wants in the node's kernel and that are not in place, such as one node link",
+    labelNames: ['feature'],
+    registers,
+    collect() {
+      for (const [feature, count] of failures()) this.set({ feature }, count);
+    },
+  });
+  const changes = new Counter({
+    name: 'subnetes_kernel_changes_total',
+    help: "Changes that the agent made to the node's links, routes, rules, settings and nftables tables",
+    labelNames: ['kind'],
+    registers,
+  });
+  return (kind) => changes.inc({ kind });
+}

@@ -1,0 +1,32 @@
+/** Prometheus metrics of the probes through the overlay. */
+import { Counter, Gauge, type Registry } from 'prom-client';
+import type { ProbeResult } from '../../../src/node/attachments/tunnel-probes.ts';
+
+/** Follows the probes of other nodes. */
+export interface ProbeObserver {
+  probed(size: 'small' | 'full', isAnswered: boolean): void;
+  judged(results: readonly ProbeResult[]): void;
+}
+
+/** An observer of the probes through the overlay. No label names a node, so a cluster's size does not multiply the series. */
+export function probeMetrics(registry: Registry): ProbeObserver {
+  const registers = [registry];
+  const probes = new Counter({
+    name: 'subnetes_tunnel_probes_total',
+    help: 'Probes of other nodes through the overlay. Small ones are sent only after a full-size one was lost',
+    labelNames: ['size', 'result'],
+    registers,
+  });
+  const peers = new Gauge({
+    name: 'subnetes_tunnel_peers',
+    help: 'Nodes that the agent probes through the overlay, by what gets lost on the way: nothing, large packets or all',
+    labelNames: ['loses'],
+    registers,
+  });
+  const judged = (results: readonly ProbeResult[]): void => {
+    for (const loses of ['nothing', 'large', 'all'])
+      peers.set({ loses }, results.filter((each) => each.loses === loses).length);
+  };
+  judged([]);
+  return { probed: (size, isAnswered) => probes.inc({ size, result: isAnswered ? 'answered' : 'lost' }), judged };
+}

@@ -1,0 +1,44 @@
+/** What a node reports on: one line for each feature. */
+
+import { attachmentsHealth } from './attachments/health.ts';
+import { tunnelProbesHealth } from './attachments/tunnel-probes.ts';
+import { bgpHealth } from './bgp/health.ts';
+import { clustersHealth } from './clusters/report.ts';
+import { encryptionHealth } from './encryption/report.ts';
+import { evpnHealth } from './evpn/vteps.ts';
+import type { NodeFeature } from './feature.ts';
+import { firewallHealth } from './firewall/firewall.ts';
+import { dpdkHealth } from './host/dpdk.ts';
+import { switchHealth, tunnelEndHealth } from './host/health.ts';
+import { hostNetworksHealth } from './host/host-networks.ts';
+import { sharedLimitsHealth } from './host/shared-limits.ts';
+import { hybridHealth } from './hybrid/device.ts';
+import { kernelHealth } from './kernel-features.ts';
+import { mirrorsHealth } from './mirrors/health.ts';
+import { probeSteeringHealth } from './node-links/probe-steering.ts';
+import { providerNetworksHealth } from './provider-networks.ts';
+import { qosHealth } from './qos/ceilings.ts';
+import { hardwareOffloadHealth } from './uplinks/hardware-offload.ts';
+
+/** Remarks appear in this order. Which fault a condition shows depends on the ranks in src/api/reasons.ts. */
+export const nodeFeatures: readonly NodeFeature[] = [
+  switchHealth,
+  tunnelEndHealth,
+  hostNetworksHealth,
+  firewallHealth,
+  encryptionHealth,
+  dpdkHealth,
+  hardwareOffloadHealth,
+  providerNetworksHealth,
+  bgpHealth,
+  evpnHealth,
+  hybridHealth,
+  clustersHealth,
+  mirrorsHealth,
+  qosHealth,
+  probeSteeringHealth,
+  sharedLimitsHealth,
+  attachmentsHealth,
+  kernelHealth,
+  tunnelProbesHealth,
+];

@@ -1,0 +1,119 @@
+/** The health of what all other features of a node need: Open vSwitch, ovn-controller, and the node's end of the tunnels. */
+import { isPhysical } from '../../model/addressing/physical.ts';
+import { type Finding, noNetworkConfig, remark } from '../../model/verdict.ts';
+import { formatAddress, parseAddress } from '../../net/address.ts';
+import { tunnelOverhead } from '../../net/tunnel.ts';
+import type { World } from '../../store/store.ts';
+import { subnetNetwork } from '../../topology/addressing/subnets.ts';
+import { isBorderBridge } from '../clusters/bridges.ts';
+import { type AgentInputs, local } from '../facts.ts';
+import type { NodeFeature } from '../feature.ts';
+import { encapsulationFinding, encapsulationOf, hasAddress, tunnelAddressOf, wantedTunnelAddress } from './chassis.ts';
+import { awaitedNic } from './dpdk.ts';
+
+/** Open vSwitch and ovn-controller. */
+export const switchHealth: NodeFeature = {
+  status(world, node) {
+    const database = world.get('OpenVSwitch', local);
+    const { versions, datapath } = world.get('Host', local) ?? {};
+    return {
+      chassis: database?.present['system-id'] ?? world.get('NodeNetwork', node)?.chassis,
+      versions: {
+        agent: versions?.agent,
+        openvswitch: database?.version,
+        ovn: versions?.ovn,
+        kernel: versions?.kernel,
+      },
+      datapath,
+      // The field has room for 16, and `border` lists these.
+      bridges: database?.bridges.filter((name) => !isBorderBridge(name)) ?? [],
+      ports: world.all('Sandbox').length,
+    };
+  },
+  *findings(world, node) {
+    const database = world.get('OpenVSwitch', local);
+    if (!database?.connected) yield { reason: 'OpenVSwitchDown', message: switchIsSilent(node) };
+    else if (database.switchEnded)
+      yield { reason: 'OpenVSwitchDown', message: `ovs-vswitchd does not run on node ${node}: start it.` };
+    else if (database.bridge === undefined || !database.registered) {
+      const message = `ovn-controller has not registered node ${node}: see whether it runs there and reaches the southbound database.`;
+      yield { reason: 'ChassisNotRegistered', message: withLikelyCauses(world, node, message) };
+    }
+    // Running pods do not notice. So the node stays Ready: the database itself may be a pod that has to start here.
+    if (world.get('Host', local)?.southboundLost)
+      yield remark(
+        `ovn-controller on node ${node} does not reach OVN_Southbound, and new pods wait for it: see whether the database runs.`,
+      );
+  },
+};
+
+/** The message while the local database is not connected. */
+export const switchIsSilent = (node: string): string =>
+  `Open vSwitch does not answer on node ${node}: start ovsdb-server.`;
+
+/** Adds what may keep a node from the control plane. These causes rank after their effects, because only the effects keep new pods away. */
+export const withLikelyCauses = (world: World<AgentInputs>, node: string, message: string): string =>
+  [message, world.get('Kernel', 'firewall')?.problem, awaitedNic(world, node)]
+    .filter((text) => text !== undefined)
+    .join(' ');
+
+/** The address, encapsulation and MTU of the node's tunnels. */
+export const tunnelEndHealth: NodeFeature = {
+  status: (world, node) => ({ tunnel: tunnelOf(world, node) }),
+  findings: (world, node) => [
+    encapsulationFinding(world, node),
+    missingReference(world, node),
+    mtuFinding(world, node),
+  ],
+};
+
+/** The node's end of the tunnels, with the largest packet of a pod that they carry, in bytes. */
+function tunnelOf(
+  world: World<AgentInputs>,
+  node: string,
+): { address: string; encapsulation: 'Geneve' | 'VXLAN'; mtu: number | undefined } | undefined {
+  const text = tunnelAddressOf(world, node);
+  const address = text === undefined ? undefined : parseAddress(text);
+  if (!address) return undefined;
+  const canonical = formatAddress(address);
+  const encapsulation = encapsulationOf(world, node);
+  const underlay = world.get('Host', local)?.addresses.find((each) => each.address === canonical)?.mtu;
+  const mtu =
+    underlay === undefined ? undefined : Math.max(0, underlay - tunnelOverhead[encapsulation][address.family]);
+  return { address: canonical, encapsulation, mtu };
+}
+
+function missingReference(world: World<AgentInputs>, node: string): Finding | undefined {
+  if (!world.get('Node', node))
+    return {
+      reason: 'NodeNotFound',
+      message: `There is no Node ${node}. Delete this NodeNetwork, or correct its name.`,
+    };
+  if (!world.get('NetworkConfig', 'default')) return noNetworkConfig;
+  const address = wantedTunnelAddress(world, node);
+  if (address === undefined)
+    return {
+      reason: 'AddressNotOnNode',
+      message: `Node ${node} has no InternalIP to tunnel from. Write one of its addresses into spec.tunnel.address.`,
+    };
+  if (!hasAddress(world, address) && awaitedNic(world, node) === undefined)
+    return {
+      reason: 'AddressNotOnNode',
+      message: `No interface of node ${node} has the address ${address}. Write one that it has into spec.tunnel.address.`,
+    };
+  return undefined;
+}
+
+function mtuFinding(world: World<AgentInputs>, node: string): Finding | undefined {
+  const mtu = tunnelOf(world, node)?.mtu;
+  if (mtu === undefined) return undefined;
+  const large = world
+    .all('Subnet')
+    .filter((name) => !isPhysical(world.get('Subnet', name)))
+    .find((name) => (world.derive(subnetNetwork, name)?.mtu ?? 0) > mtu);
+  if (large === undefined) return undefined;
+  return {
+    reason: 'MTUTooSmall',
+    message: `The tunnels of node ${node} carry packets of ${mtu} bytes, and pods of subnets.subnetes.io ${large} send larger ones. Raise the MTU of the node's interface, or lower spec.mtu of the Subnet.`,
+  };
+}

@@ -1,0 +1,17 @@
+/** The health of a node's MirrorSessions and FlowExports. */
+
+import type { NodeFeature } from '../feature.ts';
+import { flowExportStates } from './flow-export.ts';
+import { mirrorStates } from './mirrors.ts';
+
+/** The controller sums up these states in the conditions of each object. */
+export const mirrorsHealth: NodeFeature = {
+  status(world) {
+    const mirrors = mirrorStates(world);
+    const flowExports = flowExportStates(world);
+    return {
+      mirrors: mirrors.length === 0 ? undefined : mirrors,
+      flowExports: flowExports.length === 0 ? undefined : flowExports,
+    };
+  },
+};
