@@ -25,8 +25,8 @@ export async function bundleCommand(): Promise<readonly string[]> {
     // What a command imports when it runs is in files of its own. Node reads less, and less text, before the first answer.
     splitting: true,
     minifyWhitespace: true,
-    // The command reads kubeconfigs itself (operator/cli/cluster/kubeconfig.ts), and its embedded programs are bundled below.
-    external: ['@kubernetes/client-node', 'esbuild'],
+    // The command's embedded programs are bundled below.
+    external: ['esbuild'],
     // Bundled dependencies written for CommonJS call require; a module has none, so the banner makes one.
     banner: {
       js: `#!/usr/bin/env node\nimport { createRequire as makeRequire } from 'node:module';\nconst require = makeRequire(import.meta.url);`,

@@ -1,81 +1,60 @@
-/** Credential plugins of a kubeconfig (`users[].user.exec`), which log in at a cloud or an identity provider. They are called as kubectl calls them. */
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
+/** Credential plugins of a kubeconfig (`users[].user.exec`). The library runs them, and this adds what kubectl gives them beyond that. */
+import { type SpawnOptions, spawn } from 'node:child_process';
 import { resolve } from 'node:path';
-import { text as readText } from 'node:stream/consumers';
+import { Readable } from 'node:stream';
+import { ExecAuth } from '@kubernetes/client-node/dist/exec_auth.js';
 import { KubeconfigError } from '../errors.ts';
 import type { KubeConnection } from '../http.ts';
+import { type Login, loginBy } from './authenticator.ts';
 import type { Entry, Fields } from './entry.ts';
 
-/** A plugin as a kubeconfig describes it. */
-export interface CredentialPlugin {
-  readonly exec: Fields;
-  /** The kubeconfig's folder. */
-  readonly folder: string;
-  /** The cluster's entry in the kubeconfig, which some plugins ask for. */
-  readonly cluster: Entry;
-}
-
-interface Credentials {
-  readonly token?: string;
-  readonly clientCertificateData?: string;
-  readonly clientKeyData?: string;
-  readonly expirationTimestamp?: string;
-}
-
 /** Asks a plugin, and again when its token is over or refused. @throws KubeconfigError that names the plugin */
-export async function pluginCredentials(
-  plugin: CredentialPlugin,
-): Promise<Pick<KubeConnection, 'cert' | 'key' | 'token'>> {
-  let found = await ask(plugin);
-  const isOver = () => found.expirationTimestamp !== undefined && Date.parse(found.expirationTimestamp) < Date.now();
-  return {
-    cert: found.clientCertificateData,
-    key: found.clientKeyData,
-    token:
-      found.token === undefined
-        ? undefined
-        : async (renew = false) => {
-            if (renew || isOver()) found = await ask(plugin);
-            return found.token;
-          },
+export async function pluginCredentials(exec: Entry, cluster: Entry): Promise<Pick<KubeConnection, 'cert' | 'key' | 'token'>> {
+  const interactive = process.stdin.isTTY === true && exec.text('interactiveMode') !== 'Never';
+  if (exec.text('interactiveMode') === 'Always' && !interactive) fail(exec, 'asks questions: run this in a terminal');
+  const user = { name: 'user', exec: callOf(exec, cluster, interactive) };
+  const tokenCache: { user?: { status: { expirationTimestamp?: string } } } = {};
+  let child: ReturnType<typeof spawn> | undefined;
+  // The library would keep the terminal from the plugin, and so hide its prompts.
+  const execFn = (command: string, args: readonly string[], options: SpawnOptions): object => {
+    child = spawn(command, args, { ...options, stdio: [interactive ? 'inherit' : 'ignore', 'pipe', 'inherit'] });
+    return Object.assign(child, { stderr: Readable.from([]) });
   };
+  const authenticator = new ExecAuth();
+  Object.assign(authenticator, { execFn, tokenCache });
+  const logIn = loginBy((options) => authenticator.applyAuthentication(user, options));
+  const ask = async (renew = false): Promise<Login> => {
+    if (renew) delete tokenCache.user;
+    const login = await logIn().catch((error: NodeJS.ErrnoException) => {
+      delete tokenCache.user;
+      if (error.code) fail(exec, error.code === 'ENOENT' ? 'is not installed' : `can't be started: ${error.message}`);
+      if (child?.exitCode !== 0) fail(exec, `failed (exit code ${child?.exitCode})`);
+      return undefined;
+    });
+    if (!login?.token && !login?.cert) return fail(exec, 'printed no credentials');
+    // The library would run the plugin for each request if the token has no expiry.
+    if (tokenCache.user) tokenCache.user.status.expirationTimestamp ??= '9999-01-01T00:00:00Z';
+    return login;
+  };
+  const { cert, key, token } = await ask();
+  return { cert, key, token: token === undefined ? undefined : async (renew) => (await ask(renew)).token };
 }
 
-async function ask({ exec, folder, cluster }: CredentialPlugin): Promise<Credentials> {
-  const command = String(exec.command ?? '');
-  const interactive = process.stdin.isTTY === true && exec.interactiveMode !== 'Never';
-  const fail = (problem: string, hint: unknown = undefined): never => {
-    const more = typeof hint === 'string' && hint !== '' ? `\n${hint}` : '';
-    throw new KubeconfigError(`the credential plugin ${command} of the kubeconfig ${problem}${more}`);
+function fail(exec: Entry, problem: string): never {
+  const lines = [`the credential plugin ${exec.text('command')} of the kubeconfig ${problem}`, exec.text('installHint')];
+  throw new KubeconfigError(lines.filter(Boolean).join('\n'));
+}
+
+function callOf(exec: Entry, cluster: Entry, interactive: boolean): Fields {
+  const command = exec.text('command') ?? exec.refuse('has an exec without a command: add one');
+  const spec = { interactive, ...(exec.flag('provideClusterInfo') ? { cluster: clusterInfo(cluster) } : {}) };
+  const value = JSON.stringify({ apiVersion: exec.text('apiVersion'), kind: 'ExecCredential', spec });
+  return {
+    // A command with a slash is relative to the kubeconfig, one without is looked for in PATH.
+    command: command.includes('/') ? resolve(exec.folder, command) : command,
+    args: exec.fields.args ?? [],
+    env: [exec.fields.env ?? [], { name: 'KUBERNETES_EXEC_INFO', value }].flat(),
   };
-  if (exec.interactiveMode === 'Always' && !interactive) fail('asks questions: run this in a terminal');
-  const request = {
-    apiVersion: exec.apiVersion,
-    kind: 'ExecCredential',
-    spec: { interactive, ...(exec.provideClusterInfo === true ? { cluster: clusterInfo(cluster) } : {}) },
-  };
-  const environment = ((exec.env ?? []) as readonly Fields[]).map(({ name, value }) => [name, value]);
-  const env = { ...process.env, ...Object.fromEntries(environment), KUBERNETES_EXEC_INFO: JSON.stringify(request) };
-  // A command with a slash is relative to the kubeconfig, one without is looked for in PATH.
-  const program = command.includes('/') ? resolve(folder, command) : command;
-  // What it prints for the person, for example where to log in, goes to standard error.
-  const stdio = [interactive ? 'inherit' : 'ignore', 'pipe', 'inherit'] as const;
-  const child = spawn(program, (exec.args ?? []) as string[], { env, stdio: [...stdio] });
-  const ended = once(child, 'close');
-  const [output, [code]] = await Promise.all([readText(child.stdout!), ended]).catch((error: NodeJS.ErrnoException) =>
-    error.code === 'ENOENT'
-      ? fail('is not installed', exec.installHint)
-      : fail(`can't be started: ${error.message}`, exec.installHint),
-  );
-  if (code !== 0) fail(`failed (exit code ${code})`, exec.installHint);
-  try {
-    const { status } = JSON.parse(output) as { readonly status?: Credentials };
-    if (status?.token !== undefined || status?.clientCertificateData !== undefined) return status;
-  } catch {
-    // Said below.
-  }
-  return fail('printed no credentials');
 }
 
 /** The cluster as plugins get it (`ExecCredential.spec.cluster`). */

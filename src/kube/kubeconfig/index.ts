@@ -1,4 +1,4 @@
-/** The one reader of kubeconfigs, for the command line and the programs. docs/decisions/kubeconfig.md says why it is ours. */
+/** The one reader of kubeconfigs, for the command line and the programs. docs/decisions/kubeconfig.md says which parts are the library's. */
 import { KubeconfigError } from '../errors.ts';
 import type { KubeConnection } from '../http.ts';
 import { Entry } from './entry.ts';
@@ -44,7 +44,7 @@ export async function connectionTo(
   if (ca && insecure) cluster.refuse('has both a certificate authority and insecure-skip-tls-verify: remove one');
   const impersonation = impersonationHeaders(user, flags);
   // kubectl sends no credentials without TLS.
-  const credentials = /^https:/i.test(server) ? await credentialsOf(user, cluster) : {};
+  const credentials = /^https:/i.test(server) ? await credentialsOf(user, cluster, environment) : {};
   const headers = {
     ...credentials.headers,
     ...impersonation,

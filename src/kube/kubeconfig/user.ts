@@ -2,7 +2,7 @@
 import { resolve } from 'node:path';
 import type { KubeConnection, RequestHeaders } from '../http.ts';
 import { tokenFile } from '../token-file.ts';
-import { pluginCredentials } from './credential-plugin.ts';
+import type { Environment } from './proxy.ts';
 import type { Entry } from './entry.ts';
 
 /** kubectl's flags `--as`, `--as-group` and `--as-uid`. Each one replaces only its own field of the user. */
@@ -38,8 +38,8 @@ export function impersonationHeaders(user: Entry, flags: Impersonation): Request
 const escaped = (key: string): string =>
   key.replace(/[^\w!#$&'*+.^`|~-]/gu, (character) => Buffer.from(character).toString('hex').replace(/../g, '%$&'));
 
-/** As in kubectl, a credential plugin runs only if the user has no other credentials. */
-export async function credentialsOf(user: Entry, cluster: Entry): Promise<Credentials> {
+/** As in kubectl, a credential plugin runs only if the user has no other credentials. Only a login loads the library. */
+export async function credentialsOf(user: Entry, cluster: Entry, environment: Environment): Promise<Credentials> {
   const cert = user.pem('client-certificate');
   const key = cert && (user.pem('client-key') ?? user.refuse('has a client certificate without a key: add client-key'));
   const [token, username] = [tokenOf(user), user.text('username')];
@@ -50,8 +50,9 @@ export async function credentialsOf(user: Entry, cluster: Entry): Promise<Creden
     const secret = Buffer.from(`${username}:${user.text('password') ?? ''}`).toString('base64');
     return { cert, key, headers: { authorization: `Basic ${secret}` } };
   }
-  if (exec && !token && !cert) return pluginCredentials({ exec: exec.fields, folder: user.folder, cluster });
-  return { cert, key, token: token ?? (provider && (await providerToken(provider))) };
+  if (exec && !token && !cert) return (await import('./credential-plugin.ts')).pluginCredentials(exec, cluster);
+  if (token || !provider) return { cert, key, token };
+  return { cert, key, token: (await import('./auth-provider.ts')).providerToken(provider, environment) };
 }
 
 /** The file counts before the token, because it is the one that is renewed. */
@@ -61,23 +62,4 @@ function tokenOf(user: Entry): KubeConnection['token'] {
   const read = tokenFile(resolve(user.folder, file));
   return (renew) =>
     read(renew).catch((error: Error) => token ?? user.refuse(`has a tokenFile that can't be read: ${error.message}`));
-}
-
-async function providerToken(provider: Entry): Promise<KubeConnection['token']> {
-  if (provider.text('name') === 'oidc') {
-    // Renewing it here could use up the refresh token that kubectl keeps in the file.
-    const token = provider.map('config')?.text('id-token');
-    if (token === undefined) provider.refuse('has no id-token: run a kubectl command first, or use an exec plugin');
-    return async () => token;
-  }
-  // Loading the library costs half a second and 70 MiB.
-  const { KubeConfig } = await import('@kubernetes/client-node');
-  const config = new KubeConfig();
-  const user = { name: 'user', authProvider: provider.fields };
-  config.loadFromClusterAndUser({ name: 'cluster', server: '', skipTLSVerify: false }, user);
-  return async () => {
-    const headers: Record<string, string> = {};
-    await config.applyToHTTPSOptions({ headers });
-    return headers.Authorization?.replace(/^Bearer /, '');
-  };
 }

@@ -9,6 +9,8 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { TLSSocket } from 'node:tls';
+import { text as readText } from 'node:stream/consumers';
+import { stringify } from 'yaml';
 import { Api } from '../../../../operator/cli/cluster/api.ts';
 import { type ClusterFlags, connectionOf } from '../../../../operator/cli/cluster/kubeconfig.ts';
 import { type KubeConnection, loadConnection } from '../../../../src/kube/index.ts';
@@ -223,6 +225,44 @@ describe('a kubeconfig, beside kubectl', () => {
     const request = await seen(() => runSubnetes(path('config'), ['version', ...argumentsOf(flags)]));
     assert.ok(requests.length > 1 && requests.every((each) => 'impersonate-user' in each));
     assert.deepEqual(request, await ofKubectl({ flags }));
+  });
+
+  it('renews an OIDC token with the same requests, once, and stores it for kubectl', async () => {
+    const asked: object[] = [];
+    const issuer = createServer({ cert: text('inner.crt'), key: text('inner.key') }, async (request, response) => {
+      const form = Object.fromEntries(new URLSearchParams(await readText(request)));
+      const { authorization, host } = request.headers;
+      asked.push({ url: request.url, authorization, form });
+      const tokens = { access_token: 'a', id_token: idToken, refresh_token: 'second' };
+      response.writeHead(authorization ? 401 : 200, { 'content-type': 'application/json' });
+      response.end(JSON.stringify(request.method === 'GET' ? { token_endpoint: `https://${host}/token` } : tokens));
+    });
+    await new Promise<void>((resolve) => issuer.listen(0, '127.0.0.1', resolve));
+    const config = {
+      'id-token': `e30.${Buffer.from('{"exp":1}').toString('base64url')}.x`,
+      'refresh-token': 'first',
+      'client-id': 'c',
+      'client-secret': 's/1',
+      'idp-issuer-url': `https://127.0.0.1:${portOf(issuer)}/realm/`,
+      'idp-certificate-authority-data': data('ca.crt'),
+    };
+    try {
+      await write({ user: { 'auth-provider': { name: 'oidc', config } } });
+      const json = text('config');
+      const expected = await ofKubectl({});
+      const questions = asked.splice(0);
+      for (const content of [json, stringify(JSON.parse(json))]) {
+        await writeFile(path('config'), content);
+        const connection = await connectionOf({}, environmentOf({}));
+        assert.deepEqual(await Promise.all([connection.token?.(), connection.token?.()]), [idToken, idToken]);
+        assert.deepEqual(await ours(async () => connection), expected);
+        assert.match(text('config'), /refresh-token"?: "?second/);
+        assert.deepEqual(await ofKubectl({}), expected);
+        assert.deepEqual(asked.splice(0), questions);
+      }
+    } finally {
+      issuer.close();
+    }
   });
 
   it('acts as the other user in a WebSocket too', async () => {
