@@ -5,11 +5,13 @@ import { groupOf } from '../../../src/manifests/complete.ts';
 import type { ManifestObject } from '../../../src/manifests/documents.ts';
 import { type Fields, isFields } from '../../../src/manifests/server/shape.ts';
 import { isComponent, isFolder, kustomizationIn, type Overlay, partsOf } from './kustomize.ts';
+import { type Variables, variablesOf } from './variables.ts';
 
 /** A file to read, or a folder to build. */
 export interface Input {
   readonly path: string;
   readonly overlay?: Overlay;
+  readonly variables?: Variables | undefined;
   /** The namespace of objects that name none. */
   readonly namespace?: string;
 }
@@ -48,15 +50,27 @@ export interface Delivery {
 /**
  * The folders within `root` that an object deploys.
  * @param origin where the object was read. A path that leads back there means another repository, or adds nothing.
+ * @param known the objects that were read so far
  */
-export function deliveriesOf(object: ManifestObject, origin: string, root: string): readonly Delivery[] {
+export function deliveriesOf(
+  object: ManifestObject,
+  origin: string,
+  root: string,
+  known: () => readonly ManifestObject[],
+): readonly Delivery[] {
   const spec = isFields(object.spec) ? object.spec : {};
   const folderOf = ({ path }: Fields): readonly string[] => {
     const folder = typeof path === 'string' ? folderAt(path, root) : undefined;
     return folder === undefined || isWithin(origin, folder) ? [] : [folder];
   };
   if (object.kind === 'Kustomization' && groupOf(object) === 'kustomize.toolkit.fluxcd.io')
-    return folderOf(spec).map((folder) => byFlux(folder, spec));
+    return folderOf(spec).map((folder) =>
+      byFlux(
+        folder,
+        spec,
+        isFields(spec.postBuild) ? variablesOf(object.metadata.name, spec.postBuild, known()) : undefined,
+      ),
+    );
   if (object.kind !== 'Application' || groupOf(object) !== 'argoproj.io') return [];
   const sources = [spec.sources ?? spec.source].flat().filter(isFields);
   return sources.flatMap((source) => folderOf(source).map((folder) => byArgo(folder, source, spec.destination)));
@@ -71,14 +85,14 @@ function folderAt(path: string, root: string): string | undefined {
   }
 }
 
-function byFlux(folder: string, spec: Fields): Delivery {
+function byFlux(folder: string, spec: Fields, variables: Variables | undefined): Delivery {
   const { targetNamespace: namespace, namePrefix, nameSuffix, patches, commonMetadata } = spec;
   const labels = isFields(commonMetadata) && commonMetadata.labels ? [{ pairs: commonMetadata.labels }] : undefined;
   const components = [spec.components ?? []].flat().map((path) => join(folder, String(path)));
   const overlay = { resources: rootsIn(folder), components, namespace, namePrefix, nameSuffix, patches, labels };
   return {
-    inputs: overlay.resources.length > 0 ? [{ path: folder, overlay }] : [],
-    ignored: spec.postBuild ? ["Flux's postBuild"] : [],
+    inputs: overlay.resources.length > 0 ? [{ path: folder, overlay, variables }] : [],
+    ignored: (variables?.unread ?? []).map((source) => `${source} of Flux's postBuild`),
   };
 }
 

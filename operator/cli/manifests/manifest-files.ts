@@ -29,12 +29,17 @@ export async function readManifests(paths: readonly string[]): Promise<readonly 
   await read(found);
   const folders = paths.filter(isFolder);
   const [delivered, replaced, ignored] = [new Set<string>(), new Set<string>(), new Set<string>()];
+  const objectsOf = (result: NamedManifest | Error): readonly ManifestObject[] =>
+    result instanceof Error ? [] : result.documents.map(({ object }) => object);
+  const known = (): readonly ManifestObject[] => [...results.values()].flatMap(objectsOf);
   // The loop also visits what it adds, because a delivered folder may deliver others.
   for (const [{ path }, result] of results) {
-    const objects = result instanceof Error ? [] : result.documents.map(({ object }) => object);
-    for (const delivery of objects.flatMap((object) => folders.flatMap((root) => deliveriesOf(object, path, root)))) {
-      const inputs = delivery.inputs.filter((input) => !delivered.has(JSON.stringify(input)));
-      for (const input of inputs) delivered.add(JSON.stringify(input));
+    const objects = objectsOf(result);
+    for (const delivery of objects.flatMap((object) =>
+      folders.flatMap((root) => deliveriesOf(object, path, root, known)),
+    )) {
+      const inputs = delivery.inputs.filter((input) => !delivered.has(keyOf(input)));
+      for (const input of inputs) delivered.add(keyOf(input));
       for (const source of inputs.flatMap(sourcesOf)) replaced.add(resolve(source));
       for (const setting of delivery.ignored) ignored.add(setting);
       await read(inputs);
@@ -48,6 +53,9 @@ export async function readManifests(paths: readonly string[]): Promise<readonly 
   if (manifests.some(({ isBuilt }) => isBuilt)) tellUnused(folders, [...results.keys()]);
   return manifests;
 }
+
+/** The values of variables are no part of it: they could grow for ever between two folders that deliver each other. */
+const keyOf = ({ variables, ...input }: Input): string => JSON.stringify([input, variables?.owner]);
 
 /** Every file below the paths as it is written, whatever a kustomization makes of it. */
 export async function readFiles(paths: readonly string[]): Promise<readonly NamedManifest[]> {

@@ -90,9 +90,13 @@ describe('a folder of manifests', function () {
   it('follows Flux and Argo CD to the folders that they deploy', async () => {
     await write({
       'k8s/apps/kustomization.yaml': 'resources: [ci/flux.yaml]',
-      'k8s/apps/ci/flux.yaml': flux('ci', 'path: ./k8s/apps/ci/app, targetNamespace: ci, postBuild: {}'),
+      'k8s/apps/ci/flux.yaml': flux(
+        'ci',
+        'path: ./k8s/apps/ci/app, targetNamespace: ci, postBuild: {substitute: {A: a}, substituteFrom: [{kind: ConfigMap, name: all}, {kind: Secret, name: keys}]}',
+      ),
+      'k8s/all.yaml': '{apiVersion: v1, kind: ConfigMap, metadata: {name: all}, data: {A: x, B: b}}',
       'k8s/apps/ci/app/kustomization.yaml': 'resources: [closed.yaml]',
-      'k8s/apps/ci/app/closed.yaml': closed,
+      'k8s/apps/ci/app/closed.yaml': closed.replace('closed', `"\${A}-\${B}-\${C:=c}"`),
       'k8s/lab.yaml': flux('lab', 'path: ./k8s/lab, targetNamespace: lab, namePrefix: a-'),
       'k8s/lab/closed.yaml': closed,
       'k8s/foreign.yaml': flux('foreign', 'path: ./, targetNamespace: foreign'),
@@ -107,10 +111,10 @@ describe('a folder of manifests', function () {
     const said = run('plan k8s');
     assert.deepEqual(
       said.match(/(?<=\+ NetworkPolicy\/)\S+/g)?.sort(),
-      ['ci/closed', 'lab/a-closed', 'shop/closed'],
+      ['ci/a-b-c', 'lab/a-closed', 'shop/closed'],
       said,
     );
-    assert.match(said, /postBuild is not applied/);
+    assert.match(said, /Secret keys of Flux's postBuild is not applied/);
   });
 
   it('stops and names the command if it cannot be built', async () => {
