@@ -9,7 +9,10 @@ import { type Login, loginBy } from './authenticator.ts';
 import type { Entry, Fields } from './entry.ts';
 
 /** Asks a plugin, and again when its token is over or refused. @throws KubeconfigError that names the plugin */
-export async function pluginCredentials(exec: Entry, cluster: Entry): Promise<Pick<KubeConnection, 'cert' | 'key' | 'token'>> {
+export async function pluginCredentials(
+  exec: Entry,
+  cluster: Entry,
+): Promise<Pick<KubeConnection, 'cert' | 'key' | 'token'>> {
   const interactive = process.stdin.isTTY === true && exec.text('interactiveMode') !== 'Never';
   if (exec.text('interactiveMode') === 'Always' && !interactive) fail(exec, 'asks questions: run this in a terminal');
   const user = { name: 'user', exec: callOf(exec, cluster, interactive) };
@@ -41,7 +44,10 @@ export async function pluginCredentials(exec: Entry, cluster: Entry): Promise<Pi
 }
 
 function fail(exec: Entry, problem: string): never {
-  const lines = [`the credential plugin ${exec.text('command')} of the kubeconfig ${problem}`, exec.text('installHint')];
+  const lines = [
+    `the credential plugin ${exec.text('command')} of the kubeconfig ${problem}`,
+    exec.text('installHint'),
+  ];
   throw new KubeconfigError(lines.filter(Boolean).join('\n'));
 }
 

@@ -2,8 +2,8 @@
 import { resolve } from 'node:path';
 import type { KubeConnection, RequestHeaders } from '../http.ts';
 import { tokenFile } from '../token-file.ts';
-import type { Environment } from './proxy.ts';
 import type { Entry } from './entry.ts';
+import type { Environment } from './proxy.ts';
 
 /** kubectl's flags `--as`, `--as-group` and `--as-uid`. Each one replaces only its own field of the user. */
 export interface Impersonation {
