@@ -59,8 +59,9 @@ export function migrateAttachments(
       if (subnet === undefined)
         field.leave(
           `These files make no Subnet of network ${definition}. Keep Multus if it is of another plugin. Otherwise write a NetworkAttachment.`,
+          'less',
         );
-      else if (!podSelector) field.leave(needsLabel(`a NetworkAttachment with subnet: ${subnet}`));
+      else if (!podSelector) field.leave(needsLabel(`a NetworkAttachment with subnet: ${subnet}`), 'less');
       else {
         for (const each of [field, field.at('namespace'), field.at('name'), field.at('interface')]) each.text();
         const fixed = `Create an IP with it, with interface: ${name} and the pod as its target.`;

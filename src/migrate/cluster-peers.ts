@@ -2,11 +2,11 @@
 import { specDefaults } from '../api/generated/kinds.ts';
 import { defaultName, type LabelSelector } from '../api/index.ts';
 import { selects } from '../model/kubernetes/selector.ts';
-import { parseCidr } from '../net/cidr.ts';
+import { formatCidr, parseCidr } from '../net/cidr.ts';
 import type { Direction, Port } from './cluster-policies.ts';
 import { type Field, labelsIn, type Source } from './field.ts';
 import { coreGroup, type Migration } from './migration.ts';
-import { inNamespace, narrower, type Peer, wider } from './rules.ts';
+import { inNamespace, narrower, type Peer } from './rules.ts';
 import { isAddress, networkOf, requirementsOf } from './values.ts';
 
 /** The rule that names a peer. */
@@ -33,31 +33,57 @@ export function nodePeers(use: PeerUse, field: Field, selector: LabelSelector = 
   const addresses = migration
     .of('Node', coreGroup)
     .filter(({ labels }) => selects(selector, labels))
-    .flatMap((node) => node.at('status', 'addresses').items())
-    .flatMap((each) => (each.at('type').peek === 'InternalIP' ? each.at('address').peek : []))
-    .filter(isAddress);
+    .flatMap(internalAddresses);
   if (addresses.length === 0)
     field.leave('These files have no such Node, so it is left out. Add the Nodes.', narrower(allows));
   else field.note("It names today's nodes by address. Add those that join later.", narrower(allows));
   return hosts(addresses);
 }
 
+export const internalAddresses = (node: Source): readonly string[] =>
+  node
+    .at('status', 'addresses')
+    .items()
+    .flatMap((each) => (each.at('type').peek === 'InternalIP' ? each.at('address').peek : []))
+    .filter(isAddress);
+
+/** The lower half of the join network. The upper one has the clients that nodes forward, which are no nodes. */
 function joinNetwork({ migration, allows }: PeerUse, field: Field): readonly Peer[] {
-  const stored = migration.named('NetworkConfig', defaultName, /^subnetes\.io$/)?.spec.at('joinCidrs').peekAll ?? [];
-  const known = migration.options.joinCidrs ?? stored.filter((cidr) => parseCidr(cidr));
-  const cidrs = known.length > 0 ? known : (migration.options.usualJoinCidrs ?? defaultJoinCidrs);
-  const assumed = known.length > 0 ? '' : ' If your installation has another, give --join-cidrs.';
+  const cidrs = newJoinCidrs(migration);
+  const isAssumed = givenJoinCidrs(migration) === undefined;
   field.note(
-    `Nodes become the join network, ${cidrs.join(' and ')}. It also has the clients that nodes forward from node ports.${assumed}`,
-    known.length > 0 ? wider(allows) : 'both',
+    `Nodes become the join network, ${cidrs.join(' and ')}, without the clients that they forward from node ports.${isAssumed ? ' If your installation has another, give --join-cidrs.' : ''}`,
+    narrower(allows),
   );
-  return hosts(cidrs);
+  return cidrs.map((cidr) => {
+    const range = parseCidr(cidr)!;
+    const upper = { ...range, first: (range.first + range.last + 1n) / 2n, prefix: range.prefix + 1 };
+    return {
+      type: 'networks',
+      cidr,
+      except: range.last > range.first ? [formatCidr(upper)] : [],
+      isOutside: true,
+      hasNodes: true,
+    };
+  });
 }
+
+function givenJoinCidrs(migration: Migration): readonly string[] | undefined {
+  const stored = migration.named('NetworkConfig', defaultName, /^subnetes\.io$/)?.spec.at('joinCidrs').peekAll ?? [];
+  const cidrs = migration.options.joinCidrs ?? stored.filter((cidr) => parseCidr(cidr));
+  return cidrs.length > 0 ? cidrs : undefined;
+}
+
+/** The join network that Subnetes will have. */
+export const newJoinCidrs = (migration: Migration): readonly string[] =>
+  givenJoinCidrs(migration) ?? migration.options.usualJoinCidrs ?? defaultJoinCidrs;
 
 const defaultJoinCidrs = specDefaults.NetworkConfig.fields?.joinCidrs?.value as readonly string[];
 
+export const controlPlaneLabel = 'node-role.kubernetes.io/control-plane';
+
 const controlPlane: LabelSelector = {
-  matchExpressions: [{ key: 'node-role.kubernetes.io/control-plane', operator: 'Exists' }],
+  matchExpressions: [{ key: controlPlaneLabel, operator: 'Exists' }],
 };
 
 /** The API servers, as far as a flag or the files have their addresses. */

@@ -1,83 +1,118 @@
 /** Plans the output of a migration over the objects that stay: who loses and who gains connections. */
-import { specDefaults } from '../api/generated/kinds.ts';
-import { complete, sourceKind } from '../manifests/complete.ts';
+import { complete, idOf, sourceKind } from '../manifests/complete.ts';
 import type { ManifestObject } from '../manifests/documents.ts';
 import { templatePod } from '../manifests/templates.ts';
 import type { Tick } from '../manifests/tick.ts';
 import type { Inputs } from '../model/facts.ts';
-import { podFacts } from '../model/kubernetes/kubernetes.ts';
-import { selects } from '../model/kubernetes/selector.ts';
+import { type PodFacts, podFacts } from '../model/kubernetes/kubernetes.ts';
 import type { PodSetFacts } from '../model/policies/pod-sets.ts';
-import { type Reach, reachChanges } from '../preview/plan/reach.ts';
-import { addressIn, isInSet, labelsFor, labelsText, type Member, standIns } from '../preview/plan/reach-probes.ts';
+import { servedBy } from '../preview/doors.ts';
+import { type Judge, type Reach, type ReachChange, reachChanges } from '../preview/plan/reach.ts';
+import { addressIn, addressProbes, type Member, membersBySet, standIns } from '../preview/plan/reach-probes.ts';
 import { policyVerdict } from '../preview/policy-verdict.ts';
 import { observe } from '../preview/simulation.ts';
+import { getOrCreate } from '../store/get-or-create.ts';
 import type { World } from '../store/store.ts';
+import { internalAddresses } from './cluster-peers.ts';
+import type { Source } from './field.ts';
 import { factsOf, formerJudge } from './former-verdict.ts';
-import type { Migration } from './migration.ts';
-import type { Policy } from './rules.ts';
-import { nameLabel } from './values.ts';
+import { coreGroup, type Migration } from './migration.ts';
+import { namespacesFor, type Surroundings, surroundingsOf } from './stand-ins.ts';
+import { isIn } from './values.ts';
 
-/** `changes` are those of the converted rules. */
+/** `changes` are those of the converted and the kept rules. */
 export interface Effect extends Reach {
-  /** The workloads of the policies that are marked `allows less`, and `allows more`. */
+  /** Who depends on what is marked `allows less`, and `allows more`. */
   readonly mayLose: readonly string[];
   readonly mayGain: readonly string[];
   /** Workloads whose new policies allow no query to the cluster's DNS server, if a mark may be the cause. */
   readonly withoutDns: readonly string[];
 }
 
-/** `undefined` for a plugin whose policies are not modelled. */
-export function effectOf(migration: Migration, kept: readonly ManifestObject[], tick?: Tick): Effect | undefined {
-  const { formerTiers: tiers, objects } = migration;
-  if (!tiers) return undefined;
-  const policies = tiers.flatMap((tier) => tier.policies);
-  const selected = policies.flatMap(({ subjects }) => subjects.map(factsOf));
-  const peers = tiers.flatMap(({ rules }) => rules.flatMap((rule) => rule.peers));
-  const sets = [...selected, ...peers.flatMap((peer) => (peer.type === 'pods' ? factsOf(peer.set) : []))];
-  const present = [...namespacesFor(migration, sets), ...kept];
+export function effectOf(migration: Migration, kept: readonly ManifestObject[], tick?: Tick): Effect {
+  const { former, objects } = migration;
+  if (!former) return { changes: [], compared: 0, skipped: [], withoutDns: [], ...marked(migration, () => []) };
+  const policies = former.tiers.flatMap((tier) => tier.policies);
+  const peers = former.tiers.flatMap(({ rules }) => rules.flatMap((rule) => rule.peers));
+  const sets = [
+    ...policies.flatMap(({ subjects }) => subjects),
+    ...peers.flatMap((peer) => (peer.type === 'pods' ? peer.set : [])),
+  ];
+  const around = surroundingsOf(migration);
+  const { podAddress, hosts, joinCidrs } = around;
+  const present = [...namespacesFor(migration, sets.map(factsOf)), ...around.nodes, ...kept.filter(isJudged)];
   const ofKubernetes = objects.filter((object) => migration.origins.get(object)?.group === 'policy.networking.k8s.io');
-  const before = formerJudge(tiers, worldOf([...present, ...ofKubernetes]));
-  const world = worldOf([...present, ...objects]);
-  const workloads = byName(kept.flatMap(memberOf));
-  const subjects = withStandIns(world, workloads, [...selected, ...ownSets(world)]);
-  const podAddress = podAddressOf(migration);
-  const marked = (mark: 'opens' | 'closes'): readonly string[] =>
-    namesOf(
-      world,
-      subjects,
-      policies.filter(({ from }) => from.account.remainders.some((each) => each[mark])),
-    );
-  const isAnyLeftOut = migration.sources.some(({ account }) =>
-    account.remainders.some((each) => each.closes && !each.converted),
+  const before = formerJudge(former, observe([...present, ...ofKubernetes]).world, podAddress);
+  const after = observe([...present, ...around.installation, ...objects.filter(isJudged)]);
+  const { world } = after;
+
+  const selected = new Map<Source, PodSetFacts[]>();
+  for (const { from, subjects } of policies) getOrCreate(selected, from, () => []).push(...subjects.map(factsOf));
+  for (const source of migration.of('NetworkPolicy', /^networking\.k8s\.io$/))
+    selected.set(source, [
+      { namespace: source.namespace, podSelector: source.spec.at('podSelector').peekSelector ?? {} },
+    ]);
+  const workloads = byName(kept.flatMap(workloadOf));
+  const subjects = withStandIns(world, workloads, [...[...selected.values()].flat(), ...writtenSets(world)]);
+  const membersOf = membersBySet(world, subjects);
+
+  const ofNodes = new Set(migration.of('Node', coreGroup).flatMap(internalAddresses));
+  const isOfNodes = (address: string): boolean => ofNodes.has(address) || isIn(address, joinCidrs);
+  const reach = reachChanges({ before, world, subjects, peers: workloads, hosts, isOfNodes, podAddress, tick });
+  const isAnyLeftOut = migration.sources.some(
+    ({ kind, account }) =>
+      /Policy$|SecurityGroup/.test(kind) && account.remainders.some((each) => each.closes && !each.converted),
   );
   return {
-    ...reachChanges({ before, world, subjects, peers: workloads, podAddress, tick }),
-    mayLose: marked('closes'),
-    mayGain: marked('opens'),
+    ...reach,
+    changes: [...workloads.flatMap((each) => lostDoors(each, before, after, around)), ...reach.changes],
+    ...marked(migration, (source) => (selected.get(source) ?? []).flatMap(membersOf)),
     withoutDns: isAnyLeftOut
       ? subjects.filter((each) => !resolves(world, each, podAddress)).map(({ name }) => name)
       : [],
   };
 }
 
-const judged: readonly unknown[] = ['Namespace', 'NetworkPolicy', 'ClusterNetworkPolicy'];
+function isJudged(object: ManifestObject): boolean {
+  const kind = sourceKind(object);
+  if (kind === 'Service')
+    return ['NodePort', 'LoadBalancer'].includes(String(object.spec?.type)) || Boolean(object.spec?.externalIPs);
+  return kind === 'NetworkPolicy' || kind === 'ClusterNetworkPolicy' || kind === 'SecurityGroup';
+}
 
-const worldOf = (objects: readonly ManifestObject[]): World<Inputs> =>
-  observe(objects.filter((object) => judged.includes(sourceKind(object)))).world;
+/** Names the workloads behind the marks. An object whose pods are not known stands for them. */
+function marked(
+  migration: Migration,
+  podsOf: (source: Source) => readonly Member[],
+): Pick<Effect, 'mayLose' | 'mayGain'> {
+  const namesFor = (mark: 'opens' | 'closes'): readonly string[] => {
+    const [known, others] = [new Set<string>(), new Set<string>()];
+    for (const source of migration.sources.filter(({ account }) => account.remainders.some((each) => each[mark]))) {
+      const members = [...podsOf(source), ...workloadOf(source.account.object)];
+      for (const { name } of members) known.add(name);
+      if (members.length === 0) others.add(`the users of ${idOf(source.account.object)}`);
+    }
+    return [...known, ...others];
+  };
+  return { mayLose: namesFor('closes'), mayGain: namesFor('opens') };
+}
 
-const byName = (all: readonly Member[]): readonly Member[] => [
+const byName = <T extends Member>(all: readonly T[]): readonly T[] => [
   ...new Map(all.map((each) => [each.name, each])).values(),
 ];
 
-function memberOf(object: ManifestObject): readonly Member[] {
-  const pod = sourceKind(object) === 'Pod' ? podFacts(complete(object) as never) : templatePod(object);
-  if (!pod || pod.hostNetwork || pod.terminal) return [];
-  const { meta, workload = meta, labels, ports } = pod;
-  return [{ name: `${meta.namespace}/${workload.name}`, pod: { namespace: meta.namespace, labels, ports } }];
+interface Workload extends Member {
+  readonly facts: PodFacts;
 }
 
-const ownSets = (world: World<Inputs>): readonly PodSetFacts[] =>
+function workloadOf(object: ManifestObject): readonly Workload[] {
+  const facts = sourceKind(object) === 'Pod' ? podFacts(complete(object) as never) : templatePod(object);
+  if (!facts || facts.hostNetwork || facts.terminal) return [];
+  const { meta, workload = meta, labels, ports } = facts;
+  return [{ name: `${meta.namespace}/${workload.name}`, pod: { namespace: meta.namespace, labels, ports }, facts }];
+}
+
+const writtenSets = (world: World<Inputs>): readonly PodSetFacts[] =>
   world.all('NetworkPolicy').map((key) => {
     const { meta, podSelector } = world.get('NetworkPolicy', key)!;
     return { namespace: meta.namespace, podSelector };
@@ -89,38 +124,35 @@ function withStandIns(
   workloads: readonly Member[],
   sets: readonly PodSetFacts[],
 ): readonly Member[] {
-  const missing = sets.flatMap((set) =>
-    standIns(world, set).filter(
-      ({ pod: { namespace } }) =>
-        !workloads.some(({ pod }) => pod.namespace === namespace && selects(set.podSelector, pod.labels)),
-    ),
-  );
+  const membersOf = membersBySet(world, workloads);
+  const missing = sets.flatMap((set) => {
+    const served = new Set(membersOf(set).map(({ pod }) => pod.namespace));
+    return standIns(world, set).filter(({ pod }) => !served.has(pod.namespace));
+  });
   return byName([...workloads, ...missing]);
 }
 
-/** The namespaces of the files, and one for each selector that selects none of them. */
-function namespacesFor(migration: Migration, sets: readonly PodSetFacts[]): readonly ManifestObject[] {
-  const all = new Map(migration.knownNamespaces.map((name) => [name, migration.labelsOfNamespace(name)]));
-  for (const { namespaceSelector } of sets) {
-    const labels = labelsFor(namespaceSelector);
-    const name = labels[nameLabel] ?? labelsText(labels).replaceAll('/', '.');
-    if (!all.has(name) && ![...all.values()].some((each) => selects(namespaceSelector, each))) all.set(name, labels);
-  }
-  return [...all].map(([name, labels]) => ({ kind: 'Namespace', metadata: { name, labels } }));
-}
-
-function podAddressOf({ options, objects }: Migration): string {
-  const written = objects.find(({ kind, spec }) => kind === 'Subnet' && spec?.default)?.spec?.cidrs;
-  const [cidr = ''] = (options.podCidrs ??
-    written ??
-    specDefaults.NetworkConfig.fields?.podCidrs?.value ??
-    []) as readonly string[];
-  return addressIn({ cidr }) ?? '';
-}
-
-function namesOf(world: World<Inputs>, members: readonly Member[], policies: readonly Policy[]): readonly string[] {
-  const sets = policies.flatMap(({ subjects }) => subjects.map(factsOf));
-  return members.filter(({ pod }) => sets.some((set) => isInSet(world, set, pod))).map(({ name }) => name);
+/** Clients of node ports came with their own addresses or with a node's. Now they come from the end of the join network. */
+function lostDoors(
+  { name, pod, facts }: Workload,
+  before: Judge,
+  after: ReturnType<typeof observe>,
+  { hosts, joinCidrs, podAddress }: Surroundings,
+): readonly ReachChange[] {
+  return servedBy(after, facts).flatMap(({ service, entry: { protocol }, port }): readonly ReachChange[] => {
+    const attempt = {
+      from: { address: addressIn({ cidr: joinCidrs[0]! })! },
+      to: { address: podAddress, pod },
+      protocol,
+      port,
+    };
+    if (service.externalLocal || policyVerdict(after.world, 'ingress', attempt).isAllowed) return [];
+    const { mentions, allows } = before(pod, 'ingress');
+    const named = [...addressProbes(mentions.flatMap(({ blocks }) => blocks)).keys()].map((address) => ({ address }));
+    if (![...named, ...hosts.map(({ party }) => party)].some((from) => allows({ ...attempt, from }))) return [];
+    const peers = [`the outside clients of Service ${service.meta.name} (now from ${joinCidrs.join(' and ')})`];
+    return [{ effect: 'loses', workloads: [name], direction: 'ingress', peers, ports: [`${protocol} ${port}`] }];
+  });
 }
 
 function resolves(world: World<Inputs>, { pod }: Member, address: string): boolean {

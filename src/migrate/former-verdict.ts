@@ -1,13 +1,15 @@
-/** What Calico or Cilium says about a connection, by the rules that could be read. */
+/** What the other plugin says about a connection, by the rules that could be read. */
 import type { Inputs } from '../model/facts.ts';
 import type { PolicyPort } from '../model/kubernetes/kubernetes.ts';
+import { labelTerms, selectorTerms, selects } from '../model/kubernetes/selector.ts';
 import type { PodSetFacts } from '../model/policies/pod-sets.ts';
-import type { Judge } from '../preview/plan/reach.ts';
-import { isInSet, type Mention, mentionsIn } from '../preview/plan/reach-probes.ts';
-import { type Attempt, type Party, type PolicyVerdict, policyVerdict } from '../preview/policy-verdict.ts';
+import { type Judge, judgeOf } from '../preview/plan/reach.ts';
+import { addressIn, isInSet, type Mention } from '../preview/plan/reach-probes.ts';
+import type { Attempt, Party, PartyPod, PolicyVerdict } from '../preview/policy-verdict.ts';
+import { getOrCreate } from '../store/get-or-create.ts';
 import type { World } from '../store/store.ts';
 import type { Port } from './cluster-policies.ts';
-import type { Peer, PodSet, Policy, Rule, Tier } from './rules.ts';
+import type { Direction, Enforcement, Peer, PodSet, Policy, Rule, Tier } from './rules.ts';
 import { isIn, selectorFrom } from './values.ts';
 
 const converted = new WeakMap<PodSet, PodSetFacts>();
@@ -26,38 +28,76 @@ interface Applying {
   readonly dropsRest: boolean;
 }
 
-/** @param world has Kubernetes' own policies, which both plugins enforce too */
-export function formerJudge(tiers: readonly Tier[], world: World<Inputs>): Judge {
+/** @param world has the nodes, and Kubernetes' own policies, which every plugin enforces too */
+export function formerJudge(
+  { tiers, blocksAreOutside, joinCidr }: Enforcement,
+  world: World<Inputs>,
+  podAddress: string,
+): Judge {
   const tierOf = new Map(
     world
       .all('ClusterNetworkPolicy')
       .map((name) => [`ClusterNetworkPolicy ${name}`, world.get('ClusterNetworkPolicy', name)!.tier]),
   );
+  const ofKubernetes = judgeOf(world);
+  const finders = tiers.map((tier) => finderOf(tier, world));
+  const tunnelAddress = joinCidr === undefined ? podAddress : (addressIn({ cidr: joinCidr }) ?? '');
   return (pod, direction) => {
-    const isNear = ({ namespace = pod.namespace }: Policy): boolean => namespace === pod.namespace;
-    const has = (sets: readonly PodSet[]): boolean => sets.some((set) => isInSet(world, factsOf(set), pod));
-    const own = (rules: readonly Rule[]): readonly Rule[] =>
-      rules.filter((rule) => rule.direction === direction && isNear(rule.policy) && has(rule.subjects));
-    const applying = tiers.map(
-      ({ policies, rules, passesRest, kubernetesAt }): Applying => ({
-        first: own(rules.slice(0, kubernetesAt)),
-        last: kubernetesAt === undefined ? undefined : own(rules.slice(kubernetesAt)),
-        dropsRest:
-          !passesRest &&
-          policies.filter(isNear).some(({ isolates, subjects }) => isolates.includes(direction) && has(subjects)),
-      }),
-    );
-    const rules = applying.flatMap(({ first, last = [] }) => [...first, ...last]);
+    const applying = finders.map((find) => find(pod, direction));
+    const kubernetes = ofKubernetes(pod, direction);
+    const side = direction === 'egress' ? 'to' : 'from';
+    const allows = (attempt: Attempt): boolean => {
+      const other = attempt[side];
+      const address = blocksAreOutside && (other.pod || other.node) ? '' : other.address;
+      const verdict = kubernetes.verdict({
+        ...attempt,
+        [side]: { ...other, address, node: side === 'to' ? other.node : undefined },
+      });
+      const tier = tierOf.get(verdict.policies[0] ?? '');
+      if (tier === 'Admin') return verdict.isAllowed;
+      const ofNamespace = tier === undefined && verdict.policies.length > 0 ? verdict : undefined;
+      const decided = decide(applying, (rule) => matches(world, rule, attempt), ofNamespace);
+      return decided ?? (tier !== 'Baseline' || verdict.isAllowed);
+    };
     return {
-      mentions: [...rules.map(mentionOf), ...mentionsIn(world, pod, direction)],
+      mentions: [
+        ...applying.flatMap(({ first, last = [] }) => [...first, ...last]).map(mentionOf),
+        ...kubernetes.mentions,
+      ],
       allows(attempt) {
-        const verdict = policyVerdict(world, direction, attempt);
-        const tier = tierOf.get(verdict.policies[0] ?? '');
-        if (tier === 'Admin') return verdict.isAllowed;
-        const ofNamespace = tier === undefined && verdict.policies.length > 0 ? verdict : undefined;
-        const decided = decide(applying, (rule) => matches(world, rule, attempt), ofNamespace);
-        return decided ?? (tier !== 'Baseline' || verdict.isAllowed);
+        const { node } = attempt[side];
+        if (node === undefined) return allows(attempt);
+        // Whether a node sent from its own address or from its tunnel's depends on the plugin's settings.
+        const addresses = [world.get('Node', node)!.internalAddresses[0], ...(side === 'from' ? [tunnelAddress] : [])];
+        return addresses.some((address) => allows({ ...attempt, [side]: { node, address } }));
       },
+    };
+  };
+}
+
+/** Finds the part of a tier for a pod, by an index of the namespaces and labels that its policies require. */
+function finderOf(
+  { policies, rules, passesRest, kubernetesAt }: Tier,
+  world: World<Inputs>,
+): (pod: PartyPod, direction: Direction) => Applying {
+  const places = new Map<Policy, number[]>();
+  for (const [at, { policy }] of rules.entries()) getOrCreate(places, policy, () => []).push(at);
+  const index = new Map<string, Policy[]>();
+  for (const policy of policies)
+    for (const term of policy.subjects.flatMap((set) => selectorTerms(factsOf(set).podSelector)))
+      getOrCreate(index, `${policy.namespace ?? ''} ${term}`, () => []).push(policy);
+  return (pod, direction) => {
+    const has = ({ subjects }: Policy | Rule): boolean => subjects.some((set) => isInSet(world, factsOf(set), pod));
+    const keys = labelTerms(pod.labels).flatMap((term) => [` ${term}`, `${pod.namespace} ${term}`]);
+    const selecting = [...new Set(keys.flatMap((key) => index.get(key) ?? []))].filter(has);
+    const own = selecting
+      .flatMap((policy) => places.get(policy) ?? [])
+      .filter((at) => rules[at]!.direction === direction && has(rules[at]!))
+      .sort((a, b) => a - b);
+    return {
+      first: own.filter((at) => at < (kubernetesAt ?? rules.length)).map((at) => rules[at]!),
+      last: kubernetesAt === undefined ? undefined : own.filter((at) => at >= kubernetesAt).map((at) => rules[at]!),
+      dropsRest: !passesRest && selecting.some(({ isolates }) => isolates.includes(direction)),
     };
   };
 }
@@ -97,8 +137,10 @@ function isPort({ protocol, port, endPort }: Port, { to, protocol: used, port: n
   return (to.pod?.ports ?? []).some((each) => each.name === port && each.port === number && each.protocol === used);
 }
 
-function isPeer(world: World<Inputs>, peer: Peer, { pod, address }: Party): boolean {
+function isPeer(world: World<Inputs>, peer: Peer, { pod, node, address }: Party): boolean {
   if (peer.type === 'pods') return pod !== undefined && isInSet(world, factsOf(peer.set), pod);
+  if (peer.type === 'nodes') return node !== undefined && selects(peer.selector, world.get('Node', node)!.labels);
   if (peer.type !== 'networks') return peer.type === 'anybody';
+  if (node !== undefined && peer.hasNodes !== undefined) return peer.hasNodes;
   return !(pod && peer.isOutside) && isIn(address, [peer.cidr]) && !isIn(address, peer.except);
 }

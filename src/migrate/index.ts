@@ -12,6 +12,7 @@ import { kubeOvn } from './kube-ovn/index.ts';
 import { metalLb } from './metallb/index.ts';
 import { Migration, type MigrationOptions, ofTools, type Plugin } from './migration.ts';
 import { ovnKubernetes } from './ovn-kubernetes/index.ts';
+import { listLoadBalancers } from './pools.ts';
 
 export const plugins = {
   'kube-ovn': kubeOvn,
@@ -32,6 +33,8 @@ export interface Migrated {
   readonly unneeded: readonly Remainder[];
   /** Objects of no network plugin. They stay as they are, apart from the remainders that name them. */
   readonly kept: readonly string[];
+  /** The objects as YAML. */
+  manifest(): string;
   /** Plans the new objects over the kept ones. */
   check(tick?: Tick): Checked;
 }
@@ -40,7 +43,7 @@ export interface Migrated {
 export interface Checked {
   /** What `lint` says about the new objects. */
   readonly findings: readonly LintFinding[];
-  /** Absent after an error, and for plugins whose policies are not modelled. */
+  /** Absent after an error. */
   readonly connections?: Effect | undefined;
 }
 
@@ -65,17 +68,24 @@ export function migrate(
   const plugin: Plugin = plugins[name];
   const migration = new Migration(plugin, objects, options);
   plugin.convert(migration);
+  listLoadBalancers(migration);
   const kept = migration.current.filter((source) => !listRest(plugin, source));
   const rank = ({ kind }: ManifestObject): number => (order.includes(kind) ? order.indexOf(kind) : order.length);
   const written = migration.objects.toSorted((a, b) => rank(a) - rank(b));
+  let text: string | undefined;
+  const manifest = (): string => {
+    text ??= manifestOf(written);
+    return text;
+  };
   return {
     objects: written,
+    manifest,
     remainders: migration.sources.flatMap(({ account }) => account.remainders),
     unneeded: migration.sources.flatMap(({ account }) => account.unneeded),
     kept: kept.map(({ account }) => idOf(account.object)),
     check(tick) {
       const present = kept.map(({ account }) => account.object);
-      const findings = checkOutput(manifestOf(written), present, tick);
+      const findings = checkOutput(manifest(), present, tick);
       const isSound = findings.every(({ severity }) => severity !== 'error');
       return { findings, connections: isSound ? effectOf(migration, present, tick) : undefined };
     },
@@ -158,7 +168,10 @@ function listRest(plugin: Plugin, source: Source): boolean {
   if (isOwn && plugin.records?.test(kind)) source.unneeded('The plugin keeps its own state in it.');
   else if (!account.isUsed || kind === 'ConfigMap') {
     const advice = other ?? settingsOf(plugin) ?? sharedAdvice ?? lookUp(plugin.kinds, kind);
-    source.leave(advice ?? 'Subnetes has no such kind.', isPolicy(kind) && 'both');
+    source.leave(
+      advice ?? 'Subnetes has no such kind.',
+      isPolicy(kind) ? 'both' : isOwn && plugin.carriers.test(kind) && 'less',
+    );
   } else {
     listKeys(plugin, source, source.at('metadata'));
     // The API server and the plugin write these.
@@ -166,7 +179,11 @@ function listRest(plugin: Plugin, source: Source): boolean {
     for (const key of ofServer) source.at('metadata', key).take();
     for (const field of source.rest) {
       if (field.path[0] === 'metadata') field.leave('No new object gets it.');
-      else field.leave('Subnetes has no such setting, or not with this value.', isPolicy(kind) && 'both');
+      else
+        field.leave(
+          'Subnetes has no such setting, or not with this value.',
+          (isPolicy(kind) || kind.endsWith('NetworkSet')) && 'both',
+        );
     }
   }
   return true;

@@ -5,7 +5,7 @@ import { knownKind } from '../manifests/server/kinds.ts';
 import { equal } from '../store/equal.ts';
 import { getOrCreate } from '../store/get-or-create.ts';
 import { type Field, type Fields, Source } from './field.ts';
-import type { Tier } from './rules.ts';
+import type { Enforcement } from './rules.ts';
 import { nameLabel, numbered, written } from './values.ts';
 
 /** A network plugin whose objects can be read. */
@@ -18,6 +18,8 @@ export interface Plugin {
   readonly configMaps?: Readonly<Record<string, string>>;
   /** The advice for an object of which nothing was converted, by its kind. */
   readonly kinds: Readonly<Record<string, string>>;
+  /** Kinds without which some packets no longer arrive. */
+  readonly carriers: RegExp;
   /** Kinds in which the plugin keeps its own state. */
   readonly records?: RegExp;
   /** Whether the plugin writes an annotation or label itself. */
@@ -65,8 +67,8 @@ export class Migration {
   readonly options: MigrationOptions;
   /** The object that each written one replaces. */
   readonly origins = new Map<ManifestObject, Source | undefined>();
-  /** The plugin's policies as it enforces them, if they are modelled. */
-  formerTiers: readonly Tier[] | undefined;
+  /** The plugin's policies as it enforces them. MetalLB has none. */
+  former: Enforcement | undefined;
   readonly sources: readonly Source[];
   readonly objects: ManifestObject[] = [];
   readonly #plugin: Plugin;

@@ -12,6 +12,7 @@ import { formatCidr, parseCidr, without } from '../net/cidr.ts';
 import { equal } from '../store/equal.ts';
 import { getOrCreate } from '../store/get-or-create.ts';
 import { migrateAdminPolicies } from './admin-network-policies.ts';
+import { knownApiServers, nodePeers } from './cluster-peers.ts';
 import { type ClusterPolicy, type ClusterRule, type Direction, peersField } from './cluster-policies.ts';
 import type { Fields } from './field.ts';
 import type { Migration } from './migration.ts';
@@ -51,7 +52,9 @@ export function writePolicies(
     getOrCreate(byPolicy, rule.policy, () => []).push(rule);
   for (const policy of policies) {
     const own = byPolicy.get(policy) ?? [];
-    const allowing = own.flatMap((rule, index) => (rule.allows ? withoutDenied(rule, own.slice(0, index)) : []));
+    const allowing = own.flatMap((rule, index) =>
+      rule.allows ? withoutDenied(migration, rule, own.slice(0, index)) : [],
+    );
     if (policy.namespace === undefined) writeForOutside(migration, policy, allowing, known);
     else writeNetworkPolicies(migration, policy, policy.namespace, policy.isolates, allowing);
   }
@@ -69,27 +72,25 @@ export function writePolicies(
 }
 
 /** A ClusterNetworkPolicy can't deny clients by address. So a rule does not admit the networks that its policy has denied before. */
-function withoutDenied(rule: Rule, earlier: readonly Rule[]): Rule {
-  const denied = earlier
+function withoutDenied(migration: Migration, rule: Rule, earlier: readonly Rule[]): Rule {
+  const denials = earlier
     .filter(({ allows, direction, ports }) => !allows && direction === 'ingress' && ports.length === 0)
     .filter(({ subjects }) => equal(subjects, rule.subjects))
-    .flatMap(({ peers }) => peers.flatMap((peer) => (peer.type === 'networks' ? cidrsOf(peer) : [])));
-  if (rule.direction !== 'ingress' || denied.length === 0) return rule;
-  const peers = rule.peers.flatMap((peer): readonly Peer[] => {
-    if (peer.type === 'networks') return networkPeers(peer.cidr, [...peer.except, ...denied]);
-    if (peer.type !== 'anybody') return [peer];
-    return [{ type: 'pods', set: allPods }, ...everywhere.flatMap((cidr) => networkPeers(cidr, denied))];
-  });
-  if (
-    rule.peers.some(
-      (peer) => peer.type === 'networks' && peer.isOutside && networkPeers(peer.cidr, denied).length === 0,
-    )
-  )
-    rule.field.note(
-      'A network that this policy denies has these addresses, so they are left out, also those of nodes.',
-      'less',
-    );
-  return { ...rule, peers };
+    .flatMap(({ peers }) => peers.filter((peer) => peer.type === 'networks'));
+  if (rule.direction !== 'ingress' || denials.length === 0) return rule;
+  // Cilium's networks deny neither nodes nor API servers, whatever addresses these have.
+  const ofNodes = denials.filter(({ hasNodes }) => hasNodes !== false);
+  const rest = (peer: Peer): readonly Peer[] => {
+    if (peer.type !== 'networks') return [peer];
+    const denied = peer.isOutside && peer.hasNodes !== false ? ofNodes : denials;
+    return networkPeers(peer.cidr, [...peer.except, ...denied.flatMap(cidrsOf)]);
+  };
+  const anybody = (): readonly Peer[] => [
+    { type: 'pods', set: allPods },
+    ...everywhere.flatMap((cidr) => networkPeers(cidr, [])),
+    ...(ofNodes.length === 0 ? [...nodePeers({ ...rule, migration }, rule.field), ...knownApiServers(migration)] : []),
+  ];
+  return { ...rule, peers: rule.peers.flatMap((peer) => (peer.type === 'anybody' ? anybody() : peer)).flatMap(rest) };
 }
 
 const cidrsOf = ({ cidr, except }: Extract<Peer, { type: 'networks' }>): readonly string[] =>
@@ -150,7 +151,8 @@ function writeNetworkPolicies(
     );
   for (const selector of here(policy.subjects)) for (const direction of directions) rulesOf(selector, direction);
   for (const { direction, subjects, peers, ports } of allowing) {
-    const listed = peers.flatMap((peer) => networkPolicyPeer(peer, namespace));
+    const all = peers.flatMap((peer) => networkPolicyPeer(peer, namespace));
+    const listed = [...new Map(all.map((each) => [JSON.stringify(each), each])).values()];
     const isAnybody = peers.some(({ type }) => type === 'anybody');
     if (!directions.includes(direction) || (listed.length === 0 && !isAnybody)) continue;
     const rule = written({

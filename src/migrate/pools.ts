@@ -1,5 +1,7 @@
 /** Pools of Calico, Cilium and MetalLB: those of pods become Subnets of the Vpc `default`, those of Services LoadBalancerIPPools. */
 import { defaultName, type LabelSelector } from '../api/index.ts';
+import type { ManifestObject } from '../manifests/documents.ts';
+import { selects } from '../model/kubernetes/selector.ts';
 import { formatCidr, type Range, cidrsOf as split } from '../net/cidr.ts';
 import { poolClass } from '../topology/services/pool-selection.ts';
 import type { Field, Fields, Source } from './field.ts';
@@ -137,7 +139,7 @@ export function writeServicePool(
     namespaceSelector,
   };
   migration.add('LoadBalancerIPPool', from.name, spec, { from });
-  if (!isAnnounced) from.note(`Subnetes does not announce these addresses yet. ${announce}`);
+  if (!isAnnounced) from.note(`Subnetes does not announce these addresses yet. ${announce}`, 'less');
   if (!isAutomatic) from.note(`Services ask for this pool with the label ${poolLabel}: ${from.name}.`);
 }
 
@@ -149,7 +151,31 @@ export const announce =
 export function listClasses(migration: Migration, classes: RegExp): void {
   for (const { spec } of migration.of('Service', coreGroup))
     if (classes.test(spec.at('loadBalancerClass').peek))
-      spec.at('loadBalancerClass').leave(`Create the Service again without it, or with ${poolClass}.`);
+      spec.at('loadBalancerClass').leave(`Create the Service again without it, or with ${poolClass}.`, 'less');
+}
+
+/** Marks the Services of type LoadBalancer whose clients the new pools would not keep. */
+export function listLoadBalancers(migration: Migration): void {
+  const specsOf = (kind: string): readonly ManifestObject[] => migration.objects.filter((each) => each.kind === kind);
+  const pools = specsOf('LoadBalancerIPPool');
+  const announced = specsOf('BGPPeer')
+    .flatMap(({ spec }) => (spec?.announce ?? []) as readonly Fields[])
+    .map((each) => each.loadBalancerIPPool);
+  for (const service of pools.length === 0 ? [] : migration.of('Service', coreGroup)) {
+    const { spec, labels, namespace } = service;
+    if (spec.at('type').peek !== 'LoadBalancer' || spec.at('loadBalancerClass').isSet) continue;
+    const own = pools.filter(
+      (pool) =>
+        selects(pool.spec?.serviceSelector ?? {}, labels) &&
+        selects(pool.spec?.namespaceSelector ?? {}, migration.labelsOfNamespace(namespace)),
+    );
+    if (own.length === 0)
+      service.note('No new pool selects it, so it gets no address. Give it the labels that a pool asks for.', 'less');
+    else if (own.some(({ metadata }) => !announced.includes(metadata.name)))
+      service.note(`Nothing announces the addresses of its pool. ${announce}`, 'less');
+    if (own.length > 0 && !spec.at('loadBalancerIP').isSet)
+      service.note("It may get another address. To keep today's, write it into spec.loadBalancerIP.", 'less');
+  }
 }
 
 /** The advice for an annotation that asks for addresses. */

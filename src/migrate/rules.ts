@@ -1,4 +1,4 @@
-/** The policies of Calico and Cilium in one form: ordered rules about sets of pods. */
+/** The policies of other plugins in one form: ordered rules about sets of pods. */
 import type { LabelSelector } from '../api/index.ts';
 import { formatCidr, parseCidr, without } from '../net/cidr.ts';
 import type { Field, Mark, Source } from './field.ts';
@@ -42,6 +42,8 @@ export type Peer =
       readonly except: readonly string[];
       /** The plugin never matches pods with it. */
       readonly isOutside?: boolean;
+      /** Whether the plugin matches all nodes with it, or none. Absent: those that have such an address. */
+      readonly hasNodes?: boolean;
     }
   | { readonly type: 'nodes'; readonly selector: LabelSelector }
   | { readonly type: 'name'; readonly name: string };
@@ -78,6 +80,18 @@ export interface Tier {
   readonly passesRest?: boolean;
   /** How many rules come before Kubernetes' NetworkPolicies; absent if those are in another tier. */
   readonly kubernetesAt?: number;
+}
+
+/** The tier of a plugin that has no own policies beside Kubernetes' NetworkPolicies. */
+export const kubernetesTier: Tier = { policies: [], rules: [], kubernetesAt: 0 };
+
+/** How a plugin enforces policies. */
+export interface Enforcement {
+  readonly tiers: readonly Tier[];
+  /** An ipBlock of a NetworkPolicy matches neither pods nor nodes. */
+  readonly blocksAreOutside?: boolean;
+  /** The network from which nodes reach pods. Absent: they have addresses among those of the pods. */
+  readonly joinCidr?: string;
 }
 
 /** The mark of a rule that now matches more packets, and of one that matches fewer. @param allows `undefined` for a Pass */

@@ -77,6 +77,14 @@ export class Workloads {
   }
 }
 
+const found = new WeakMap<Migration, Workloads>();
+
+/** The workloads of a migration, which are collected once. */
+export function workloadsOf(migration: Migration): Workloads {
+  if (!found.has(migration)) found.set(migration, new Workloads(migration));
+  return found.get(migration)!;
+}
+
 /** The pods of a workload as targets of IPs, if their names outlast them. @param least how many members of a StatefulSet are meant at least */
 export function targetsOf(
   { source }: Workload,

@@ -70,8 +70,24 @@ export interface PolicyVerdict {
 }
 
 /** The verdict at the sender (`egress`) or at the receiver. */
-export const policyVerdict = (world: World<Inputs>, direction: Direction, attempt: Attempt): PolicyVerdict =>
-  new Question(world, direction, attempt).answer();
+export const policyVerdict = (
+  world: World<Inputs>,
+  direction: Direction,
+  attempt: Attempt,
+  among?: Selecting,
+): PolicyVerdict => new Question(world, direction, attempt, among).answer();
+
+/** The policies that select one pod. With them, each of many verdicts about that pod skips the others. */
+export interface Selecting {
+  readonly ofCluster: readonly ClusterNetworkPolicyFacts[];
+  readonly networkPolicies: readonly string[];
+  readonly securityGroups: readonly string[];
+}
+
+export function policiesSelecting(world: World<Inputs>, pod: PartyPod): Selecting {
+  const party = { address: '', pod };
+  return new Question(world, 'egress', { from: party, to: party, protocol: 'Other', port: undefined }).selecting(pod);
+}
 
 const clusterPoliciesInOrder: Derivation<Inputs, readonly ClusterNetworkPolicyFacts[]> = {
   name: 'clusterPoliciesInOrder',
@@ -111,12 +127,14 @@ class Question {
   readonly #world: World<Inputs>;
   readonly #direction: Direction;
   readonly #attempt: Attempt;
+  readonly #among: Selecting | undefined;
   readonly #own: Party;
   readonly #other: Party;
   /** What the rules that could not be judged would have said. */
   readonly #doubts = new Set<string>();
 
-  constructor(world: World<Inputs>, direction: Direction, attempt: Attempt) {
+  constructor(world: World<Inputs>, direction: Direction, attempt: Attempt, among?: Selecting) {
+    this.#among = among;
     this.#world = world;
     this.#direction = direction;
     this.#attempt = attempt;
@@ -133,8 +151,23 @@ class Question {
     };
   }
 
+  selecting({ namespace, labels }: PartyPod): Selecting {
+    const world = this.#world;
+    return {
+      ofCluster: world
+        .derive(clusterPoliciesInOrder, '')
+        .filter(({ subject }) => subject && selects(subject.podSelector, labels) && this.#isMember(subject, this.#own)),
+      networkPolicies: world
+        .derive(keysInNamespace, 'NetworkPolicy', namespace)
+        .filter((key) => selects(world.get('NetworkPolicy', key)!.podSelector, labels)),
+      securityGroups: world
+        .derive(keysInNamespace, 'SecurityGroup', namespace)
+        .filter((key) => this.#isInGroup(key, this.#own)),
+    };
+  }
+
   #ofTier(tier: ClusterPolicyTier): Decided | undefined {
-    for (const policy of this.#world.derive(clusterPoliciesInOrder, '')) {
+    for (const policy of this.#among?.ofCluster ?? this.#world.derive(clusterPoliciesInOrder, '')) {
       if (policy.tier !== tier || !policy.subject || !this.#isMember(policy.subject, this.#own)) continue;
       for (const { action, peers, ports } of policy[this.#direction].flatMap((rule) => inForce(rule) ?? [])) {
         const isPeer = anyOrAll(peers, (peer) => this.#isClusterPeer(peer));
@@ -149,7 +182,7 @@ class Question {
   #ofNamespace({ namespace, labels }: PartyPod): Decided | undefined {
     const [world, direction] = [this.#world, this.#direction];
     const said = new Map<string, boolean>();
-    for (const key of world.derive(keysInNamespace, 'NetworkPolicy', namespace)) {
+    for (const key of this.#among?.networkPolicies ?? world.derive(keysInNamespace, 'NetworkPolicy', namespace)) {
       const { podSelector, [direction]: rules } = world.get('NetworkPolicy', key)!;
       if (!rules || !selects(podSelector, labels)) continue;
       const allows = rules.some(({ peers, ports }) => {
@@ -160,7 +193,7 @@ class Question {
       });
       said.set(`NetworkPolicy ${key}`, allows);
     }
-    for (const key of world.derive(keysInNamespace, 'SecurityGroup', namespace)) {
+    for (const key of this.#among?.securityGroups ?? world.derive(keysInNamespace, 'SecurityGroup', namespace)) {
       const { ingress = [], egress } = world.get('SecurityGroup', key)!.spec;
       const rules = direction === 'ingress' ? ingress : egress;
       if (!rules || !this.#isInGroup(key, this.#own)) continue;

@@ -1,13 +1,7 @@
 /** `subnetes migrate`: objects of other network plugins as objects of Subnetes, what is left over, and who loses or gains connections. */
 import type { Effect } from '../../../src/migrate/effect.ts';
 import type { Remainder } from '../../../src/migrate/field.ts';
-import {
-  type Checked,
-  migrate as convert,
-  type Migrated,
-  manifestOf,
-  type PluginName,
-} from '../../../src/migrate/index.ts';
+import { type Checked, migrate as convert, type Migrated, type PluginName } from '../../../src/migrate/index.ts';
 import type { MigrationOptions } from '../../../src/migrate/migration.ts';
 import { networkOf } from '../../../src/migrate/values.ts';
 import { parseCidr } from '../../../src/net/cidr.ts';
@@ -45,7 +39,7 @@ export async function migrate(plugin: PluginName, paths: readonly string[], flag
   const checked = migrated.check(() => doing(`checking ${counted(objects.length, 'object')}`));
   if (flags.output === 'json') result('json', { objects, remainders, unneeded, kept, ...checked }, '');
   else {
-    if (objects.length > 0) print('stdout', manifestOf(objects).trimEnd());
+    if (objects.length > 0) print('stdout', migrated.manifest().trimEnd());
     report(migrated, checked);
   }
   return checked.findings.some(({ severity }) => severity === 'error') ? 1 : 0;
@@ -76,6 +70,11 @@ function linesOf(remainders: readonly Remainder[]): readonly string[] {
 
 /** What changes connections comes last, where people look. */
 function report({ objects, remainders, unneeded, kept }: Migrated, { findings, connections }: Checked): void {
+  if (objects.some(({ kind }) => kind === 'ClusterNetworkPolicy'))
+    progress(
+      'warning',
+      'install the CRD of ClusterNetworkPolicy first. Without it, kubectl applies only the other policies, which allow and deny too little',
+    );
   for (const line of linesOf(remainders.filter(({ opens, closes }) => !opens && !closes))) progress('warning', line);
   for (const { severity, object = 'output', code, message } of findings)
     progress(severity, `new ${object} (${code}): ${message}`);

@@ -14,7 +14,7 @@ import {
   writeServicePool,
 } from '../pools.ts';
 import { anyOverlap, isIn, networkOf, noBgp, rangesOf, selectorFrom } from '../values.ts';
-import { migrateLimits, needsName, targetsOf, Workloads } from '../workloads.ts';
+import { migrateLimits, needsName, targetsOf, type Workloads, workloadsOf } from '../workloads.ts';
 import { migrateCalicoPolicies } from './policies.ts';
 import { podsInNamespaces } from './selectors.ts';
 
@@ -42,6 +42,7 @@ export const calico: Plugin = {
     StagedKubernetesNetworkPolicy: staged,
     StagedNetworkPolicy: staged,
   },
+  carriers: /^(BGPConfiguration|BGPPeer|EgressGatewayPolicy)$/,
   records: /^(BlockAffinity|CalicoNodeStatus|ClusterInformation|IPAMBlock|IPAMHandle|TigeraStatus|WorkloadEndpoint)$/,
   isWritten: (key) =>
     /\/(podIPs?|containerID|metadata|tier|kind|name|IPv[46](Address|\w+Addr\w*)|Interfaces|\w*WireguardPublicKey\w*|VXLANTunnelMAC\w*)$/.test(
@@ -56,7 +57,7 @@ export const calico: Plugin = {
     loadBalancerIPs: askForAddress,
   },
   convert(migration) {
-    const workloads = new Workloads(migration);
+    const workloads = workloadsOf(migration);
     const pools = withDefaultPair(migration.of('IPPool').flatMap((source) => poolOf(migration, source)));
     const cidrs = pools.flatMap((pool) => pool.cidrs);
     const reserved = migration
@@ -113,7 +114,7 @@ function poolOf(migration: Migration, source: Source): readonly PodPool[] {
   const isPlain = namespaces !== undefined && others.length === 0;
   if (!isPlain) spec.at('namespaceSelector').leave('No single label selector of Kubernetes says the same.');
   const hides = spec.at('natOutgoing').flag() === true;
-  if (!hides) spec.at('natOutgoing').note(`Its pods leave with their own addresses. ${noBgp}`);
+  if (!hides) spec.at('natOutgoing').note(`Its pods leave with their own addresses. ${noBgp}`, 'less');
   return [
     {
       sources: [source],

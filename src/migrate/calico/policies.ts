@@ -19,6 +19,7 @@ import {
   wider,
 } from '../rules.ts';
 import { anyOverlap, everywhere, nameLabel, networkOf, peekCidrs, selectorFrom } from '../values.ts';
+import { workloadsOf } from '../workloads.ts';
 import { parseSelector, podsInNamespaces, podsSelected } from './selectors.ts';
 import { type Ordered, writeTiers } from './tiers.ts';
 
@@ -219,10 +220,26 @@ function peersOf(use: PeerUse, rule: Field, end: Field, namespace: string | unde
   if (isGlobal && networks.length + nodes.length === 0)
     return 'It selects HostEndpoints, or GlobalNetworkSets that these files do not have.';
   if (isGlobal) for (const key of ['selector', 'notSelector', 'namespaceSelector']) end.at(key).text();
-  if (allows === false && networks.length === 0 && end.at('selector').isSet)
+  if (seesNodes && networks.length + nodes.length === 0 && !sets.some((set) => looksLikePods(migration, set)))
+    end
+      .at('selector')
+      .note(
+        'No workload of these files has such labels. If it selects NetworkSets, threat feeds or HostEndpoints, write their networks into the rule.',
+        narrower(allows),
+      );
+  else if (allows === false && networks.length === 0 && end.at('selector').isSet)
     end.at('selector').note('It now denies pods only. If it also selects NetworkSets, add them to these files.');
   return [...sets.map((set): Peer => ({ type: 'pods', set })), ...networks, ...nodes];
 }
+
+const podLabel = /^(app|k8s-app|app\.kubernetes\.io\/.*)$/;
+
+/** Calico's selectors do not say whether they mean pods or sets of networks. */
+const looksLikePods = (migration: Migration, { namespaces, pods }: PodSet): boolean =>
+  namespaces.length > 0 ||
+  selects(selectorFrom(pods), {}) ||
+  pods.some(({ key }) => podLabel.test(key)) ||
+  workloadsOf(migration).all.some(({ labels }) => selects(selectorFrom(pods), labels));
 
 const nodeLabel = /^(node-role\.kubernetes\.io\/|kubernetes\.io\/(hostname|os|arch)$)/;
 

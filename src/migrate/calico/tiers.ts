@@ -44,7 +44,7 @@ export function writeTiers(migration: Migration, unsorted: readonly Ordered[]): 
   const earlier = tiers.slice(0, at).map(inFront);
   const later = inOneList(tiers.slice(at + 1).map(rulesToEnd), [], 'Allow');
   const policies = [...earlier.flatMap((each) => each.policies), ...tiers[at]!.policies];
-  migration.formerTiers = tiers;
+  migration.former = { tiers };
   writePolicies(migration, policies, ofDefaultTier(migration, membersOf('default'), later), {
     earlier: earlier.map(({ rules }) => rules),
     later,

@@ -35,14 +35,14 @@ function migratePeer(
   pools: readonly string[],
 ): boolean {
   if (peer.at('peerAddress').peek === '' || typeof instance.at('localASN').value !== 'number') {
-    peer.leave("It lacks peerAddress or localASN. Write a BGPPeer with the router's address or interface.");
+    peer.leave("It lacks peerAddress or localASN. Write a BGPPeer with the router's address or interface.", 'less');
     return false;
   }
   for (const each of [instance, peer]) each.without('It only names the entry.', 'name');
   const reference = peer.at('peerConfigRef');
   const config = migration.named('CiliumBGPPeerConfig', reference.at('name').text())?.spec;
   reference.without('It is the default.', 'group', 'kind');
-  if (!config) reference.leave('These files lack its CiliumBGPPeerConfig, so the BGPPeer announces nothing.');
+  if (!config) reference.leave('These files lack its CiliumBGPPeerConfig, so the BGPPeer announces nothing.', 'less');
   const hops = config?.at('ebgpMultihop').number() ?? 1;
   const address = canonicalAddress(peer.at('peerAddress').text());
   const router = { address, asn: peer.at('peerASN').number() || undefined, maxHops: hops > 1 ? hops : undefined };
@@ -100,6 +100,7 @@ function isOfPools(entry: Field, hasPools: boolean): boolean {
   if (!entry.at('advertisementType').oneOf('Service') || !addresses.some((each) => each.oneOf('LoadBalancerIP')))
     entry.leave(
       'Only the addresses of load balancers are converted. For pods, list their Subnet in spec.announce of the BGPPeer.',
+      'less',
     );
   else if (!hasPools)
     entry.leave('These files have no CiliumLoadBalancerIPPool. List the pools in spec.announce of the BGPPeer.');

@@ -45,6 +45,7 @@ export const cilium: Plugin = {
     CiliumL2AnnouncementPolicy: `The nodes answer no ARP for the addresses of a pool. ${announce}`,
     CiliumLocalRedirectPolicy: 'Use a Service with internalTrafficPolicy: Local.',
   },
+  carriers: /^Cilium(BGP|EgressGateway|L2Announcement|LocalRedirect)|EnvoyConfig$/,
   records: /^Cilium(Endpoint|EndpointSlice|Identity|Node|BGPNodeConfig)$/,
   isWritten: (key, { kind }) => kind === 'Node' && /^(network\.cilium\.io\/|io\.cilium\.network\.)/.test(key),
   advice: {

@@ -3,6 +3,7 @@
 import { selects } from '../../model/kubernetes/selector.ts';
 import { canonicalName } from '../../model/policies/domain-names.ts';
 import { parseCidr } from '../../net/cidr.ts';
+import { equal } from '../../store/equal.ts';
 import { apiServerPeers, knownApiServers, nodePeers, noService, serviceBackends } from '../cluster-peers.ts';
 import { type Direction, directions, isPortName, leaveRule, type Port, peersField } from '../cluster-policies.ts';
 import type { Field, Source } from '../field.ts';
@@ -55,7 +56,7 @@ export function migrateCiliumPolicies(migration: Migration, podCidrs: readonly s
   );
   for (const { spec } of migration.of('NetworkPolicy', /^networking\.k8s\.io$/)) listBlocks(spec);
   const policies = all.map(({ policy }) => policy);
-  migration.formerTiers = [{ policies, rules, kubernetesAt: rules.length }];
+  migration.former = { tiers: [{ policies, rules, kubernetesAt: rules.length }], blocksAreOutside: true };
   writePolicies(migration, policies, rules);
 }
 
@@ -72,7 +73,15 @@ function policyOf(migration: Migration, from: Source, spec: Field, index: number
   spec.explain({ log: 'Create a FlowExport with content: PolicyDecisions.' });
   const has = (direction: Direction): boolean =>
     [direction, `${direction}Deny`].some((key) => spec.at(key).items().length > 0);
-  const isolates = directions.filter((direction) => spec.at('enableDefaultDeny', direction).flag() ?? has(direction));
+  const isolates = directions.filter(
+    (direction) => spec.at('enableDefaultDeny', direction).flag() !== false && has(direction),
+  );
+  for (const field of directions.filter((each) => !has(each)).map((each) => spec.at('enableDefaultDeny', each)))
+    if (field.value === true)
+      field.note(
+        'Cilium 1.20 ignores it without a rule in this direction, and so does the output. To deny, add the rule {}.',
+        true,
+      );
   if (isolates.length === 0 && !directions.some(has))
     spec.note('It has no rules, so Cilium does not restrict its pods. No object is written.');
   // Cilium replaces another namespace in the selector by the policy's own.
@@ -99,7 +108,7 @@ function podSetOf(migration: Migration, field: Field): PodSet | string {
       const cluster = clusterName(migration);
       if (!selects({ matchExpressions: [requirement] }, { [requirement.key]: cluster }))
         return `It selects pods of another cluster than "${cluster}". If that is not this cluster's name, give --cluster-name.`;
-    } else if (key.includes(':') || key.startsWith('io.cilium.')) return noSelector;
+    } else if (/:|^(io\.cilium|reserved)\./.test(key)) return noSelector;
     else pods.push({ ...requirement, key });
   }
   return selector ? { namespaces, pods } : noSelector;
@@ -170,6 +179,9 @@ function portsOf(reading: Reading, entry: Field): readonly Port[] | undefined {
           : { protocol: each, port, endPort: last },
       );
     });
+  const requests = entry.at('rules', 'http');
+  if (requests.items().some(({ value }) => equal(value, {})))
+    requests.leave('It allows every request, so the port is now open for any protocol.', true);
   const names = entry.at('rules', 'dns');
   if (names.items().some((each) => each.at('matchPattern').value === '*'))
     names.unneeded('Pods resolve every name, and agents see the answers.');
@@ -278,7 +290,7 @@ function outside(reading: Reading, field: Field, texts: readonly string[], excep
       `It now also ${allows ? 'allows' : 'denies'} ${whom} that have these addresses. ${podCidrs.length > 0 ? 'Take their ranges out' : 'Give --pod-cidrs to take the pods out'}.`,
       wider(allows),
     );
-  return peers.map((peer) => ({ ...peer, isOutside: true }));
+  return peers.map((peer) => ({ ...peer, isOutside: true, hasNodes: false }));
 }
 
 function cidrSet(reading: Reading, item: Field): readonly Peer[] {

@@ -4,7 +4,16 @@ import { canonicalAddress } from '../../net/loose.ts';
 import { isIPv6Text } from '../../net/text.ts';
 import type { Field, Fields, Source } from '../field.ts';
 import type { Migration } from '../migration.ts';
-import { addressesOf, anyOverlap, isCovered, peekCidrs, routeGateways, withoutDots, written } from '../values.ts';
+import {
+  addressesOf,
+  anyOverlap,
+  isCovered,
+  peekCidrs,
+  routeGateways,
+  withoutDots,
+  writeEvpn,
+  written,
+} from '../values.ts';
 import { cidrsOfSubnet, type Networks, vpcNamed, vpcOf } from './networks.ts';
 
 /** A rule that lets pods leave through a Gateway. */
@@ -27,6 +36,7 @@ export interface Gateways {
 export const usualExternal = 'ovn-vpc-external-network';
 
 const noPods = 'A Gateway needs no pods.';
+const limit = 'Write the rates into spec.qos of the Gateway or of the floating IP.';
 const placement = 'Write spec.placement.nodeSelector.';
 
 export function migrateGateways(migration: Migration, networks: Networks): Gateways {
@@ -75,6 +85,7 @@ export function migrateGateways(migration: Migration, networks: Networks): Gatew
       if (other !== undefined && (more.length > 0 || cidrsOfSubnet(each).length === 1)) {
         field.leave(
           `It is only a part of Subnet ${each.name}, so these pods have no way out. Write an Egress that selects them.`,
+          'less',
         );
         continue;
       }
@@ -114,9 +125,9 @@ export function migrateGateways(migration: Migration, networks: Networks): Gatew
     spec.explain({
       nodeSelector: placement,
       selectors: 'Write an Egress that selects these pods and names this Gateway.',
-      bandwidth: 'Gateways have no limit. Limit the pods with QoSPolicies.',
+      bandwidth: limit,
       bgpConf: routeGateways,
-      evpnConf: 'Subnetes has no EVPN.',
+      evpnConf: writeEvpn,
     });
   }
   for (const gateway of migration.of('VpcNatGateway')) {
@@ -142,11 +153,11 @@ export function migrateGateways(migration: Migration, networks: Networks): Gatew
       selector: placement,
       affinity: placement,
       bgpSpeaker: routeGateways,
-      qosPolicy: 'Gateways have no limit.',
+      qosPolicy: limit,
     });
   }
   for (const rule of migration.of('IptablesSnatRule'))
-    if (!rule.account.isUsed) rule.leave('These files do not have its IptablesEIP and VpcNatGateway.');
+    if (!rule.account.isUsed) rule.leave('These files do not have its IptablesEIP and VpcNatGateway.', 'less');
   return { external, ways };
 }
 
@@ -155,7 +166,7 @@ export function addressesOfEip(eip: Source): readonly string[] {
   const { spec } = eip;
   spec.at('natGwDp').text();
   spec.without('The Gateway answers for the address with a MAC address of its own.', 'macAddress', 'type', 'namespace');
-  spec.explain({ qosPolicy: 'Gateways have no limit. Limit the pods with QoSPolicies.' });
+  spec.explain({ qosPolicy: limit });
   const addresses = addressesOf(...['v4ip', 'v6ip', 'v4Ip', 'v6Ip'].map((key) => spec.at(key)));
   return addresses.length > 0
     ? addresses

@@ -3,11 +3,13 @@
 import { defaultRoute, definitionsOf, migrateAttachments } from '../additional-networks.ts';
 import { migrateAdminPolicies } from '../admin-network-policies.ts';
 import type { Migration, Plugin } from '../migration.ts';
+import { kubernetesTier } from '../rules.ts';
 import { routeGateways, writeEvpn } from '../values.ts';
 import { migrateLimits, Workloads } from '../workloads.ts';
 import { migrateSpeakers } from './bgp.ts';
+import { groupTier } from './former-groups.ts';
 import { migrateGateways } from './gateways.ts';
-import { definitionOf, Networks, prefix } from './networks.ts';
+import { cidrsOfSubnet, definitionOf, joinSubnet, Networks, prefix } from './networks.ts';
 import { migratePods } from './pods.ts';
 import { migrateSecurityGroups } from './security-groups.ts';
 import { migrateProviderNetwork, migrateSubnets } from './subnets.ts';
@@ -32,9 +34,10 @@ export const kubeOvn: Plugin = {
   // The keys for networks of other plugins begin with the name of the network.
   keys: /(^|\.)(ovn|provider-network)\.kubernetes\.io\/|\.kubernetes\.io\/(ip_\w+|mac_address|logical_\w+|default_route|routes|allocated|cidr|gateway)(\.|$)|^kubeovn\.io\//,
   guards: /\/(security_groups|logical_switch|network_policy_for)$/,
+  carriers: /(natRule|LBRule|Conf)$|^VpcDns$/,
   configMaps: {
     'ovn-external-gw-config': 'Create a Gateway on an External Subnet.',
-    'ovn-ic-config': 'Subnetes does not connect clusters.',
+    'ovn-ic-config': 'Connect the clusters with subnetes connect.',
     'ovn-vpc-nat-config': noGatewayPods,
     'ovn-vpc-nat-gw-config': noGatewayPods,
     'vpc-dns-config': dns,
@@ -51,7 +54,7 @@ export const kubeOvn: Plugin = {
     OvnEip: unusedAddress,
     OvnSnatRule:
       'Create a Gateway with this address on the External Subnet, and name it in egress.gateways of the Subnet.',
-    QoSPolicy: 'It limits gateways. A QoSPolicy of Subnetes limits pods.',
+    QoSPolicy: 'It limits gateways. Write its rates into spec.qos of the Gateway.',
     RouterLBRule: 'Use a Service of type LoadBalancer with a LoadBalancerIPPool.',
     SwitchLBRule: 'Use a Service: it works in every Vpc.',
     Vlan: 'No Subnet of these files is in it. A Subnet has its VLAN in spec.physical.',
@@ -104,7 +107,9 @@ function convert(migration: Migration): void {
   const choices = migratePods(migration, networks, workloads);
   const converted = migrateSubnets(migration, { networks, workloads, gateways, choices });
   migrateSpeakers(migration, networks, converted);
-  migrateSecurityGroups(migration, workloads);
+  const join = migration.named('Subnet', joinSubnet);
+  const [joinCidr = '100.64.0.0/16'] = join ? cidrsOfSubnet(join) : [];
+  migration.former = { tiers: [groupTier(migrateSecurityGroups(migration, workloads)), kubernetesTier], joinCidr };
   migrateLimits(migration, workloads, { ingress: `${prefix}ingress_rate`, egress: `${prefix}egress_rate` }, 1e6);
   migrateLimits(migration, workloads);
   migrateAdminPolicies(migration);

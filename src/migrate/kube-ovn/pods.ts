@@ -215,7 +215,7 @@ function migrateFloating({ migration, networks, pins }: Pods, rule: Source): voi
       holders.length > 1 && !isOne
         ? 'Several pods have its address, and these files do not show its Vpc'
         : 'These files lack its EIP, or the IP and the Subnet of its pod';
-    rule.leave(`${cause}. Create an IP with floating: true on the External Subnet.`);
+    rule.leave(`${cause}. Create an IP with floating: true on the External Subnet.`, 'less');
     return;
   }
   spec.at('ipType').oneOf('ip');

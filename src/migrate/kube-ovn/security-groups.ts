@@ -7,7 +7,8 @@ import { getOrCreate } from '../../store/get-or-create.ts';
 import { type Direction, directions, leaveRule } from '../cluster-policies.ts';
 import type { Field, Fields, Source } from '../field.ts';
 import type { Migration } from '../migration.ts';
-import { anyOverlap, cidrsOf, partsOf, peekCidrs, withoutDots, written } from '../values.ts';
+import { inNamespace, type PodSet } from '../rules.ts';
+import { anyOverlap, cidrsOf, partsOf, peekCidrs, requirementsOf, withoutDots, written } from '../values.ts';
 import type { Workload, Workloads } from '../workloads.ts';
 import { cidrsOfSubnet, prefix } from './networks.ts';
 
@@ -19,8 +20,12 @@ const mostPeers = 16;
 const groupNamed = (name: string): string => withoutDots(name).slice(0, 63);
 const groupsOf = ({ annotations }: Workload): readonly string[] => annotations.at(annotation).peekAll;
 
-/** Writes a SecurityGroup for each group and namespace whose pods name it. */
-export function migrateSecurityGroups(migration: Migration, workloads: Workloads): void {
+/** Writes a SecurityGroup for each group and namespace whose pods name it. @returns the pods that each group now selects */
+export function migrateSecurityGroups(
+  migration: Migration,
+  workloads: Workloads,
+): ReadonlyMap<Source, readonly PodSet[]> {
+  const selected = new Map<Source, PodSet[]>();
   const members = new Map<string, Workload[]>();
   for (const workload of workloads.all) {
     const field = workload.annotations.at(annotation);
@@ -57,6 +62,7 @@ export function migrateSecurityGroups(migration: Migration, workloads: Workloads
         );
         continue;
       }
+      getOrCreate(selected, group, () => []).push({ ...inNamespace(namespace), pods: requirementsOf(podSelector) });
       const actual = migration.add(
         'SecurityGroup',
         groupNamed(name),
@@ -72,6 +78,7 @@ export function migrateSecurityGroups(migration: Migration, workloads: Workloads
         );
     }
   }
+  return selected;
 }
 
 /** The rules of one direction, joined by their ports. Kube-OVN drops what no rule allows, and so does Subnetes. */

@@ -60,7 +60,10 @@ export function migrateSubnets(migration: Migration, around: Around): readonly S
       (around.networks.namespacesOf(subnet.name).size > 0 ||
         around.choices.has(subnet.name) ||
         subnet.spec.at('namespaceSelectors').isSet);
-    subnet.leave(hasPods ? `${problem} Without it, its pods start in the Subnet default.` : problem, hasPods);
+    subnet.leave(
+      hasPods ? `${problem} Without it, its pods start in the Subnet default.` : problem,
+      hasPods ? 'both' : 'less',
+    );
     return false;
   });
 }
@@ -127,7 +130,7 @@ function migrateSubnet(migration: Migration, subnet: Source, around: Around): vo
     'enableEcmp',
     'disableGatewayCheck',
   );
-  spec.without('Subnetes does not connect clusters.', 'disableInterConnection');
+  spec.without('A VpcPeering lists the ranges that another cluster reaches.', 'disableInterConnection');
   spec.explain({ acls }, 'both');
   spec.explain({
     dhcpV4Options: dhcpOptions,
@@ -236,6 +239,13 @@ function overlayOf(
     leavesByNodes && spec.at('natOutgoing').flag() !== true ? { mode: 'Distributed', snat: 'Disabled' } : undefined;
   const isPrivate = spec.at('private').flag() === true;
   if (!isPrivate) spec.without('The Subnet is not private.', 'allowSubnets');
+  else
+    spec
+      .at('private')
+      .note(
+        'It now limits only who connects to its pods, and a NetworkPolicy no longer admits others. Add such clients to isolation.allowFrom, and limit where the pods connect with a NetworkPolicy.',
+        'both',
+      );
   const allowFrom = isPrivate ? cidrsOf(spec.at('allowSubnets')).map((cidr) => ({ cidr })) : [];
   const hasIPv6 = common.cidrs.some((cidr) => isIPv6Text(cidr));
   if (!hasIPv6) spec.without('The Subnet has no IPv6 range.', 'enableIPv6RA');

@@ -27,8 +27,13 @@ function migrateVpc(migration: Migration, vpc: Source): void {
   for (const route of spec.at('staticRoutes').items()) {
     route.without('Several next hops always share the flows, and are not watched.', 'ecmpMode');
     if (route.at('routeTable').isSet)
-      route.leave('A router has one table of routes. Write spec.policyRoutes with sources.');
+      route.leave('A router has one table of routes. Write spec.policyRoutes with sources.', 'less');
     else if (peeringsOf(vpc).some((peering) => leadsOver(route, peering))) continue;
+    else if (gatewayPods.includes(route.at('nextHopIP').peek) && !everywhere.includes(route.at('cidr').peek))
+      route.leave(
+        'A Subnet now reaches every destination through its Gateway. For only some, write an Egress with destinations instead.',
+        true,
+      );
     else if (gatewayPods.includes(route.at('nextHopIP').peek))
       route.unneeded('It leads to the pod of a gateway. Subnets name their Gateways in spec.egress.');
     else if (route.at('cidr').peek === '' || route.at('nextHopIP').peek === '')
@@ -50,7 +55,7 @@ function migrateVpc(migration: Migration, vpc: Source): void {
     .some((each) => each.at('action').value !== 'allow');
   spec.explain(
     { policyRoutes: 'Their match is an OVN expression. Write spec.policyRoutes with sources, destinations and ports.' },
-    denies,
+    denies && 'both',
   );
   spec.explain({
     defaultSubnet:
@@ -96,7 +101,7 @@ function migratePeerings(migration: Migration): void {
         route.without(link, 'nextHopIP');
         if (route.at('policy').oneOf('policySrc', 'policyDst') !== 'policySrc')
           return route.at('cidr').texts().map(networkOf);
-        route.leave('A VpcPeering has no routes by source.');
+        route.leave('A VpcPeering has no routes by source.', 'less');
         return [];
       });
       const [own, peer] = [vpcNamed(vpc.name), vpcNamed(remote)];

@@ -22,8 +22,9 @@ export function migratePeers(migration: Migration): ReadonlySet<string> {
 function isConvertible(peer: Source): boolean {
   const { spec } = peer;
   const hasRouter = spec.at('peerAddress').peek !== '' || spec.at('interface').peek !== '';
-  if (spec.at('vrf').isSet) peer.leave('Sessions of Subnetes are in no VRF.');
-  else if (!hasRouter || typeof spec.at('myASN').value !== 'number') peer.leave('It lacks myASN, or its router.');
+  if (spec.at('vrf').isSet) peer.leave('Sessions of Subnetes are in no VRF.', 'less');
+  else if (!hasRouter || typeof spec.at('myASN').value !== 'number')
+    peer.leave('It lacks myASN, or its router.', 'less');
   else return true;
   return false;
 }

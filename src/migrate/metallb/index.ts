@@ -25,6 +25,7 @@ export const metalLb: Plugin = {
     FRRConfiguration: noBgp,
     MetalLB: 'It installs MetalLB.',
   },
+  carriers: /Advertisement$|^(FRRConfiguration|ConfigMap)$/,
   records: /(Status|State)$/,
   isWritten: (key) => key.endsWith('/ip-allocated-from-pool'),
   advice: { 'address-pool': choosePool, loadBalancerIPs: askForAddress, 'allow-shared-ip': shareAddress },

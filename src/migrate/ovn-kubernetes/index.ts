@@ -1,11 +1,15 @@
 /** OVN-Kubernetes' objects and annotations as objects of Subnetes. */
+
+import { hasRequirements, selects } from '../../model/kubernetes/selector.ts';
 import { canonicalName } from '../../model/policies/domain-names.ts';
 import { migrateAttachments } from '../additional-networks.ts';
 import { migrateAdminPolicies } from '../admin-network-policies.ts';
+import { newJoinCidrs } from '../cluster-peers.ts';
 import { type ClusterPolicy, type ClusterRule, leaveRule } from '../cluster-policies.ts';
 import type { Field, Fields, Source } from '../field.ts';
 import type { Migration, Plugin } from '../migration.ts';
-import { cidrsOf, everywhere, namespacesNamed, noBgp, numbered } from '../values.ts';
+import { inNamespace, kubernetesTier, type Peer, type Policy, type Port, type Rule, type Tier } from '../rules.ts';
+import { cidrsOf, everywhere, nameLabel, namespacesNamed, noBgp, numbered, peekCidrs, writeEvpn } from '../values.ts';
 import { migrateLimits, Workloads } from '../workloads.ts';
 import { migrateNetworks } from './networks.ts';
 
@@ -22,8 +26,9 @@ export const ovnKubernetes: Plugin = {
     NetworkQoS: 'Write a QoSPolicy: its first matching rule applies.',
     RouteAdvertisements: noBgp,
     Uplink: 'Write a ProviderNetwork.',
-    VTEP: 'Subnetes has no EVPN.',
+    VTEP: writeEvpn,
   },
+  carriers: /^(AdminPolicyBasedExternalRoute|EgressIP|EgressService|RouteAdvertisements|Uplink|VTEP)$/,
   records: /^UplinkState$/,
   isWritten: (key, { kind }) =>
     kind === 'Node'
@@ -44,8 +49,75 @@ export const ovnKubernetes: Plugin = {
     migrateAdminPolicies(migration, { admin: migration.of('EgressFirewall').map(firewallOf) });
     for (const qos of migration.of('EgressQoS')) migrateQos(migration, qos);
     migrateLimits(migration, workloads);
+    listHostNetwork(migration);
+    migration.former = { tiers: [firewallTier(migration.of('EgressFirewall')), kubernetesTier] };
   },
 };
+
+/** The labels of the namespace whose pods the nodes count as, upstream and in OpenShift. There, routers with hostNetwork add those of ingress. */
+const hostNamespaces: readonly Readonly<Record<string, string>>[] = [
+  { [nameLabel]: 'ovn-host-network' },
+  {
+    [nameLabel]: 'openshift-host-network',
+    'policy-group.network.openshift.io/host-network': '',
+    'policy-group.network.openshift.io/ingress': '',
+    'network.openshift.io/policy-group': 'ingress',
+  },
+];
+
+function listHostNetwork(migration: Migration): void {
+  const peers = migration
+    .of('NetworkPolicy', /^networking\.k8s\.io$/)
+    .flatMap(({ spec }) => spec.at('ingress').items())
+    .flatMap((rule) => rule.at('from').items());
+  for (const peer of peers.filter((each) => !hasRequirements(each.at('podSelector').peekSelector)))
+    if (hostNamespaces.some((labels) => selects(peer.at('namespaceSelector').peekSelector, labels)))
+      peer.note(
+        `It no longer admits nodes and pods with hostNetwork, such as routers. For these, add an ipBlock with the join network, ${newJoinCidrs(migration).join(' and ')}.`,
+        'less',
+      );
+}
+
+/** The firewalls as the plugin enforces them, apart from domain names. */
+function firewallTier(firewalls: readonly Source[]): Tier {
+  const policies = firewalls.map(
+    (from): Policy => ({
+      from,
+      name: from.name,
+      namespace: from.namespace,
+      subjects: [inNamespace(from.namespace)],
+      isolates: [],
+    }),
+  );
+  const rules = policies.flatMap((policy) =>
+    policy.from.spec
+      .at('egress')
+      .items()
+      .map((field): Rule => {
+        const selector = field.at('to', 'nodeSelector').peekSelector;
+        const peers: readonly Peer[] = selector
+          ? [{ type: 'nodes', selector }]
+          : peekCidrs(field.at('to', 'cidrSelector')).map((cidr) => ({
+              type: 'networks',
+              cidr,
+              except: [],
+              isOutside: true,
+            }));
+        const passes = field.at('type').peek === 'Allow';
+        return {
+          policy,
+          field,
+          direction: 'egress',
+          allows: false,
+          passes,
+          subjects: policy.subjects,
+          peers,
+          ports: portsOf(field),
+        };
+      }),
+  );
+  return { policies, rules };
+}
 
 /** An EgressFirewall says nothing about traffic between pods, and its first match wins. What it allows, NetworkPolicies may still deny. */
 function firewallOf(from: Source): ClusterPolicy {
@@ -60,16 +132,19 @@ function firewallOf(from: Source): ClusterPolicy {
   return { name: `egress-${from.namespace}`, from, subject, egress: [toPods, ...rules] };
 }
 
-/** Nothing, if no rule of a ClusterNetworkPolicy says the same. */
-function firewallRule(rule: Field, index: number): readonly ClusterRule[] {
-  const type = rule.at('type').oneOf('Allow', 'Deny');
-  const ports = rule
+const portsOf = (rule: Field): readonly Port[] =>
+  rule
     .at('ports')
     .items()
     .map((each) => ({
       protocol: each.at('protocol').oneOf('TCP', 'UDP', 'SCTP') ?? '',
       port: each.at('port').number() || undefined,
     }));
+
+/** Nothing, if no rule of a ClusterNetworkPolicy says the same. */
+function firewallRule(rule: Field, index: number): readonly ClusterRule[] {
+  const type = rule.at('type').oneOf('Allow', 'Deny');
+  const ports = portsOf(rule);
   const to = rule.at('to');
   const domainName = canonicalName(to.at('dnsName').text());
   const nodes = domainName === '' ? to.at('nodeSelector').selector() : undefined;

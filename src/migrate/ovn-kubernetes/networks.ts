@@ -59,6 +59,7 @@ export function migrateNetworks(migration: Migration): (definition: string) => s
     else if (isPrimary)
       from.note(
         'Its Vpc is private, because nodes reach its range in another Vpc, or have too many. For a way out, create a Gateway. For the API server, write spec.clusterServices.',
+        'less',
       );
     const nodeAttachment = join && {
       interface: join.interface,
@@ -111,7 +112,10 @@ function* joinNetworks(
 
 /** Reports a network that is left out. */
 function omit(from: Source, isPrimary: boolean, reason: string): readonly never[] {
-  from.leave(isPrimary ? `${reason} Without it, its pods start in the Subnet default.` : reason, isPrimary);
+  from.leave(
+    isPrimary ? `${reason} Without it, its pods start in the Subnet default.` : reason,
+    isPrimary ? 'both' : 'less',
+  );
   return [];
 }
 
@@ -268,6 +272,7 @@ function migrateConnections(migration: Migration, vpcs: ReadonlyMap<Network, str
         names.length < 2
           ? 'These files have fewer than two of its networks. Add them, and the Namespaces.'
           : 'It connects Services alone. A VpcPeering would connect pods too.',
+        'less',
       );
       continue;
     }

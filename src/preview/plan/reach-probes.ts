@@ -2,14 +2,15 @@
 import type { LabelSelector } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import type { PolicyPort, Protocol } from '../../model/kubernetes/kubernetes.ts';
-import { selects } from '../../model/kubernetes/selector.ts';
+import { labelTerms, selectorTerms, selects } from '../../model/kubernetes/selector.ts';
 import { type PodSetFacts, peerSet } from '../../model/policies/pod-sets.ts';
 import { formatAddress } from '../../net/address.ts';
 import { without } from '../../net/cidr.ts';
 import { parseLooseCidr } from '../../net/loose.ts';
 import type { Direction } from '../../northbound/policy-view.ts';
+import { getOrCreate } from '../../store/get-or-create.ts';
 import type { World } from '../../store/store.ts';
-import { namespaceLabel, type PartyPod } from '../policy-verdict.ts';
+import { namespaceLabel, type PartyPod, policiesSelecting, type Selecting } from '../policy-verdict.ts';
 
 type Labels = Readonly<Record<string, string>>;
 
@@ -40,28 +41,57 @@ function hasNamespace(world: World<Inputs>, { namespace, namespaceSelector }: Po
   return selects(namespaceSelector, { ...world.get('Namespace', name)?.labels, [namespaceLabel]: name });
 }
 
-/** The rules of the NetworkPolicies and ClusterNetworkPolicies that select a pod. */
-export function mentionsIn(world: World<Inputs>, pod: PartyPod, direction: Direction): readonly Mention[] {
-  const own = world
-    .all('NetworkPolicy')
-    .filter((key) => key.startsWith(`${pod.namespace}/`))
-    .map((key) => world.get('NetworkPolicy', key)!)
-    .flatMap((policy) => (selects(policy.podSelector, pod.labels) ? (policy[direction] ?? []) : []))
+/** Finds the members of sets, without testing every pod for every set. */
+export function membersBySet(world: World<Inputs>, all: readonly Member[]): (set: PodSetFacts) => readonly Member[] {
+  const index = new Map<string, Member[]>();
+  for (const member of all)
+    for (const term of labelTerms(member.pod.labels))
+      for (const namespace of ['', member.pod.namespace])
+        getOrCreate(index, `${namespace} ${term}`, () => []).push(member);
+  const found = new Map<string, readonly Member[]>();
+  return (set) =>
+    getOrCreate(found, JSON.stringify(set), () =>
+      selectorTerms(set.podSelector)
+        .flatMap((term) => index.get(`${onlyNamespace(set) ?? ''} ${term}`) ?? [])
+        .filter(({ pod }) => isInSet(world, set, pod)),
+    );
+}
+
+const onlyNamespace = (set: PodSetFacts): string | undefined =>
+  set.namespace ?? set.namespaceSelector?.matchLabels?.[namespaceLabel];
+
+/** The rules of the policies that select a pod. */
+export function mentionsIn(
+  world: World<Inputs>,
+  pod: PartyPod,
+  direction: Direction,
+  among: Selecting = policiesSelecting(world, pod),
+): readonly Mention[] {
+  const own = among.networkPolicies
+    .flatMap((key) => world.get('NetworkPolicy', key)![direction] ?? [])
     .map(({ peers, ports }) => ({
       sets: peers.flatMap((peer) => peerSet(pod.namespace, peer) ?? []),
       blocks: peers.flatMap(({ ipBlock }) => ipBlock ?? []),
       ports,
     }));
-  const ofCluster = world
-    .all('ClusterNetworkPolicy')
-    .map((name) => world.get('ClusterNetworkPolicy', name)!)
-    .flatMap((policy) => (policy.subject && isInSet(world, policy.subject, pod) ? policy[direction] : []))
+  const ofCluster = among.ofCluster
+    .flatMap((policy) => policy[direction])
     .map(({ peers, ports }) => ({
       sets: peers.flatMap((peer) => ('pods' in peer ? peer.pods : [])),
       blocks: peers.flatMap((peer) => ('networks' in peer ? peer.networks.map((cidr) => ({ cidr })) : [])),
       ports,
     }));
-  return [...own, ...ofCluster];
+  const ofGroups = among.securityGroups
+    .flatMap((key) => world.get('SecurityGroup', key)!.spec[direction] ?? [])
+    .map(({ peers = [], ports = [] }) => ({
+      sets: peers.flatMap(({ group, namespace = pod.namespace }) => {
+        const podSelector = world.get('SecurityGroup', `${namespace}/${group}`)?.spec.podSelector;
+        return podSelector ? [{ namespace, podSelector }] : [];
+      }),
+      blocks: peers.flatMap(({ cidr }) => (cidr === undefined ? [] : { cidr })),
+      ports: ports.filter(({ protocol }) => protocol !== 'ICMP') as readonly PolicyPort[],
+    }));
+  return [...own, ...ofCluster, ...ofGroups];
 }
 
 /** The labels that a selector demands. */
@@ -81,7 +111,7 @@ export function labelsText(labels: Labels): string {
 
 /** A pod of the set in each of its namespaces. */
 export function standIns(world: World<Inputs>, set: PodSetFacts): readonly Member[] {
-  const named = set.namespace ?? set.namespaceSelector?.matchLabels?.[namespaceLabel];
+  const named = onlyNamespace(set);
   const labels = labelsFor(set.podSelector);
   return (named === undefined ? world.all('Namespace') : [named])
     .map((namespace) => ({ name: `${namespace}/${labelsText(labels)}`, pod: { namespace, labels, ports: [] } }))

@@ -1,12 +1,31 @@
 /** Who loses and who gains connections when policies change. Each workload is judged by its own policies, whatever those of the peer say. */
 import { paced, type Tick } from '../../manifests/tick.ts';
 import type { Inputs } from '../../model/facts.ts';
+import { hasRequirements } from '../../model/kubernetes/selector.ts';
+import type { PodSetFacts } from '../../model/policies/pod-sets.ts';
 import type { Direction } from '../../northbound/policy-view.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import type { World } from '../../store/store.ts';
-import { type Attempt, type Party, type PartyPod, policyVerdict } from '../policy-verdict.ts';
+import {
+  type Attempt,
+  type Party,
+  type PartyPod,
+  type PolicyVerdict,
+  policiesSelecting,
+  policyVerdict,
+  type Selecting,
+} from '../policy-verdict.ts';
 import { some } from '../words.ts';
-import { addressProbes, isInSet, type Member, type Mention, mentionsIn, portProbes, standIns } from './reach-probes.ts';
+import {
+  addressProbes,
+  isInSet,
+  type Member,
+  type Mention,
+  membersBySet,
+  mentionsIn,
+  portProbes,
+  standIns,
+} from './reach-probes.ts';
 
 /** The policies of one pod in one direction. */
 export interface Judgement {
@@ -17,12 +36,26 @@ export interface Judgement {
 export type Judge = (pod: PartyPod, direction: Direction) => Judgement;
 
 /** Judges as Subnetes does. */
-export const judgeOf =
-  (world: World<Inputs>): Judge =>
-  (pod, direction) => ({
-    mentions: mentionsIn(world, pod, direction),
-    allows: (attempt) => policyVerdict(world, direction, attempt).isAllowed,
-  });
+export function judgeOf(
+  world: World<Inputs>,
+): (pod: PartyPod, direction: Direction) => Judgement & { verdict(attempt: Attempt): PolicyVerdict } {
+  const selecting = new Map<PartyPod, Selecting>();
+  return (pod, direction) => {
+    const among = getOrCreate(selecting, pod, () => policiesSelecting(world, pod));
+    const verdict = (attempt: Attempt): PolicyVerdict => policyVerdict(world, direction, attempt, among);
+    return {
+      mentions: mentionsIn(world, pod, direction, among),
+      verdict,
+      allows: (attempt) => verdict(attempt).isAllowed,
+    };
+  };
+}
+
+/** A peer that is no pod, such as a node. */
+export interface Host {
+  readonly name: string;
+  readonly party: Party;
+}
 
 /** The same change for some workloads. */
 export interface ReachChange {
@@ -50,13 +83,16 @@ export interface ReachQuestion {
   readonly subjects: readonly Member[];
   /** The workloads that may be at the other end. */
   readonly peers: readonly Member[];
+  readonly hosts?: readonly Host[];
+  /** Whether an address is left to `hosts`, and stands for no host outside. */
+  readonly isOfNodes?: (address: string) => boolean;
   /** An address of the pods' network. */
   readonly podAddress: string;
   readonly tick?: Tick | undefined;
 }
 
-/** How often a selector may be tested in all, which keeps the work to some seconds. */
-const MAX_WORK = 8_000_000;
+/** How often a selector may be tested in all, which keeps the work to about a minute. */
+const MAX_WORK = 100_000_000;
 
 /** Compares the verdicts before and after a change, at examples of all that the rules name. */
 export function reachChanges(question: ReachQuestion): Reach {
@@ -98,10 +134,15 @@ const distinct = <T>(all: readonly T[]): readonly T[] => [
 class Comparison {
   readonly #question: ReachQuestion;
   readonly #step: () => void;
+  readonly #after: Judge;
+  readonly #membersOf: (set: PodSetFacts) => readonly Member[];
+  readonly #examples = new Map<string, readonly Member[]>();
   #work = 0;
 
   constructor(question: ReachQuestion) {
     this.#question = question;
+    this.#after = judgeOf(question.world);
+    this.#membersOf = membersBySet(question.world, question.peers);
     this.#step = paced(question.tick);
   }
 
@@ -111,16 +152,13 @@ class Comparison {
 
   of(pod: PartyPod, direction: Direction): readonly Difference[] {
     if (this.isSpent) return [];
-    const { world, podAddress } = this.#question;
-    const [before, after] = [this.#question.before(pod, direction), judgeOf(world)(pod, direction)];
+    const { podAddress } = this.#question;
+    const [before, after] = [this.#question.before(pod, direction), this.#after(pod, direction)];
     const mentions = [...before.mentions, ...after.mentions];
     const ports = distinct(mentions.flatMap((each) => each.ports));
-    const policies = world.all('NetworkPolicy');
-    const neighbours = policies.filter((key) => key.startsWith(`${pod.namespace}/`));
-    const peers = mentions.reduce((sum, { sets, blocks }) => sum + sets.length + 5 * blocks.length + 1, 0);
-    const cost = peers + neighbours.length + world.all('ClusterNetworkPolicy').length;
+    const cost = mentions.reduce((sum, { sets, blocks }) => sum + sets.length + 5 * blocks.length + 1, 1);
     const classes = this.#classes(mentions);
-    this.#work += policies.length + classes.length * (ports.length + 2) * cost;
+    this.#work += classes.length * (ports.length + 2) * cost;
     if (this.isSpent) return [];
     const own = { address: podAddress, pod };
     const rows = classes.map(({ names, party }): Row => {
@@ -136,21 +174,44 @@ class Comparison {
   }
 
   #classes(mentions: readonly Mention[]): readonly PeerClass[] {
-    const { world, peers, podAddress: address } = this.#question;
+    const { podAddress, hosts = [], isOfNodes } = this.#question;
     const sets = distinct(mentions.flatMap((each) => each.sets));
-    const examples = sets.flatMap((set) => standIns(world, set));
-    this.#work += sets.length * (peers.length + examples.length);
+    const outside = [...addressProbes(distinct(mentions.flatMap(({ blocks }) => blocks)))]
+      .filter(([address]) => address !== podAddress && !isOfNodes?.(address))
+      .map(([address, name]) => ({ name, party: { address } }));
+    return [...this.#podClasses(sets), ...[...hosts, ...outside].map(({ name, party }) => ({ names: [name], party }))];
+  }
+
+  /** Pods that are in the same sets are alike. A set without a workload gets a stand-in. */
+  #podClasses(all: readonly PodSetFacts[]): readonly PeerClass[] {
+    const { world, podAddress: address } = this.#question;
+    // A set of all pods tells none apart.
+    const sets = all.filter(
+      (set) => set.namespace !== undefined || [set.namespaceSelector, set.podSelector].some(hasRequirements),
+    );
+    const keys = new Map<Member, string>();
+    for (const [index, set] of sets.entries())
+      for (const member of this.#membersOf(set)) keys.set(member, `${keys.get(member) ?? ''}${index} `);
+    const examples = sets.flatMap((set) => this.#standIns(set));
+    this.#work += keys.size + sets.length * examples.length;
     if (this.isSpent) return [];
-    const keyOf = (pod: PartyPod): string => sets.map((set) => Number(isInSet(world, set, pod))).join('');
-    const stranger = { namespace: '', labels: {}, ports: [] };
+    const keyOf = (pod: PartyPod): string =>
+      sets.map((set, index) => (isInSet(world, set, pod) ? `${index} ` : '')).join('');
     const classes = new Map<string, PeerClass>();
-    for (const { name, pod } of peers)
-      getOrCreate(classes, keyOf(pod), () => ({ names: [], party: { address, pod } })).names.push(name);
+    for (const [{ name, pod }, key] of keys)
+      getOrCreate(classes, key, () => ({ names: [], party: { address, pod } })).names.push(name);
     for (const { name, pod } of examples)
       getOrCreate(classes, keyOf(pod), () => ({ names: [name], party: { address, pod } }));
+    const stranger = { namespace: '', labels: {}, ports: [] };
+    // Selectors with NotIn or DoesNotExist select the stranger, so the pods in no set are a class of their own.
+    const rest = keyOf(stranger) === '' ? [] : this.#question.peers.filter((each) => !keys.has(each));
+    if (rest[0]) classes.set('', { names: rest.map(({ name }) => name), party: { address, pod: rest[0].pod } });
     classes.set(keyOf(stranger), { names: ['other pods'], party: { address, pod: stranger } });
-    const hosts = [...addressProbes(mentions.flatMap(({ blocks }) => blocks))].filter(([each]) => each !== address);
-    return [...classes.values(), ...hosts.map(([each, name]) => ({ names: [name], party: { address: each } }))];
+    return [...classes.values()];
+  }
+
+  #standIns(set: PodSetFacts): readonly Member[] {
+    return getOrCreate(this.#examples, JSON.stringify(set), () => standIns(this.#question.world, set));
   }
 }
 

@@ -175,6 +175,8 @@ describe('a migration from Kube-OVN', () => {
     assert.deepEqual(opening(outcome), [
       'Vpc/red spec.policyRoutes',
       'Subnet/ovn-default spec.acls',
+      'Subnet/ovn-default spec.private',
+      'Subnet/lab spec.private',
       'SecurityGroup/web spec.egressRules[0]',
     ]);
   });

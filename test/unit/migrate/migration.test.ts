@@ -154,6 +154,7 @@ describe('a migration', () => {
       'Vpc/lab spec.vpcPeerings[0]',
       'Subnet/ovn-default',
       'Subnet/shop-web spec.acls',
+      'Subnet/shop-web spec.private',
     ]);
   });
 

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { type Migrated, migrate } from '../../../src/migrate/index.ts';
 import { reachText } from '../../../src/preview/plan/reach.ts';
-import { dbOnly, deployment, objects, service } from '../../support/flows/samples.ts';
+import { dbOnly, deployment, policy as kept, objects, service } from '../../support/flows/samples.ts';
 import { faults, left, spec } from '../../support/migrate/outcome.ts';
 
 const object = (apiVersion: string, kind: string, name: string, fields: string): string =>
@@ -39,7 +39,7 @@ describe('a migration beside objects that stay', () => {
   });
 
   it('marks rules whose clients will come from the join network', () => {
-    const pool = object('projectcalico.org/v3', 'IPPool', 'a', 'spec: {cidr: 10.1.0.0/16}');
+    const pool = object('projectcalico.org/v3', 'IPPool', 'a', 'spec: {cidr: 10.1.0.0/16, natOutgoing: true}');
     for (const { remainders } of [
       migrate('calico', objects(pool, calico('ingress: [{action: Allow, source: {nets: [10.1.0.0/16]}}]'))),
       migrate('cilium', objects(cilium('ingress: [{fromCIDR: [192.0.2.0/24]}]'))),
@@ -70,8 +70,12 @@ describe('a migration beside objects that stay', () => {
 describe("a migration of Cilium's", () => {
   it('entity world names who gains the pods, unless their ranges are known', () => {
     const input = objects(cilium('egress: [{toEntities: [world]}]'));
-    assert.deepEqual(said(migrate('cilium', input)), ['shop/[app=web] gains connections to other pods']);
-    assert.deepEqual(said(migrate('cilium', input, { podCidrs: ['10.42.0.0/16'] })), []);
+    assert.deepEqual(said(migrate('cilium', input)), [
+      'shop/[app=web] gains connections to other pods, the control plane, worker nodes',
+    ]);
+    assert.deepEqual(said(migrate('cilium', input, { podCidrs: ['10.42.0.0/16'] })), [
+      'shop/[app=web] gains connections to the control plane, worker nodes',
+    ]);
   });
 
   it('cluster label keeps DNS, and says who loses it if the name is not known', () => {
@@ -118,7 +122,10 @@ describe("a migration of Cilium's", () => {
       joinCidrs: ['100.70.0.0/16'],
     });
     const { ingress, egress } = spec(outcome, 'NetworkPolicy', 'web')!;
-    assert.deepEqual(ingress, [{ from: blocks('100.70.0.0/16') }, { from: blocks('192.0.2.7/32') }]);
+    assert.deepEqual(ingress, [
+      { from: [{ ipBlock: { cidr: '100.70.0.0/16', except: ['100.70.128.0/17'] } }] },
+      { from: blocks('192.0.2.7/32') },
+    ]);
     assert.deepEqual(egress, [{ to: [db] }]);
     assert.deepEqual(
       outcome.remainders.filter(({ converted }) => !converted).map(({ field, closes }) => [field, closes]),
@@ -202,6 +209,97 @@ describe("a migration of Calico's", () => {
     assert.deepEqual(spec(outcome, 'NetworkPolicy', 'web')?.egress, [
       { to: [db], ports: [{ protocol: 'TCP', port: 5432 }] },
       { to: blocks('192.0.2.1/32'), ports: [{ protocol: 'TCP', port: 8443 }] },
+    ]);
+  });
+});
+
+describe('a migration names, or avoids, the change', () => {
+  const ofKubeOvn = (kind: string, fields: string): string => object('kubeovn.io/v1', kind, 'a', `spec: {${fields}}`);
+  const exposed = (type: string): string => service('db', 80).replace('spec: {', `spec: {type: ${type}, `);
+  const admitting = (peer: string): string => kept('in', `podSelector: {}, ingress: [{from: [${peer}]}]`);
+  const mayLose = (outcome: Migrated): readonly string[] => outcome.check().connections!.mayLose;
+
+  it('for nodes, if Cilium denies the world', () => {
+    for (const entity of ['all', 'cluster', 'remote-node']) {
+      const input = objects(cilium(`ingressDeny: [{fromEntities: [world]}], ingress: [{fromEntities: [${entity}]}]`));
+      assert.deepEqual(said(migrate('cilium', input)), [], entity);
+    }
+  });
+
+  it('of a default deny without rules, and of HTTP rules that allow everything', () => {
+    const rules =
+      'enableDefaultDeny: {egress: true}, ingress: [{toPorts: [{ports: [{port: "80", protocol: TCP}], rules: {http: [{}]}}]}]';
+    const outcome = migrate('cilium', objects(cilium(rules)));
+    const { policyTypes, ingress } = spec(outcome, 'NetworkPolicy', 'web')!;
+    assert.deepEqual([policyTypes, ingress], [['Ingress'], [{ ports: [{ protocol: 'TCP', port: 80 }] }]]);
+    assert.equal(outcome.remainders.length, 2);
+  });
+
+  it('of a kept ipBlock that meant the nodes, or no pods', () => {
+    const input = (cidr: string) => objects(admitting(`{ipBlock: {cidr: ${cidr}}}`));
+    const options = { podCidrs: ['10.1.0.0/16'], joinCidrs: ['100.70.0.0/16'] };
+    const lost = ['shop/* loses connections from the control plane, worker nodes'];
+    assert.deepEqual(said(migrate('calico', input('10.1.0.0/16'), options)), lost);
+    assert.deepEqual(said(migrate('ovn-kubernetes', input('10.1.0.0/16'), options)), lost);
+    assert.deepEqual(said(migrate('kube-ovn', input('100.64.0.0/16'), options)), lost);
+    assert.deepEqual(said(migrate('cilium', input('10.1.0.0/16'), options)), [
+      'shop/* gains connections from other pods',
+    ]);
+  });
+
+  it('for the clients of a NodePort', () => {
+    const input = (cidr: string) =>
+      objects(deployment('db'), exposed('NodePort'), admitting(`{ipBlock: {cidr: ${cidr}}}`));
+    assert.match(
+      said(migrate('calico', input('192.0.2.0/24'))).join(),
+      /^shop\/db loses .* clients of Service db .* TCP 80$/,
+    );
+    assert.deepEqual(said(migrate('calico', input('10.0.0.0/8'))), []);
+  });
+
+  it("for OpenShift's routers", () => {
+    const input = objects(
+      admitting('{namespaceSelector: {matchLabels: {network.openshift.io/policy-group: ingress}}}'),
+    );
+    assert.deepEqual(mayLose(migrate('ovn-kubernetes', input)), ['shop/*']);
+  });
+
+  it('behind an EgressFirewall', () => {
+    const rules =
+      '[{type: Allow, to: {nodeSelector: {}}, ports: [{protocol: TCP, port: 6443}]}, {type: Deny, to: {cidrSelector: 0.0.0.0/0}}]';
+    const input = objects(object('k8s.ovn.org/v1', 'EgressFirewall', 'default', `spec: {egress: ${rules}}`));
+    const { changes, compared } = migrate('ovn-kubernetes', input).check().connections!;
+    assert.deepEqual([changes, compared], [[], 1]);
+  });
+
+  it("of Kube-OVN's rules that drop, and of its private Subnets", () => {
+    const rule = (policy: string, priority: number, cidr: string): string =>
+      `{policy: ${policy}, priority: ${priority}, remoteType: address, remoteAddress: ${cidr}}`;
+    const input = objects(
+      ofKubeOvn(
+        'SecurityGroup',
+        `ingressRules: [${rule('allow', 2, '192.0.2.0/24')}, ${rule('drop', 1, '192.0.2.7')}]`,
+      ),
+      ofKubeOvn('Subnet', 'cidrBlock: 10.1.0.0/24, private: true'),
+      deployment('db').replace('template: {metadata: {', '$&annotations: {ovn.kubernetes.io/security_groups: a}, '),
+    );
+    const outcome = migrate('kube-ovn', input);
+    assert.deepEqual(said(outcome), ['shop/db gains connections from 192.0.2.7/32']);
+    assert.deepEqual(outcome.check().connections!.mayGain, ['shop/db', 'the users of Subnet/a']);
+  });
+
+  it("of a selector of Calico's that may mean networks", () => {
+    const rules = `spec: {egress: [{action: Allow, destination: {selector: "list == 'partners'"}}]}`;
+    const policy = object('projectcalico.org/v3', 'GlobalNetworkPolicy', 'a', rules);
+    assert.deepEqual(mayLose(migrate('calico', objects(policy, deployment('db')))), ['shop/db']);
+    assert.deepEqual(mayLose(migrate('calico', objects(policy, deployment('db', 'shop', 'list: partners')))), []);
+  });
+
+  it('for load balancers that nothing announces', () => {
+    const pool = object('metallb.io/v1beta1', 'IPAddressPool', 'a', 'spec: {addresses: [192.0.2.0/28]}');
+    assert.deepEqual(mayLose(migrate('metallb', objects(exposed('LoadBalancer'), pool))), [
+      'the users of Service/shop/db',
+      'the users of IPAddressPool/a',
     ]);
   });
 });
