@@ -3,21 +3,15 @@
  * {@link print}, so that none of it can control a terminal.
  */
 import { styleText } from 'node:util';
+import { type Level, marked } from '../../src/explain/lines.ts';
 
-/** How a line of progress ends up. */
-export type Level = 'ok' | 'warning' | 'error';
+export { type Level, marked };
 
-const marks = { ok: '✔', warning: '!', error: '✘' } as const;
 const colours = { '✔': 'green', '!': 'yellow', '✘': 'red' } as const;
 
 /** Formats of `-o`. */
 export const formats = ['text', 'json'] as const;
 export type Format = (typeof formats)[number];
-
-/** A text with its mark in front; further lines are indented. */
-export function marked(level: Level, text: string): string {
-  return `${marks[level]} ${text.replaceAll('\n', '\n  ')}`;
-}
 
 /** Control characters as `\u001b`, except line feeds and tabs. JSON and quoted YAML read that form as the same character. */
 export const printable = (text: string): string =>

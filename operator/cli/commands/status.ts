@@ -1,22 +1,21 @@
 /** `subnetes status`: programs, databases and objects that are not Ready, on one screen. */
 
+import assert from 'node:assert/strict';
 import { setTimeout as delay } from 'node:timers/promises';
 import { databaseLagAnnotation } from '../../../src/api/group.ts';
 import {
-  type BGPPeer,
   type Condition,
   defaultName,
+  findCondition,
   hasEndedAsPlanned,
+  type KindName,
+  type Kinds,
   kinds,
   type NetworkConfig,
-  type NodeNetwork,
-  type RemoteCluster,
   systemNamespace,
-  type Vpc,
-  type VpcPeering,
   withoutConditions,
 } from '../../../src/api/index.ts';
-import { type ClusterEntry, clusterEntry } from '../../../src/explain/clusters.ts';
+import { type FeatureSummaries, featureViews } from '../../../src/explain/features/index.ts';
 import { type KubeList, type KubeObject, type Lease, leases, type ResourceType } from '../../../src/kube/index.ts';
 import type { DatabaseLag } from '../../controller/databases/database-lag.ts';
 import { removalName } from '../../install/removal.ts';
@@ -35,12 +34,6 @@ import { isIdle, type Rollout, rolloutOf } from '../install/apply.ts';
 import { settingsInForce } from '../install/installed-settings.ts';
 import { isUninstalling } from '../install/uninstallation-objects.ts';
 import { doing, type Format, type Level, marked, result } from '../report.ts';
-import { type BGPStatus, bgpLines, bgpOf } from './bgp-status.ts';
-import { remoteClusterLines } from './cluster-status.ts';
-import { type DpdkStatus, dpdkLines, dpdkOf } from './dpdk-status.ts';
-import { type EncryptionStatus, encryptionLines, encryptionOf } from './encryption-status.ts';
-import { enforcementWarning } from './enforcement-status.ts';
-import { type HybridStatus, hybridLines, hybridOf, hybridRefusalOf } from './hybrid-status.ts';
 import { ovnAdvice } from './ovn-advice.ts';
 import { processesOf } from './processes.ts';
 import { type StaleReports, staleReports } from './stale-reports.ts';
@@ -64,7 +57,7 @@ export interface Problem {
 }
 
 /** The state of an installation. */
-export interface Status {
+export interface Status extends FeatureSummaries {
   readonly ready: boolean;
   /** Present while an uninstallation has begun and not ended. */
   readonly uninstalling?: true;
@@ -91,23 +84,13 @@ export interface Status {
   readonly dns?: ClusterDns | undefined;
   /** Kinds of other projects that are installed in no version that Subnetes reads. */
   readonly unreadableKinds?: readonly string[] | undefined;
-  /** Says so if policies can be passed through the ports of nodes. It does not count for `ready`. */
-  readonly policyEnforcement?: string | undefined;
-  /** Absent while it is off. */
-  readonly encryption?: EncryptionStatus;
-  /** Absent without one. */
-  readonly hybridOverlay?: HybridStatus;
-  /** Absent without a BGPPeer. */
-  readonly bgp?: readonly BGPStatus[];
-  /** Absent without a RemoteCluster. */
-  readonly remoteClusters?: readonly ClusterEntry[];
-  /** Absent if no node uses it. */
-  readonly dpdk?: readonly DpdkStatus[];
   readonly nodesNotReady: readonly { readonly name: string; readonly message: string }[];
   readonly objects: { readonly total: number; readonly notReady: number; readonly expired: number };
   /** The first objects that are not Ready. */
   readonly problems: readonly Problem[];
 }
+
+const statusViews = featureViews.flatMap((view) => view.status ?? []);
 
 /** More problems than this do not help anybody to begin. */
 const shownProblems = 10;
@@ -166,10 +149,10 @@ export async function readStatus(api: Api): Promise<Status> {
     workloads.length > 0 ? workloads : await processesOf(api, lease as Lease | undefined, nodeList.length);
   if (programs.length === 0)
     throw new UsageError(`Subnetes is not installed in this cluster (${api.server}): run "subnetes install"`);
-  const { total, notReady, expired, addresses, problems, dpdk, peers, remoteClusters } = await readObjects(api);
+  const { total, notReady, expired, addresses, problems, all } = await readObjects(api);
   const clusters = record?.summaries;
   const database = {
-    ...databaseOf(config as Observed | undefined),
+    ...databaseOf(config as NetworkConfig | undefined),
     lag: lagOf(lease as Observed | undefined),
     clusters,
     stale: staleReports(programs, lease as Lease | undefined),
@@ -184,8 +167,8 @@ export async function readStatus(api: Api): Promise<Status> {
       : [{ name: metadata.name, message: ready?.message ?? 'it has not reported yet' }];
   });
   const holder = (lease?.spec as { readonly holderIdentity?: string } | undefined)?.holderIdentity;
-  const encryption = encryptionOf(config as NetworkConfig | undefined);
-  const hybridOverlay = hybridOf(config as NetworkConfig | undefined);
+  const listing = { config: config as NetworkConfig | undefined, all };
+  const summaries: FeatureSummaries = Object.assign({}, ...statusViews.map((view) => view.read(listing)));
   const uninstalling = (await unlessForbidden(isUninstalling(api))) === true;
   return {
     ...(uninstalling && { uninstalling }),
@@ -193,8 +176,7 @@ export async function readStatus(api: Api): Promise<Status> {
       !uninstalling &&
       programs.every(({ done }) => done) &&
       isSettled &&
-      encryption?.ready !== false &&
-      hybridOverlay?.ready !== false &&
+      statusViews.every((view) => view.isReady?.(summaries) ?? true) &&
       nodesNotReady.length === 0 &&
       notReady === 0,
     programs,
@@ -202,16 +184,8 @@ export async function readStatus(api: Api): Promise<Status> {
     database,
     ovn: ovnReleaseOf(settings ?? {}, database.schema),
     unreadableKinds: await unlessForbidden(unreadableKinds(api)),
-    policyEnforcement: enforcementWarning(
-      config as NetworkConfig | undefined,
-      (await unlessMissing(api.listAll<Vpc>(kinds.Vpc))) ?? [],
-    ),
     dns: await unlessForbidden(clusterDns(api, (config as NetworkConfig | undefined)?.spec)),
-    ...(encryption ? { encryption } : {}),
-    ...(hybridOverlay ? { hybridOverlay } : {}),
-    ...(peers.length > 0 ? { bgp: bgpOf(peers) } : {}),
-    ...(remoteClusters.length > 0 ? { remoteClusters } : {}),
-    ...(dpdk.length > 0 ? { dpdk } : {}),
+    ...summaries,
     nodesNotReady,
     objects: { total, notReady, expired },
     problems,
@@ -232,16 +206,16 @@ export function placementTrouble(all: readonly NodeObject[], { ovn }: InstallSet
   return `no node may hold the databases, because none has ${wishes.join(' or ')}: label a node, or change --database-selector (Helm: ovn.databaseSelector)`;
 }
 
-function databaseOf(config: Observed | undefined): Omit<Status['database'], 'lag'> {
+function databaseOf(config: NetworkConfig | undefined): Omit<Status['database'], 'lag'> {
   if (config === undefined)
     return {
       ready: false,
       schema: undefined,
       message: `NetworkConfig ${defaultName} does not exist, so the controller knows no database: run "subnetes install"`,
     };
-  const ready = readyOf(config);
+  const ready = findCondition(config.status?.conditions, 'Ready');
   return {
-    ready: ready?.status === 'True' || ready?.reason === 'EncryptionPending' || hybridRefusalOf(config) !== undefined,
+    ready: ready?.status === 'True' || statusViews.some((view) => view.holdsUp?.(config)),
     schema: config.status?.databaseSchema,
     message: ready === undefined ? 'the controller has not looked at NetworkConfig default yet' : ready.message,
   };
@@ -254,10 +228,7 @@ function lagOf(lease: Observed | undefined): DatabaseLag {
 
 async function readObjects(api: Api) {
   const problems: Problem[] = [];
-  const dpdk: DpdkStatus[] = [];
-  const peers: BGPPeer[] = [];
-  const remotes: RemoteCluster[] = [];
-  const peerings: VpcPeering[] = [];
+  const kept = new Map<string, unknown[]>(statusViews.flatMap((view) => view.kinds ?? []).map((kind) => [kind, []]));
   let [total, notReady, expired, addresses] = [0, 0, 0, 0];
   for (const type of Object.values(kinds)) {
     if (type.kind === 'NetworkConfig' || withoutConditions.includes(type.kind)) continue;
@@ -270,10 +241,7 @@ async function readObjects(api: Api) {
       next = page.next;
       total += page.items.length;
       if (type.kind === 'IP') addresses += page.items.length;
-      if (type.kind === 'NodeNetwork') dpdk.push(...dpdkOf(page.items as unknown as readonly NodeNetwork[]));
-      if (type.kind === 'BGPPeer') peers.push(...(page.items as unknown as readonly BGPPeer[]));
-      if (type.kind === 'RemoteCluster') remotes.push(...(page.items as unknown as readonly RemoteCluster[]));
-      if (type.kind === 'VpcPeering') peerings.push(...(page.items as unknown as readonly VpcPeering[]));
+      kept.get(type.kind)?.push(...page.items);
       for (const object of page.items) {
         const ready = readyOf(object);
         if (hasEndedAsPlanned(ready)) expired += 1;
@@ -291,8 +259,11 @@ async function readObjects(api: Api) {
       }
     }
   }
-  const remoteClusters = remotes.map((each) => clusterEntry(each, peerings));
-  return { total, notReady, expired, addresses, problems, dpdk, peers, remoteClusters };
+  const all = <K extends KindName>(kind: K): readonly Kinds[K][] => {
+    assert(kept.has(kind), `a view reads ${kind}, and does not name it in its kinds`);
+    return kept.get(kind) as readonly Kinds[K][];
+  };
+  return { total, notReady, expired, addresses, problems, all };
 }
 
 /** The state as one screen of text. */
@@ -309,13 +280,8 @@ export function screen(status: Status): string {
     ...[...activitiesOf(database.clusters), ...stuck(database.lag)].map((text) => line(false, text, 'warning')),
     ...(status.ovn ? [line(status.ovn.supported, describeRelease(status.ovn), 'warning')] : []),
     ...(database.advice === undefined ? [] : [line(false, database.advice, 'warning')]),
-    ...(status.encryption ? encryptionLines(status.encryption) : []),
-    ...(status.hybridOverlay ? hybridLines(status.hybridOverlay) : []),
-    ...bgpLines(status.bgp ?? []),
-    ...remoteClusterLines(status.remoteClusters ?? []),
-    ...dpdkLines(status.dpdk ?? []),
+    ...statusViews.flatMap((view) => view.lines(status)),
     ...(status.dns?.ready === false ? [marked('warning', `cluster DNS: ${dnsAdvice(status.dns)}`)] : []),
-    ...(status.policyEnforcement ? [marked('warning', status.policyEnforcement)] : []),
     ...(status.unreadableKinds ?? []).map((text) => marked('warning', text)),
     ...nodesNotReady.map(({ name, message }) => line(false, `node ${name} is not Ready: ${message}`)),
     line(

@@ -1,17 +1,18 @@
 /** `subnetes why`: the first cause why an object is not Ready, or how the network of a running pod is made up. */
 
+import type { Condition } from '../../../src/api/index.ts';
+import { splitId } from '../../../src/explain/causes.ts';
+import type { ConditionsView } from '../../../src/explain/feature-view.ts';
+import { featureViews } from '../../../src/explain/features/index.ts';
 import { type Explanation, why } from '../../../src/explain/why.ts';
-import { hybridWays } from '../../../src/preview/hybrid.ts';
-import type { PodNetwork } from '../../../src/preview/pod-network.ts';
+import { sources } from '../../../src/model/sources.ts';
 import { observe } from '../../../src/preview/simulation.ts';
-import { Api } from '../cluster/api.ts';
+import { Api, unlessForbidden } from '../cluster/api.ts';
 import { type ClusterFlags, connectionOf, namespaceOf } from '../cluster/kubeconfig.ts';
 import { readableObjects, tell } from '../cluster/readable-objects.ts';
 import { UsageError } from '../errors.ts';
 import { idOf, objectsBehind } from '../object-names.ts';
 import { type Format, marked, result } from '../report.ts';
-import { announcerLines } from './bgp-status.ts';
-import { explainByConditions, isOfClusterSet, remoteClusterFacts } from './cluster-status.ts';
 
 /** Flags of the command. */
 export interface WhyFlags extends ClusterFlags {
@@ -24,9 +25,9 @@ export async function explainObject(words: readonly string[], flags: WhyFlags): 
   const named = idOf(words, namespaceOf(flags), 'why');
   const api = new Api(await connectionOf(flags));
   try {
-    if (isOfClusterSet(named)) {
-      const found = await explainByConditions(api, named);
-      if (!found) throw missing(named);
+    const [alone] = featureViews.flatMap((view) => view.byConditions?.[splitId(named)[0]] ?? []);
+    if (alone) {
+      const found = await explainByConditions(api, named, alone);
       result(flags.output, { object: named, ...found }, whyText(named, found));
       return found.causes.length > 0 ? 1 : 0;
     }
@@ -51,19 +52,33 @@ export async function explainObject(words: readonly string[], flags: WhyFlags): 
   }
 }
 
+/** Reads only this object, which has a namespace. @throws UsageError if it does not exist */
+async function explainByConditions(api: Api, id: string, view: ConditionsView): Promise<Explanation> {
+  const [kind, key] = splitId(id);
+  const [namespace = '', name = ''] = key.split('/');
+  const object = await api.find(sources[kind].type, name, namespace);
+  if (!object) {
+    const advice = view.withoutNamespace?.(namespace);
+    throw advice && (await unlessForbidden(isMissing(api, namespace))) ? new UsageError(advice) : missing(id);
+  }
+  const { conditions = [] } = (object.status ?? {}) as { readonly conditions?: readonly Condition[] };
+  const found = view.judge(conditions);
+  return 'reason' in found ? { causes: [{ object: id, ...found }] } : { causes: [], ...found };
+}
+
+const isMissing = async (api: Api, namespace: string): Promise<boolean> =>
+  !(await api.find(sources.Namespace.type, namespace));
+
 const titleOf = (id: string): string => id.replace('/', ' ');
 
 const missing = (id: string): UsageError =>
   new UsageError(`there is no ${titleOf(id)}: kubectl get ${id.slice(0, id.indexOf('/')).toLowerCase()} -A`);
 
 /** The answer for people. */
-export function whyText(id: string, { causes, network, bgp = [], cluster, note, foreignNode }: Explanation): string {
-  const foreign = `  It runs on foreign node ${foreignNode}: another plugin gives it its address, and no policy applies to it there.`;
+export function whyText(id: string, explanation: Explanation): string {
+  const { causes, note } = explanation;
   const facts = [
-    ...(foreignNode === undefined ? [] : [foreign]),
-    ...networkLines(network),
-    ...announcerLines(id, bgp),
-    ...remoteClusterFacts(cluster),
+    ...featureViews.flatMap((view) => view.why?.lines?.(explanation, id) ?? []),
     ...(note ? [`  ${note}`] : []),
   ];
   const name = titleOf(id);
@@ -77,42 +92,4 @@ export function whyText(id: string, { causes, network, bgp = [], cluster, note, 
     ...(causes.length > 1 ? [`  ${chain}`] : []),
     ...facts,
   ].join('\n');
-}
-
-function networkLines(network: PodNetwork | undefined): readonly string[] {
-  if (!network) return [];
-  const { vpc, subnet, pool, addresses, interfaces, floating, reaches, egress, limits, mirrors, withoutNames } =
-    network;
-  const list = (texts: readonly string[], otherwise: string) => (texts.length === 0 ? otherwise : texts.join(', '));
-  const lines: readonly (readonly [string, string | undefined])[] = [
-    [
-      'addresses',
-      `${addresses.join(', ')} of Subnet ${subnet}${pool === undefined ? '' : ` (pool ${pool})`}, Vpc ${vpc}`,
-    ],
-    ...interfaces.map((each) => [each.name, `${each.addresses.join(', ')} of Subnet ${each.subnet}`] as const),
-    ['floating', floating.length === 0 ? undefined : floating.join(', ')],
-    ['incoming', policiesOf(network, 'ingress')],
-    ['outgoing', policiesOf(network, 'egress')],
-    ['names', withoutNames === undefined ? undefined : `not resolved: ${withoutNames}.`],
-    ['reaches', list(reaches, 'nothing')],
-    ['hybrid', network.hybrid && hybridWays[network.hybrid.way]],
-    ['leaves by', egress === 'Distributed' ? 'its node' : egress === 'None' ? 'nothing: it stays in its Vpc' : egress],
-    ['limits', list(limits, 'those of the Subnet')],
-    ['mirrors', mirrors.length === 0 ? undefined : `MirrorSession ${mirrors.join(', ')}`],
-  ];
-  return lines.flatMap(([name, text]) => (text === undefined ? [] : [`  ${name.padEnd(9)}  ${text}`]));
-}
-
-/** The policies of one direction, in the order in which they decide. */
-function policiesOf(network: PodNetwork, direction: 'ingress' | 'egress'): string {
-  const ofTier = (wanted: string) =>
-    network.clusterPolicies[direction].flatMap(({ name, tier }) =>
-      tier === wanted ? [`ClusterNetworkPolicy ${name}`] : [],
-    );
-  const isolating = network.policies[direction];
-  // What the policies of a namespace do not allow never gets to tier Baseline.
-  const steps = [ofTier('Admin'), isolating, isolating.length > 0 ? [] : ofTier('Baseline')];
-  const present = steps.filter((step) => step.length > 0).map((step) => step.join(', '));
-  if (present.length === 0) return 'every connection: no policy selects it';
-  return isolating.length > 0 ? present.join(', then ') : `${present.join(', then ')}, then every connection`;
 }

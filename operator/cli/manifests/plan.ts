@@ -5,7 +5,6 @@ import { coverageText, gapsOf } from '../../../src/flows/traffic/observation.ts'
 import { placed } from '../../../src/manifests/complete.ts';
 import type { ManifestFile, ManifestObject } from '../../../src/manifests/documents.ts';
 import type { FlowFilter } from '../../../src/model/flows/flow.ts';
-import { prefixSentences } from '../../../src/preview/bgp.ts';
 import {
   compare,
   type ObjectChange,
@@ -13,6 +12,7 @@ import {
   type PodChange,
   planOf,
   type RowChange,
+  sectionsOf,
 } from '../../../src/preview/plan/plan.ts';
 import { Api } from '../cluster/api.ts';
 import { type ClusterFlags, connectionOf, NoKubeconfig, namespaceOf } from '../cluster/kubeconfig.ts';
@@ -106,16 +106,16 @@ export async function clusterToChange(flags: ClusterFlags): Promise<Api | undefi
 
 const signs = { create: '+', change: '~', delete: '-' } as const;
 
-function text({ objects, rows, pods, prefixes = [] }: Plan, flows: FlowChanges | undefined): string {
+function text(planned: Plan, flows: FlowChanges | undefined): string {
+  const { objects, rows, pods } = planned;
   if (objects.length + rows.length === 0) return marked('ok', 'Nothing changes.');
   const parts = [
     section('Objects', objects.map(objectLine)),
     section('Pods', pods.map(podLine)),
     flows ? section(`Connections: saw ${coverageText(flows.watched)}`, flowLines(flows)) : [],
-    section('BGP', [
-      ...prefixSentences(prefixes, 'withdrawn').map((line) => marked('warning', line)),
-      ...prefixSentences(prefixes, 'announced').map((line) => marked('ok', line)),
-    ]),
+    ...sectionsOf(planned).map(({ title, losses, gains }) =>
+      section(title, [...losses.map((line) => marked('warning', line)), ...gains.map((line) => marked('ok', line))]),
+    ),
     section('OVN', rowLines(named(rows))),
   ];
   return [...parts.flat(), totals(rows)].join('\n');

@@ -1,10 +1,12 @@
 /** `subnetes topology`: serves the topology page on loopback, from a cluster or from manifests, and tells it when to read again. */
+
 import { readFile } from 'node:fs/promises';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { gzipSync } from 'node:zlib';
 import type { TrafficMap } from '../../../src/explain/page/map-data.ts';
-import { planOverlay, type TraceAnswer, topology, traceOverlay } from '../../../src/explain/page/topology.ts';
+import { planOverlay, type TraceAnswer, traceOverlay } from '../../../src/explain/page/overlays.ts';
+import { topology } from '../../../src/explain/page/topology.ts';
 import type { Picture } from '../../../src/explain/page/topology-data.ts';
 import { flowChanges, flowChangeText } from '../../../src/flows/traffic/flow-changes.ts';
 import { trafficMap } from '../../../src/flows/traffic/map.ts';

@@ -1,8 +1,9 @@
 /** `subnetes topology`: the flags of the topology page's server. */
+
 import { readFile } from 'node:fs/promises';
 import { buffer } from 'node:stream/consumers';
 import { anySignal } from '../../../src/any-signal.ts';
-import type { TraceAnswer } from '../../../src/explain/page/topology.ts';
+import type { TraceAnswer } from '../../../src/explain/page/overlays.ts';
 import { Api } from '../cluster/api.ts';
 import { type ClusterFlags, connectionOf, NoKubeconfig, namespaceOf } from '../cluster/kubeconfig.ts';
 import { UsageError } from '../errors.ts';

@@ -1,10 +1,10 @@
 /** What would stop an observed connection in one world: policies, a private Subnet, a missing route, Service or receiver. */
 
-import { ownerOf } from '../../explain/page/topology.ts';
 import { allowedSources } from '../../kinds/subnet/isolation.ts';
 import { mainInterface } from '../../model/addressing/pod-ip.ts';
 import type { Flow, FlowEnd } from '../../model/flows/flow.ts';
 import { ipsByTarget, podsOfNamespace, targetKey } from '../../model/indexes.ts';
+import { workloadOrSeries } from '../../model/kubernetes/workload.ts';
 import { type Address, familyOf, formatAddress } from '../../net/address.ts';
 import { contains } from '../../net/cidr.ts';
 import { type Party, type PolicyVerdict, policyVerdict } from '../../preview/policy-verdict.ts';
@@ -185,11 +185,11 @@ export class Obstacles {
   }
 
   #podsByWorkload(namespace: string): ReadonlyMap<string, readonly string[]> {
-    const { world, objects } = this.#known;
+    const { world } = this.#known;
     return getOrCreate(this.#workloads, namespace, () => {
       const found = new Map<string, string[]>();
       for (const key of world.list(podsOfNamespace, namespace)) {
-        const { name } = ownerOf(objects.get(`Pod/${key}`), key.slice(namespace.length + 1));
+        const { name } = workloadOrSeries(world.get('Pod', key)!);
         getOrCreate(found, name, () => []).push(key);
       }
       return found;

@@ -22,5 +22,11 @@ export function workloadOf({
     : { kind, name };
 }
 
+/** A pod's workload. Pods without one belong together if their names differ only in a last number, as those of a planned Deployment do. */
+export const workloadOrSeries = (pod: {
+  readonly meta: { readonly name: string };
+  readonly workload?: Workload;
+}): Workload => pod.workload ?? { kind: 'Pod', name: pod.meta.name.replace(/-\d+$/, '') };
+
 /** The name of the CronJob that may have made a Job: it adds the time of the run to its own. */
 export const cronJobOf = (job: string): string | undefined => /^(.+)-\d+$/.exec(job)?.[1];

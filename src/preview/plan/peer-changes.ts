@@ -6,6 +6,7 @@ import { clusterPeerSet, groupNamed, type PodSetFacts, peerSet, podSetKey } from
 import { getOrCreate } from '../../store/get-or-create.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { setsOfPod } from '../../topology/policies/pod-set-members.ts';
+import type { Effect } from './feature.ts';
 
 /** A rule with pods as peers. */
 interface Naming {
@@ -59,11 +60,7 @@ const verbs = {
 } as const;
 
 /** The effects on one pod, for rules that are the same before and after. A rule that changes is reported at the pods that it selects. */
-export function peerChanges(
-  before: World<Inputs>,
-  after: World<Inputs>,
-  pod: string,
-): readonly { readonly effect: string; readonly loss: boolean }[] {
+export function peerChanges(before: World<Inputs>, after: World<Inputs>, pod: string): readonly Effect[] {
   const [was, is] = [before, after].map((world) => world.derive(setsOfPod, pod).map(({ set }) => set)) as [
     string[],
     string[],

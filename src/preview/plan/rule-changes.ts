@@ -5,11 +5,7 @@ import type { Inputs } from '../../model/facts.ts';
 import type { PolicyPeer, PolicyPort, PolicyRule } from '../../model/kubernetes/kubernetes.ts';
 import type { World } from '../../store/store.ts';
 import type { PodNetwork } from '../pod-network.ts';
-
-interface Effect {
-  readonly effect: string;
-  readonly loss: boolean;
-}
+import type { Effect } from './feature.ts';
 
 type Direction = 'ingress' | 'egress';
 

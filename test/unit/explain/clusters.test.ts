@@ -1,7 +1,7 @@
 // What why, plan and the picture say about other clusters. What trace says is in e2e/cluster-services.test.ts.
 import assert from 'node:assert/strict';
-import { remoteClusterLines } from '../../../operator/cli/commands/cluster-status.ts';
 import { whyText } from '../../../operator/cli/commands/why.ts';
+import { remoteClusterLines } from '../../../src/explain/features/clusters.ts';
 import { topology } from '../../../src/explain/page/topology.ts';
 import { answerOf } from '../../../src/explain/trace/answer.ts';
 import { packetOf } from '../../../src/explain/trace/packet.ts';

@@ -1,9 +1,11 @@
 // Routed Gateways and EVPN without servers, and what plan, why, status and the page say about BGP.
+
 import assert from 'node:assert/strict';
-import { bgpLines, bgpOf } from '../../../operator/cli/commands/bgp-status.ts';
 import { whyText } from '../../../operator/cli/commands/why.ts';
 import type { BGPPeer } from '../../../src/api/index.ts';
-import { planOverlay, topology } from '../../../src/explain/page/topology.ts';
+import { bgpLines, bgpOf } from '../../../src/explain/features/bgp.ts';
+import { planOverlay } from '../../../src/explain/page/overlays.ts';
+import { topology } from '../../../src/explain/page/topology.ts';
 import { why } from '../../../src/explain/why.ts';
 import { plan } from '../../../src/preview/plan/plan.ts';
 import { routedLinks } from '../../../src/topology/egress/provider-networks.ts';

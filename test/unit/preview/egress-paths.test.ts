@@ -1,6 +1,8 @@
 // How a pod leaves its Vpc: `why`, a plan and the topology page give one answer, which is what the rows do.
+
 import assert from 'node:assert/strict';
-import { planOverlay, topology } from '../../../src/explain/page/topology.ts';
+import { planOverlay } from '../../../src/explain/page/overlays.ts';
+import { topology } from '../../../src/explain/page/topology.ts';
 import { plan } from '../../../src/preview/plan/plan.ts';
 import { podNetwork } from '../../../src/preview/pod-network.ts';
 import { observe } from '../../../src/preview/simulation.ts';

@@ -1,8 +1,8 @@
 // The hybrid overlay in why, plan, status, the topology page and the packet of a trace.
 import assert from 'node:assert/strict';
-import { hybridLines, hybridOf } from '../../../operator/cli/commands/hybrid-status.ts';
 import { whyText } from '../../../operator/cli/commands/why.ts';
 import type { NetworkConfig } from '../../../src/api/index.ts';
+import { hybridLines, hybridOf } from '../../../src/explain/features/hybrid.ts';
 import { topology } from '../../../src/explain/page/topology.ts';
 import { why } from '../../../src/explain/why.ts';
 import { plan } from '../../../src/preview/plan/plan.ts';

@@ -2,10 +2,10 @@
 
 import { familyName } from '../../../../src/net/address.ts';
 import { parseCidr } from '../../../../src/net/cidr.ts';
-import { bgpSections } from './bgp.ts';
 import { egressSection } from './egress.ts';
+import { featureSections } from './features.ts';
 import { addresses, age, changeMark, count, element, esc, mark, plural, shortened, soft, sum } from './format.ts';
-import { hybridSection } from './hybrid.ts';
+import { lines, links, terms } from './lists.ts';
 import {
   type Egress,
   type Floating,
@@ -37,8 +37,7 @@ export function drawDetails({ model, state }: View): void {
       ? egressSection(model, sender) + peersSection(model, sender.subnet) + isolationSection(model, sender.subnet)
       : '',
     ownSections(model, thing),
-    bgpSections(model, thing),
-    hybridSection(model, thing),
+    ...featureSections.map((section) => section(model, thing)),
     `<h3>On the command line</h3><div class="cmd"><code>${command}</code> <button class="link" data-copy="${command}">Copy</button></div>`,
   ].join('');
   side.scrollTop = 0;
@@ -79,15 +78,6 @@ function commandFor(thing: Thing): string {
   const kind = thing.role === 'other' ? `${thing.kind.toLowerCase()}${group}` : shortNames[thing.role];
   return `kubectl describe ${kind}${namespace} ${thing.name}`;
 }
-
-const links = (model: Model, role: Thing['role'], names: readonly string[]): string =>
-  names.map((name) => model.link(`${role}/${name}`)).join(', ');
-
-/** A list of terms and their descriptions, both HTML. */
-const terms = (entries: readonly (readonly [string, string])[]): string =>
-  `<dl>${entries.map(([term, text]) => `<dt>${term}</dt><dd>${text}</dd>`).join('')}</dl>`;
-
-const lines = (texts: readonly string[]): string => `<span class="ip">${texts.map(esc).join('<br>')}</span>`;
 
 function isolationSection(model: Model, { isolation: { mode, allowFrom } }: Subnet): string {
   const others = allowFrom.length > 0 ? `${links(model, 'subnet', allowFrom)}, ` : '';
@@ -178,23 +168,12 @@ function vpcSections(model: Model, { name, peers, attachedNodes }: Vpc): string 
   return `<h3>Egress paths</h3>${terms(lanes)}<h3>Joined with</h3><p>${links(model, 'vpc', peers) || 'no other Vpc'}</p><h3>Nodes</h3><p>${nodes}</p>`;
 }
 
-function peeringSections(model: Model, { vpc, peer, cidrs, peerCidrs, cluster, remote }: Peering): string {
+function peeringSections(model: Model, { vpc, peer, cidrs, peerCidrs, cluster }: Peering): string {
   const side = (from: string, to: string, ranges: readonly string[]): string =>
     `<h3>What ${from} reaches in ${to}</h3><p>${ranges.length > 0 ? lines(ranges) : 'nothing'}</p>`;
   const own = model.link(`vpc/${vpc}`);
   const other = cluster === undefined ? model.link(`vpc/${peer}`) : esc(`${peer} of cluster ${cluster}`);
-  const sides = side(own, other, peerCidrs) + side(other, own, cidrs);
-  if (!remote) return sides;
-  const active = remote.peerings[0]?.activeNode;
-  return `${sides}<h3>Cluster ${esc(remote.name)}</h3>${terms([
-    ['state', esc(remote.ready ? 'Ready' : remote.reason)],
-    ['API server', esc(remote.server)],
-    ['link', esc(remote.link ?? 'none')],
-    ['border nodes', links(model, 'node', remote.nodes) || 'none'],
-    ['active', active === undefined ? 'none' : model.link(`node/${active}`)],
-    ['over there', lines(remote.remoteAddresses) || 'none'],
-    ['Services', `${remote.exported} exported, ${remote.imported} imported`],
-  ])}`;
+  return side(own, other, peerCidrs) + side(other, own, cidrs);
 }
 
 function passageSections(model: Model, passage: Egress | Floating): string {

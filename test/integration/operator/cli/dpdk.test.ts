@@ -1,9 +1,9 @@
 // DPDK for the command line: its pod among the manifests, `plan`, `status` and the example.
 import assert from 'node:assert/strict';
 import { fileURLToPath } from 'node:url';
-import { dpdkLines, dpdkOf } from '../../../../operator/cli/commands/dpdk-status.ts';
 import { bundledOvn } from '../../../../operator/install/ovn.ts';
 import type { InstallSettings } from '../../../../operator/install/settings.ts';
+import { dpdkLines, dpdkOf } from '../../../../src/explain/features/dpdk.ts';
 import { readManifest } from '../../../../src/manifests/documents.ts';
 import { lint } from '../../../../src/preview/lint/lint.ts';
 import { plan } from '../../../../src/preview/plan/plan.ts';

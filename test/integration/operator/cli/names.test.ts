@@ -111,6 +111,13 @@ describe('names on the command line', function () {
     }
   });
 
+  it('lead why to the namespace that a missing ServiceImport needs', async () => {
+    const refusal = async (namespace: string) =>
+      (await runSubnetes(server.kubeconfig, ['why', 'serviceimport', 'db', '-n', namespace])).stderr;
+    assert.match(await refusal('shop'), /there is no ServiceImport shop\/db/);
+    assert.match(await refusal('other'), /kubectl create namespace other/);
+  });
+
   it('need no image where the nodes or any pod of Subnetes have one', async () => {
     await server.kubectl(['create', '-f', '-'], '---\n{apiVersion: v1, kind: Node, metadata: {name: n1}}');
     await setStatus('node/n1', { images: [{ names: [`tenant.example/${defaultImage}`] }] });

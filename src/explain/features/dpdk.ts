@@ -1,6 +1,8 @@
-/** DPDK in `subnetes status`. What keeps a node from it is among the objects that are not Ready. */
-import { findCondition, type NodeNetwork, type NodeNetworkDPDKStatus } from '../../../src/api/index.ts';
-import { marked } from '../report.ts';
+/** What people see of DPDK. What keeps a node from it is among the objects that are not Ready. */
+
+import { findCondition, type NodeNetwork, type NodeNetworkDPDKStatus } from '../../api/index.ts';
+import type { FeatureView } from '../feature-view.ts';
+import { marked } from '../lines.ts';
 
 /** A node that forwards with DPDK. */
 export interface DpdkStatus extends NodeNetworkDPDKStatus {
@@ -8,6 +10,18 @@ export interface DpdkStatus extends NodeNetworkDPDKStatus {
   /** What to do, if it runs with earlier settings. */
   readonly restart?: string;
 }
+
+/** The summary is absent if no node uses DPDK. */
+export const dpdkView: FeatureView<{ readonly dpdk?: readonly DpdkStatus[] }> = {
+  status: {
+    kinds: ['NodeNetwork'],
+    read(listing) {
+      const dpdk = dpdkOf(listing.all('NodeNetwork'));
+      return dpdk.length > 0 ? { dpdk } : {};
+    },
+    lines: ({ dpdk = [] }) => dpdkLines(dpdk),
+  },
+};
 
 /** Nodes that get a line of their own. */
 const shownNodes = 5;

@@ -1,9 +1,10 @@
 /** NodeNetworks that a change creates for nodes that the cluster does not have. No agent reports on them, so a slip in the name would go unnoticed. */
-import { nearest } from '../../api/nearest.ts';
-import type { Inputs } from '../../model/facts.ts';
-import type { World } from '../../store/store.ts';
+import { nearest } from '../../../api/nearest.ts';
+import type { Inputs } from '../../../model/facts.ts';
+import type { World } from '../../../store/store.ts';
+import type { PlanFeature } from '../feature.ts';
 
-export function unknownNodeNotes(before: World<Inputs>, after: World<Inputs>): readonly string[] {
+function unknownNodeNotes(before: World<Inputs>, after: World<Inputs>): readonly string[] {
   const nodes = after.all('Node');
   // Manifests name some nodes at most, and have no addresses for them.
   if (!nodes.some((name) => after.get('Node', name)?.addresses.length)) return [];
@@ -15,3 +16,7 @@ export function unknownNodeNotes(before: World<Inputs>, after: World<Inputs>): r
       return `NodeNetwork ${name}: the cluster has no Node of that name, so it has no effect until one joins.${meant === undefined ? '' : ` Did you mean ${meant}?`}`;
     });
 }
+
+export const unknownNodesPlan: PlanFeature = {
+  notes: ({ before, after }) => unknownNodeNotes(before.world, after.world),
+};

@@ -1,6 +1,8 @@
-/** What `subnetes status` says about encryption. */
-import { findCondition, type NetworkConfig, type NetworkConfigEncryption } from '../../../src/api/index.ts';
-import { marked } from '../report.ts';
+/** What people see of encryption. */
+
+import { findCondition, type NetworkConfig, type NetworkConfigEncryption } from '../../api/index.ts';
+import type { FeatureView } from '../feature-view.ts';
+import { marked } from '../lines.ts';
 
 /** The state of encryption. */
 export interface EncryptionStatus extends Pick<NetworkConfigEncryption, 'pairs' | 'failing'> {
@@ -10,8 +12,18 @@ export interface EncryptionStatus extends Pick<NetworkConfigEncryption, 'pairs' 
   readonly message: string;
 }
 
+/** The summary is absent while encryption is off. */
+export const encryptionView: FeatureView<{ readonly encryption?: EncryptionStatus | undefined }> = {
+  status: {
+    read: ({ config }) => ({ encryption: encryptionOf(config) }),
+    lines: ({ encryption }) => (encryption ? encryptionLines(encryption) : []),
+    isReady: ({ encryption }) => encryption?.ready !== false,
+    holdsUp: (config) => findCondition(config.status?.conditions, 'Ready')?.reason === 'EncryptionPending',
+  },
+};
+
 /** `undefined` while it is off and stays so. */
-export function encryptionOf(config: NetworkConfig | undefined): EncryptionStatus | undefined {
+function encryptionOf(config: NetworkConfig | undefined): EncryptionStatus | undefined {
   const { phase, pairs, failing } = config?.status?.encryption ?? {};
   if (!config || (phase === undefined && config.spec.encryption !== 'Enabled')) return undefined;
   const { reason, message = '', observedGeneration } = findCondition(config.status?.conditions, 'Ready') ?? {};
@@ -21,7 +33,7 @@ export function encryptionOf(config: NetworkConfig | undefined): EncryptionStatu
 }
 
 /** Its lines of the screen. */
-export function encryptionLines({ ready, phase, pairs, failing = [], message }: EncryptionStatus): readonly string[] {
+function encryptionLines({ ready, phase, pairs, failing = [], message }: EncryptionStatus): readonly string[] {
   const counted = pairs === undefined ? '' : `, ${pairs.replace('/', ' of ')} pairs of nodes are encrypted`;
   return [
     marked(ready ? 'ok' : 'error', `encryption: ${phase ?? 'not begun'}${counted}${message ? `. ${message}` : ''}`),

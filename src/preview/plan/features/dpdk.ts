@@ -1,12 +1,12 @@
 /** What a change of `spec.dpdk` means for a node and its pods. */
-import { defaultName } from '../../api/index.ts';
-import { dpdkRestart, dpdkText } from '../../model/dpdk.ts';
-import type { Inputs } from '../../model/facts.ts';
-import { bitsOf, parseAddress } from '../../net/address.ts';
-import type { World } from '../../store/store.ts';
-import { attachmentsFor } from '../../topology/attachments/attachments.ts';
-import { isEncryptionWanted } from '../../topology/encryption/state.ts';
-import type { InterfaceChange } from './interface-changes.ts';
+import { defaultName } from '../../../api/index.ts';
+import { dpdkRestart, dpdkText } from '../../../model/dpdk.ts';
+import type { Inputs } from '../../../model/facts.ts';
+import { bitsOf, parseAddress } from '../../../net/address.ts';
+import type { World } from '../../../store/store.ts';
+import { attachmentsFor } from '../../../topology/attachments/attachments.ts';
+import { isEncryptionWanted } from '../../../topology/encryption/state.ts';
+import type { Effect, PlanFeature } from '../feature.ts';
 
 const settingsOf = (world: World<Inputs>, node: string): string | undefined =>
   dpdkText(world.get('NodeNetwork', node)?.spec ?? {});
@@ -32,7 +32,7 @@ function beyondNic(world: World<Inputs>, node: string): readonly string[] {
 }
 
 /** What changes for one pod, by its key. */
-export function dpdkChanges(before: World<Inputs>, after: World<Inputs>, key: string): readonly InterfaceChange[] {
+function dpdkChanges(before: World<Inputs>, after: World<Inputs>, key: string): readonly Effect[] {
   const pod = after.get('Pod', key);
   const node = pod?.node;
   if (!pod || !node || pod.hostNetwork || pod.terminal) return [];
@@ -46,7 +46,7 @@ export function dpdkChanges(before: World<Inputs>, after: World<Inputs>, key: st
 }
 
 /** Where `spec.dpdk` will not be in effect as it is written. */
-export function dpdkNotes(before: World<Inputs>, after: World<Inputs>): readonly string[] {
+function dpdkNotes(before: World<Inputs>, after: World<Inputs>): readonly string[] {
   const startsEncryption = isEncryptionWanted(after) && !isEncryptionWanted(before);
   return after.all('NodeNetwork').flatMap((node) => {
     const [was, is] = [settingsOf(before, node), settingsOf(after, node)];
@@ -73,3 +73,8 @@ export function dpdkNotes(before: World<Inputs>, after: World<Inputs>): readonly
       : [];
   });
 }
+
+export const dpdkPlan: PlanFeature = {
+  podEffects: ({ before, after }, pod) => dpdkChanges(before.world, after.world, pod),
+  notes: ({ before, after }) => dpdkNotes(before.world, after.world),
+};

@@ -1,0 +1,20 @@
+/** The other cluster in the details of a peering. */
+import { esc } from './format.ts';
+import { lines, links, terms } from './lists.ts';
+import type { Model, Thing } from './model.ts';
+
+/** HTML; empty for other objects. */
+export function clusterSection(model: Model, thing: Thing): string {
+  const remote = thing.role === 'peering' ? thing.remote : undefined;
+  if (!remote) return '';
+  const active = remote.peerings[0]?.activeNode;
+  return `<h3>Cluster ${esc(remote.name)}</h3>${terms([
+    ['state', esc(remote.ready ? 'Ready' : remote.reason)],
+    ['API server', esc(remote.server)],
+    ['link', esc(remote.link ?? 'none')],
+    ['border nodes', links(model, 'node', remote.nodes) || 'none'],
+    ['active', active === undefined ? 'none' : model.link(`node/${active}`)],
+    ['over there', lines(remote.remoteAddresses) || 'none'],
+    ['Services', `${remote.exported} exported, ${remote.imported} imported`],
+  ])}`;
+}

@@ -1,0 +1,12 @@
+/** The lists that the details of an object consist of, as HTML. */
+import { esc } from './format.ts';
+import type { Model, Thing } from './model.ts';
+
+export const links = (model: Model, role: Thing['role'], names: readonly string[]): string =>
+  names.map((name) => model.link(`${role}/${name}`)).join(', ');
+
+/** A list of terms and their descriptions, both HTML. */
+export const terms = (entries: readonly (readonly [string, string])[]): string =>
+  `<dl>${entries.map(([term, text]) => `<dt>${term}</dt><dd>${text}</dd>`).join('')}</dl>`;
+
+export const lines = (texts: readonly string[]): string => `<span class="ip">${texts.map(esc).join('<br>')}</span>`;

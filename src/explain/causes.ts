@@ -1,0 +1,47 @@
+/** Reads the fault of an object from its conditions, for `subnetes why` and the views of features. */
+
+import { type Condition, findCondition, kinds, withoutConditions } from '../api/index.ts';
+import { hasTrait, reasonEntry } from '../api/reason-lookup.ts';
+import type { SourceKind } from '../model/sources.ts';
+import type { Fault, KnownCluster } from './feature-view.ts';
+
+/** The fault of an object that has no condition yet. */
+export const notReported: Fault = { reason: 'Pending', message: 'The controller has not reported on it yet.' };
+
+/** A condition of the object with this id. */
+export const conditionOf = ({ objects }: KnownCluster, id: string, type: string): Condition | undefined =>
+  findCondition(objects.get(id)?.status?.conditions as readonly Condition[] | undefined, type);
+
+/** Splits `Pod/shop/web-0` into `Pod` and `shop/web-0`. */
+export function splitId(id: string): readonly [kind: SourceKind, key: string] {
+  const slash = id.indexOf('/');
+  return [id.slice(0, slash) as SourceKind, id.slice(slash + 1)];
+}
+
+/** The ids of the objects that some optional fields name. */
+export const idsOf = (kind: string, keys: readonly (string | undefined)[] = []): readonly string[] =>
+  keys.flatMap((key) => (key ? [`${kind}/${key}`] : []));
+
+/** The fault of an object that is missing, or whose condition Ready is not True. */
+export function readyFault(cluster: KnownCluster, id: string): Fault | undefined {
+  const object = cluster.objects.get(id);
+  if (!object) {
+    const [kind, key] = splitId(id);
+    if (cluster.hidden.has(kind)) return undefined;
+    return { reason: 'RefNotFound', message: `There is no ${kind} ${key}. Create it, or name another one.` };
+  }
+  if (withoutConditions.includes(object.kind)) return undefined;
+  const ready = conditionOf(cluster, id, 'Ready');
+  if (ready?.status === 'True') return undefined;
+  // Kubernetes' own kinds may have no such condition, and manifests have no status.
+  if (!ready && !('status' in object && Object.hasOwn(kinds, object.kind))) return undefined;
+  const { reason = notReported.reason, message = notReported.message } = ready ?? {};
+  return { reason, message: withCure(reason, message) };
+}
+
+/** A condition's message, followed by the general cure of its reason if such messages have none of their own. */
+export function withCure(reason: string, message: string): string {
+  const cure = reasonEntry(reason)?.cure ?? '';
+  if (message === '') return cure;
+  return hasTrait(reason, 'needsCure') ? `${message.replace(/[.\s]*$/, '.')} ${cure}` : message;
+}

@@ -1,0 +1,70 @@
+/** What people see of Vpcs, of Subnets, and of the objects that get addresses from them. */
+
+import type { Subnet } from '../../api/index.ts';
+import { partKinds, partsOfKind } from '../../model/vpc-claims.ts';
+import { parseCidr } from '../../net/cidr.ts';
+import { subnetNetwork } from '../../topology/addressing/subnets.ts';
+import { egressOfSubnet } from '../../topology/egress/egress-paths.ts';
+import { peersOf } from '../../topology/peerings/peerings.ts';
+import { addressReport } from '../address-report.ts';
+import { idsOf } from '../causes.ts';
+import type { Cluster, FeatureView } from '../feature-view.ts';
+import { entriesOf } from '../page/problems.ts';
+import type { SubnetEntry, Topology } from '../page/topology-data.ts';
+
+/** `why` follows each of these objects to the one that it lives in, and a VpcClaim to its parts. */
+export const addressingView: FeatureView<object, object, Pick<Topology, 'vpcs' | 'subnets'>> = {
+  dependencies: {
+    IP: (world, key) => idsOf('Subnet', [world.get('IP', key)?.spec.subnet]),
+    NetworkAttachment: (world, key) => idsOf('Subnet', [world.get('NetworkAttachment', key)?.spec.subnet]),
+    Subnet: (world, key) => idsOf('Vpc', [world.get('Subnet', key)?.spec.vpc]),
+    Vpc: () => ['NetworkConfig/default'],
+    VpcClaim: (world, key) => partKinds.flatMap((each) => idsOf(each, world.list(partsOfKind(each), key))),
+  },
+  page(cluster) {
+    const { world } = cluster;
+    const used = new Map(addressReport(world).ranges.map((range) => [`${range.subnet} ${range.range}`, range]));
+    return {
+      vpcs: entriesOf(cluster, 'Vpc', ({ metadata: { name }, status }) => ({
+        name,
+        attachedNodes: status?.attachedNodes ?? 0,
+        peers: world.derive(peersOf, name).map(({ vpc }) => vpc),
+      })),
+      subnets: entriesOf(cluster, 'Subnet', (subnet) => subnetEntry(world, subnet, used)),
+    };
+  },
+};
+
+function subnetEntry(
+  world: Cluster['world'],
+  { metadata, spec, status }: Subnet,
+  used: ReadonlyMap<string, { readonly used: number; readonly total: string }>,
+): SubnetEntry {
+  const network = world.derive(subnetNetwork, metadata.name);
+  const families = (network?.families ?? []).map(({ family, text }) => {
+    const use = used.get(`${metadata.name} ${text}`);
+    return [family, { used: String(use?.used ?? 0), total: use?.total ?? '0' }];
+  });
+  const empty = { used: '0', total: '0' };
+  const written = spec.cidrs.map((cidr) => [parseCidr(cidr)?.family ?? 'ipv4', empty]);
+  const path = world.derive(egressOfSubnet, metadata.name);
+  return {
+    name: metadata.name,
+    type: spec.type,
+    ...(spec.vpc === undefined ? {} : { vpc: spec.vpc }),
+    ...(spec.physical ? { providerNetwork: spec.physical.providerNetwork, vlan: spec.physical.vlan } : {}),
+    cidrs: spec.cidrs,
+    gateways: status?.gateways ?? [],
+    egress: {
+      mode: status?.egress?.mode ?? 'None',
+      gateways: path.gateways.map(({ name }) => name),
+      snatAddresses: spec.egress.snatAddresses ?? [],
+      path,
+    },
+    isolation: {
+      mode: spec.isolation.mode,
+      allowFrom: (spec.isolation.allowFrom ?? []).flatMap(({ subnet }) => subnet ?? []),
+    },
+    ...Object.fromEntries([...written, ...families]),
+  };
+}

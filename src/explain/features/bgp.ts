@@ -1,0 +1,103 @@
+/** What people see of BGP. */
+
+import { type BGPPeer, findCondition } from '../../api/index.ts';
+import { announcersOf, type PeerEntry, peerEntry, somePrefixes } from '../../preview/bgp.ts';
+import { decidedAnnouncements } from '../../topology/bgp/announcements.ts';
+import { idsOf } from '../causes.ts';
+import type { Cluster, FeatureView } from '../feature-view.ts';
+import { marked } from '../lines.ts';
+import type { BGPPeerEntry, Topology } from '../page/topology-data.ts';
+
+/** The state of one BGPPeer. */
+export interface BGPStatus
+  extends Pick<NonNullable<BGPPeer['status']>, 'sessions' | 'announced' | 'learnt' | 'failing'> {
+  readonly name: string;
+  readonly ready: boolean;
+}
+
+/** `why` names the BGPPeers that announce the addresses of an object. Each field is absent if its list would be empty. */
+export const bgpView: FeatureView<
+  { readonly bgp?: readonly BGPStatus[] },
+  { readonly bgp?: readonly PeerEntry[] },
+  Pick<Topology, 'bgpPeers'>
+> = {
+  status: {
+    kinds: ['BGPPeer'],
+    read(listing) {
+      const bgp = bgpOf(listing.all('BGPPeer'));
+      return bgp.length > 0 ? { bgp } : {};
+    },
+    lines: ({ bgp = [] }) => bgpLines(bgp),
+  },
+  why: {
+    read({ world }, id) {
+      const bgp = announcersOf(world, id);
+      return bgp.length > 0 ? { bgp } : {};
+    },
+    lines: ({ bgp = [] }, id) => announcerLines(id, bgp),
+  },
+  dependencies: {
+    BGPPeer(world, key) {
+      const entries = world.get('BGPPeer', key)?.spec.announce ?? [];
+      // Only those that are not in effect: a routed Subnet is not Ready while this BGPPeer has no session.
+      const inForce = world.get('BGPPeer', key)?.inForce ?? [];
+      return entries.flatMap(({ subnet, loadBalancerIPPool: pool }) =>
+        inForce.some((each) => each.subnet === subnet && each.loadBalancerIPPool === pool)
+          ? []
+          : [...idsOf('Subnet', [subnet]), ...idsOf('LoadBalancerIPPool', [pool])],
+      );
+    },
+  },
+  page({ world }) {
+    const bgpPeers = world.all('BGPPeer').map((name) => bgpPeerEntry(world, name));
+    return bgpPeers.length > 0 ? { bgpPeers } : {};
+  },
+};
+
+/** Summarises the sessions and prefixes of each BGPPeer. */
+export const bgpOf = (peers: readonly BGPPeer[]): readonly BGPStatus[] =>
+  peers.map(({ metadata: { name }, status }) => {
+    const { sessions = '0/0', announced = 0, learnt = 0, failing = [], conditions } = status ?? {};
+    return { name, ready: findCondition(conditions, 'Ready')?.status === 'True', sessions, announced, learnt, failing };
+  });
+
+/** The lines of `status`. */
+export const bgpLines = (all: readonly BGPStatus[]): readonly string[] =>
+  all.flatMap(({ name, ready, sessions = '', announced, learnt, failing = [] }) => [
+    marked(
+      ready ? (failing.length === 0 ? 'ok' : 'warning') : 'error',
+      `BGP ${name}: ${sessions.replace('/', ' of ')} sessions established; prefixes: ${announced} announced, ${learnt} learnt`,
+    ),
+    ...failing.map(({ node, router, reason = 'not reported yet' }) => `    ${node} with ${router}: ${reason}`),
+  ]);
+
+/** Sessions that `why` has room for. */
+const mostSessions = 10;
+
+/** The lines of `why`. For a BGPPeer itself they list its sessions, those that do not work first. */
+function announcerLines(id: string, peers: readonly PeerEntry[]): readonly string[] {
+  return peers.flatMap(({ name, sessions, prefixes }) => {
+    const up = sessions.filter(({ state }) => state === 'Established');
+    const down = sessions.filter(({ state }) => state !== 'Established');
+    const counted = `${up.length} of ${sessions.length} sessions established`;
+    if (!id.startsWith('BGPPeer/')) return [`  announced  ${somePrefixes(prefixes)} by BGPPeer ${name}, ${counted}`];
+    return [
+      `  announces  ${somePrefixes(prefixes) || 'nothing'}`,
+      `  sessions   ${counted}`,
+      ...[...down, ...up].slice(0, mostSessions).map(({ node, router, state, announced, learnt, message }) => {
+        const counts = state === 'Established' ? `, ${announced} announced, ${learnt} learnt` : '';
+        return `    ${node} with ${router}: ${state}${counts}${message ? `. ${message}` : ''}`;
+      }),
+    ];
+  });
+}
+
+function bgpPeerEntry(world: Cluster['world'], name: string): BGPPeerEntry {
+  const subnets = world
+    .derive(decidedAnnouncements, name)
+    .inForce.flatMap(
+      ({ subnet, loadBalancerIPPool = '' }) =>
+        subnet ?? world.get('LoadBalancerIPPool', loadBalancerIPPool)?.spec.subnet ?? [],
+    );
+  return { ...peerEntry(world, name), subnets };
+}

@@ -1,0 +1,63 @@
+/** What people see of other clusters. */
+
+import { type ClusterEntry, clusterBehind, clusterEntry } from '../clusters.ts';
+import type { FeatureView } from '../feature-view.ts';
+import { marked } from '../lines.ts';
+
+/** `why` shows the cluster behind a RemoteCluster or a VpcPeering. The fields are absent without one. */
+export const clustersView: FeatureView<
+  { readonly remoteClusters?: readonly ClusterEntry[] },
+  { readonly cluster?: ClusterEntry }
+> = {
+  status: {
+    kinds: ['RemoteCluster', 'VpcPeering'],
+    read(listing) {
+      const remoteClusters = listing.all('RemoteCluster').map((each) => clusterEntry(each, listing.all('VpcPeering')));
+      return remoteClusters.length > 0 ? { remoteClusters } : {};
+    },
+    lines: ({ remoteClusters = [] }) => remoteClusterLines(remoteClusters),
+  },
+  why: {
+    read({ objects }, id) {
+      const cluster = clusterBehind(objects, id);
+      return cluster ? { cluster } : {};
+    },
+    lines: ({ cluster }) => remoteClusterFacts(cluster),
+  },
+};
+
+const linkText = ({ link, nodes }: ClusterEntry): string =>
+  `${link === undefined ? 'no link' : `${link.toLowerCase()} link`}, border nodes ${nodes.join(', ') || 'none'}`;
+
+const servicesText = ({ exported, imported }: ClusterEntry): string => `${exported} exported, ${imported} imported`;
+
+/** The lines of `status`. It lists the causes with the other objects that are not Ready. */
+export const remoteClusterLines = (all: readonly ClusterEntry[]): readonly string[] =>
+  all.map((cluster) => {
+    const { name, ready, reason, peerings, exported, imported } = cluster;
+    const working = peerings.filter((each) => each.ready).length;
+    const parts = [
+      ...(ready ? [] : [reason]),
+      linkText(cluster),
+      `${working} of ${peerings.length} peerings Ready`,
+      ...(exported + imported === 0 ? [] : [`Services: ${servicesText(cluster)}`]),
+    ];
+    return marked(
+      ready ? (working === peerings.length ? 'ok' : 'warning') : 'error',
+      `cluster ${name}: ${parts.join('; ')}`,
+    );
+  });
+
+/** The lines of `why`. */
+const remoteClusterFacts = (cluster: ClusterEntry | undefined): readonly string[] =>
+  cluster
+    ? [
+        `  cluster    ${cluster.name} at ${cluster.server}`,
+        `  link       ${linkText(cluster)}; over there ${cluster.remoteAddresses.join(', ') || 'none'}`,
+        ...cluster.peerings.map(
+          ({ name, vpc, peer, peerCidrs, ready, reason, activeNode }) =>
+            `  peering    ${name}: Vpc ${vpc} with its Vpc ${peer} (${peerCidrs.join(', ')}), ${ready && activeNode ? `through node ${activeNode}` : reason}`,
+        ),
+        `  Services   ${servicesText(cluster)}`,
+      ]
+    : [];

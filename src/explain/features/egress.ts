@@ -1,0 +1,75 @@
+/** What people see of the ways out of a Vpc: ProviderNetworks, Gateways, Egresses and floating addresses. */
+
+import type { Egress, Gateway, IP } from '../../api/index.ts';
+import { keyOf } from '../../model/facts.ts';
+import { egressWay } from '../../topology/egress/egress-gateways.ts';
+import { floatingWay } from '../../topology/egress/floating-addresses.ts';
+import { providerNodes } from '../../topology/egress/provider-networks.ts';
+import { idsOf } from '../causes.ts';
+import type { Cluster, FeatureView } from '../feature-view.ts';
+import { entriesOf } from '../page/problems.ts';
+import type { EgressEntry, FloatingEntry, GatewayEntry, Topology } from '../page/topology-data.ts';
+
+/** The page draws all four. */
+export const egressView: FeatureView<
+  object,
+  object,
+  Pick<Topology, 'providerNetworks' | 'gateways' | 'egresses' | 'floatingAddresses'>
+> = {
+  dependencies: {
+    Subnet(world, key) {
+      const spec = world.get('Subnet', key)?.spec;
+      return [
+        ...idsOf('ProviderNetwork', [spec?.physical?.providerNetwork]),
+        ...idsOf('Gateway', spec?.egress.gateways),
+      ];
+    },
+    Gateway(world, key) {
+      const spec = world.get('Gateway', key)?.spec;
+      return [...idsOf('Vpc', [spec?.vpc]), ...idsOf('Subnet', [spec?.external.subnet])];
+    },
+  },
+  page(cluster) {
+    const { world } = cluster;
+    return {
+      providerNetworks: entriesOf(cluster, 'ProviderNetwork', ({ metadata: { name } }) => ({
+        name,
+        nodes: world.derive(providerNodes, name).map(({ node, state }) => ({ name: node, state: state ?? 'Pending' })),
+      })),
+      gateways: entriesOf(cluster, 'Gateway', gatewayEntry),
+      egresses: entriesOf(cluster, 'Egress', (egress) => egressEntry(world, egress)),
+      floatingAddresses: entriesOf(cluster, 'IP', (ip) => (ip.spec.floating ? floatingEntry(world, ip) : undefined)),
+    };
+  },
+};
+
+function gatewayEntry({ metadata, spec, status }: Gateway): GatewayEntry {
+  return {
+    name: metadata.name,
+    vpc: spec.vpc,
+    subnet: spec.external.subnet,
+    priority: spec.priority,
+    replicas: spec.placement?.replicas ?? 1,
+    addresses: status?.addresses ?? [],
+    nodes: status?.nodes ?? [],
+  };
+}
+
+function egressEntry(world: Cluster['world'], { metadata, spec }: Egress): EgressEntry {
+  const { name } = metadata;
+  return { name, vpc: world.derive(egressWay, name)?.vpc, gateways: spec.gateways, destinations: spec.destinations };
+}
+
+function floatingEntry(world: Cluster['world'], { metadata, spec, status }: IP): FloatingEntry {
+  const { name, namespace = 'default' } = metadata;
+  const way = world.derive(floatingWay, keyOf(metadata));
+  const held = [status?.ipv4, status?.ipv6].flatMap((address) => address || []);
+  return {
+    name,
+    namespace,
+    subnet: spec.subnet,
+    addresses: held.length > 0 ? held : (spec.addresses ?? []),
+    target: spec.target && { kind: spec.target.kind, name: spec.target.name },
+    gateway: way.state === 'leads' ? way.gateway.name : status?.gateway,
+  };
+}

@@ -1,0 +1,94 @@
+/** What people see of the hybrid overlay and of foreign nodes. */
+
+import type { HybridOverlayOmission, NetworkConfig } from '../../api/index.ts';
+import { hybridState } from '../../model/hybrid/hybrid-overlay.ts';
+import { isForeign } from '../../model/hybrid/own-nodes.ts';
+import { disconnection } from '../../preview/hybrid.ts';
+import { readyFault, splitId } from '../causes.ts';
+import type { FeatureView } from '../feature-view.ts';
+import { marked } from '../lines.ts';
+import type { Topology } from '../page/topology-data.ts';
+
+/** The state of the hybrid overlay. */
+export interface HybridStatus {
+  /** Whether it is in effect as written, and leaves nobody out. */
+  readonly ready: boolean;
+  /** How many foreign nodes and endpoints are connected, of how many; absent while it is not in effect. */
+  readonly connected?: string;
+  /** Whether it is clear although the nodes' own tunnels are encrypted. */
+  readonly isClear: boolean;
+  /** Why the spec is refused. */
+  readonly refusal?: string;
+  readonly omitted: readonly HybridOverlayOmission[];
+}
+
+/** The fields are absent without a hybrid overlay, and `foreignNode` for all but the pods of such a node. */
+export const hybridView: FeatureView<
+  { readonly hybridOverlay?: HybridStatus | undefined },
+  { readonly foreignNode?: string },
+  Pick<Topology, 'hybridOverlay'>
+> = {
+  status: {
+    read: ({ config }) => ({ hybridOverlay: hybridOf(config) }),
+    lines: ({ hybridOverlay }) => (hybridOverlay ? hybridLines(hybridOverlay) : []),
+    isReady: ({ hybridOverlay }) => hybridOverlay?.ready !== false,
+    holdsUp: (config) => hybridRefusalOf(config) !== undefined,
+  },
+  why: {
+    read({ world }, id) {
+      const [kind, key] = splitId(id);
+      const pod = kind === 'Pod' ? world.get('Pod', key) : undefined;
+      return pod && world.derive(isForeign, pod.node) ? { foreignNode: pod.node } : {};
+    },
+    lines: ({ foreignNode }) =>
+      foreignNode === undefined
+        ? []
+        : [
+            `  It runs on foreign node ${foreignNode}: another plugin gives it its address, and no policy applies to it there.`,
+          ],
+  },
+  faults: {
+    Node(cluster, name) {
+      // A user who may not read the NetworkConfig cannot know whether the node is connected.
+      const apart = cluster.hidden.has('NetworkConfig') ? undefined : disconnection(cluster, name);
+      return apart ?? readyFault(cluster, `Node/${name}`);
+    },
+  },
+  page({ world }) {
+    const hybridOverlay = world.derive(hybridState, '');
+    return hybridOverlay ? { hybridOverlay } : {};
+  },
+};
+
+/** Why the hybrid overlay of a NetworkConfig is refused. Nothing else makes one of these conditions False. */
+const hybridRefusalOf = (config: Pick<NetworkConfig, 'status'>): string | undefined =>
+  config.status?.conditions?.find(
+    ({ type, status }) => ['Accepted', 'ResolvedRefs', 'Programmed'].includes(type) && status === 'False',
+  )?.message;
+
+/** `undefined` without one. */
+export function hybridOf(config: NetworkConfig | undefined): HybridStatus | undefined {
+  if (!config?.spec.hybridOverlay) return undefined;
+  const { connected, omitted = [] } = config.status?.hybridOverlay ?? {};
+  const refusal = hybridRefusalOf(config);
+  return {
+    ready: connected !== undefined && refusal === undefined && omitted.length === 0,
+    isClear: config.spec.encryption === 'Enabled',
+    omitted,
+    ...(connected === undefined ? {} : { connected }),
+    ...(refusal === undefined ? {} : { refusal }),
+  };
+}
+
+/** Its lines of the screen. */
+export function hybridLines({ ready, connected, isClear, refusal, omitted }: HybridStatus): readonly string[] {
+  const state =
+    connected === undefined
+      ? 'not in effect'
+      : `${connected.replace('/', ' of ')} foreign nodes and endpoints are connected`;
+  const text = `hybrid overlay: ${state}${isClear ? ', without encryption' : ''}${refusal === undefined ? '' : `. ${refusal}`}`;
+  return [
+    marked(ready ? 'ok' : refusal === undefined ? 'warning' : 'error', text),
+    ...omitted.slice(0, 10).map(({ reason, message }) => `    ${reason}: ${message}`),
+  ];
+}

@@ -1,0 +1,45 @@
+/** What `subnetes status`, `subnetes why` and the topology page show: one line for each feature. */
+
+import type { Intersection } from '../../model/intersection.ts';
+import type { FeatureView } from '../feature-view.ts';
+import { addressingView } from './addressing.ts';
+import { bgpView } from './bgp.ts';
+import { clustersView } from './clusters.ts';
+import { clustersetView } from './clusterset.ts';
+import { dpdkView } from './dpdk.ts';
+import { egressView } from './egress.ts';
+import { encryptionView } from './encryption.ts';
+import { hybridView } from './hybrid.ts';
+import { peeringsView } from './peerings.ts';
+import { podsView } from './pods.ts';
+import { policiesView } from './policies.ts';
+import { servicesView } from './services.ts';
+
+const views = [
+  addressingView,
+  egressView,
+  peeringsView,
+  encryptionView,
+  hybridView,
+  podsView,
+  servicesView,
+  bgpView,
+  clustersView,
+  clustersetView,
+  dpdkView,
+  policiesView,
+] as const;
+
+/** All views, in the order of their lines. */
+export const featureViews: readonly FeatureView[] = views;
+
+type View = Required<(typeof views)[number]>;
+
+/** The fields that features add to the output of `subnetes status`. */
+export type FeatureSummaries = Intersection<ReturnType<View['status']['read']>>;
+
+/** The fields that features add to the output of `subnetes why`. */
+export type FeatureFacts = Intersection<ReturnType<View['why']['read']>>;
+
+/** The fields that features add to the data of the page. */
+export type FeaturePicture = Intersection<ReturnType<View['page']>>;

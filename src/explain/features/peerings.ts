@@ -1,0 +1,37 @@
+/** What people see of VpcPeerings. */
+
+import type { VpcPeering } from '../../api/index.ts';
+import { formatCidr } from '../../net/cidr.ts';
+import { peering } from '../../topology/peerings/peerings.ts';
+import { agreedPeering } from '../../topology/services/remote-peerings.ts';
+import { idsOf } from '../causes.ts';
+import { clusterBehind } from '../clusters.ts';
+import type { Cluster, FeatureView } from '../feature-view.ts';
+import { entriesOf } from '../page/problems.ts';
+import type { PeeringEntry, Topology } from '../page/topology-data.ts';
+
+/** A peering depends on both of its Vpcs, or on its own Vpc and the other cluster. */
+export const peeringsView: FeatureView<object, object, Pick<Topology, 'peerings'>> = {
+  dependencies: {
+    VpcPeering(world, key) {
+      const spec = world.get('VpcPeering', key)?.spec;
+      if (spec?.cluster === undefined) return idsOf('Vpc', [spec?.vpc, spec?.peer]);
+      return [`Vpc/${spec.vpc}`, `RemoteCluster/${spec.cluster}`];
+    },
+  },
+  page: (cluster) => ({ peerings: entriesOf(cluster, 'VpcPeering', (each) => peeringEntry(cluster, each)) }),
+};
+
+function peeringEntry({ world, objects }: Cluster, { metadata, spec }: VpcPeering): PeeringEntry {
+  if (spec.cluster !== undefined) {
+    const { cidrs = [], peerCidrs = [] } = world.derive(agreedPeering, metadata.name) ?? {};
+    const remote = clusterBehind(objects, `VpcPeering/${metadata.name}`);
+    const { vpc, peer, cluster } = spec;
+    const ranges = { cidrs: cidrs.map(formatCidr), peerCidrs: peerCidrs.map(formatCidr) };
+    return { name: metadata.name, vpc, peer, cluster, ...ranges, ...(remote ? { remote } : {}) };
+  }
+  const [cidrs = [], peerCidrs = []] = (world.derive(peering, metadata.name)?.sides ?? []).map(({ reached }) =>
+    reached.map(formatCidr),
+  );
+  return { name: metadata.name, vpc: spec.vpc, peer: spec.peer, cidrs, peerCidrs };
+}

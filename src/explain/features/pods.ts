@@ -1,0 +1,115 @@
+/** What people see of pods: why one has no network, and how the network of a running one is made up. */
+
+import { ipOfPod } from '../../model/addressing/pod-ip.ts';
+import { isForeign } from '../../model/hybrid/own-nodes.ts';
+import { ipsByTarget, targetKey } from '../../model/indexes.ts';
+import { hybridWays } from '../../preview/hybrid.ts';
+import { type PodNetwork, podNetwork } from '../../preview/pod-network.ts';
+import { claimOfPods } from '../../topology/addressing/claimed-namespaces.ts';
+import { candidates, whyUnserved } from '../../topology/addressing/subnet-selection.ts';
+import { additionalIpsOfPod } from '../../topology/attachments/attachments.ts';
+import { conditionOf, idsOf, splitId } from '../causes.ts';
+import type { Fault, FeatureView, KnownCluster } from '../feature-view.ts';
+
+/** The field is absent for other objects, and for pods without an address of ours. */
+export const podsView: FeatureView<object, { readonly network?: PodNetwork }> = {
+  why: {
+    read({ world }, id) {
+      const [kind, key] = splitId(id);
+      const network = kind === 'Pod' ? podNetwork(world, key) : undefined;
+      return network ? { network } : {};
+    },
+    lines: ({ network }) => networkLines(network),
+  },
+  faults: { Pod: podFault },
+  dependencies: {
+    Pod(world, key) {
+      const pod = world.get('Pod', key);
+      if (!pod || pod.hostNetwork) return [];
+      if (world.derive(isForeign, pod.node)) return [`Node/${pod.node}`];
+      return [
+        ...idsOf('IP', world.list(ipsByTarget, targetKey('Pod', pod.meta.namespace, pod.meta.name))),
+        ...idsOf('IP', additionalIpsOfPod(world, pod)),
+        ...idsOf(
+          'VpcClaim',
+          ipOfPod(world, pod.meta) === undefined ? [world.derive(claimOfPods, pod.meta.namespace)] : [],
+        ),
+        ...idsOf('NodeNetwork', world.get('Node', pod.node) ? [pod.node] : []),
+      ];
+    },
+  },
+};
+
+/** What only the pod itself shows: that no Subnet selects it, that it waits for a node, or that its containers are not ready. */
+function podFault(cluster: KnownCluster, key: string): Fault | undefined {
+  const { world, hidden } = cluster;
+  const pod = world.get('Pod', key);
+  if (!pod || pod.hostNetwork || pod.terminal) return undefined;
+  const { namespace, name } = pod.meta;
+  const ips = world.list(ipsByTarget, targetKey('Pod', namespace, name));
+  if (ips.length > 0 || world.derive(isForeign, pod.node)) {
+    const ready = conditionOf(cluster, `Pod/${key}`, 'Ready');
+    if (!ready || ready.status === 'True') return undefined;
+    // The port is up, so the IP is Ready all the same.
+    const unreachable = ips
+      .map((ip) => conditionOf(cluster, `IP/${ip}`, 'Ready'))
+      .find((each) => each?.reason === 'ProbesUnreachable');
+    if (unreachable) return unreachable;
+    const message = `${ready.message || 'It is not ready'}. See what it waits for: kubectl -n ${namespace} describe pod ${name}`;
+    return { reason: ready.reason || 'NotReady', message };
+  }
+  if (pod.node === '') {
+    const said = conditionOf(cluster, `Pod/${key}`, 'PodScheduled')?.message;
+    const message = `No node has been chosen yet${said ? `: ${said.replace(/\.$/, '')}. See` : ':'} kubectl describe pod -n ${namespace} ${name}`;
+    return { reason: 'NotScheduled', message };
+  }
+  if (hidden.has('Subnet') || hidden.has('IP'))
+    return {
+      reason: 'Pending',
+      message: `It has no network yet. Its events say why: kubectl -n ${namespace} describe pod ${name}`,
+    };
+  // An additional interface has no address yet: its IP says why.
+  if (additionalIpsOfPod(world, pod).length > 0) return undefined;
+  if (candidates(world, pod).length === 0) return whyUnserved(world, pod);
+  const message =
+    'The controller has not created its IP yet. If the API server refuses it, an event of the pod says why. Otherwise see kubectl -n subnetes-system get pods,leases';
+  return { reason: 'Pending', message };
+}
+
+function networkLines(network: PodNetwork | undefined): readonly string[] {
+  if (!network) return [];
+  const { vpc, subnet, pool, addresses, interfaces, floating, reaches, egress, limits, mirrors, withoutNames } =
+    network;
+  const list = (texts: readonly string[], otherwise: string) => (texts.length === 0 ? otherwise : texts.join(', '));
+  const lines: readonly (readonly [string, string | undefined])[] = [
+    [
+      'addresses',
+      `${addresses.join(', ')} of Subnet ${subnet}${pool === undefined ? '' : ` (pool ${pool})`}, Vpc ${vpc}`,
+    ],
+    ...interfaces.map((each) => [each.name, `${each.addresses.join(', ')} of Subnet ${each.subnet}`] as const),
+    ['floating', floating.length === 0 ? undefined : floating.join(', ')],
+    ['incoming', policiesOf(network, 'ingress')],
+    ['outgoing', policiesOf(network, 'egress')],
+    ['names', withoutNames === undefined ? undefined : `not resolved: ${withoutNames}.`],
+    ['reaches', list(reaches, 'nothing')],
+    ['hybrid', network.hybrid && hybridWays[network.hybrid.way]],
+    ['leaves by', egress === 'Distributed' ? 'its node' : egress === 'None' ? 'nothing: it stays in its Vpc' : egress],
+    ['limits', list(limits, 'those of the Subnet')],
+    ['mirrors', mirrors.length === 0 ? undefined : `MirrorSession ${mirrors.join(', ')}`],
+  ];
+  return lines.flatMap(([name, text]) => (text === undefined ? [] : [`  ${name.padEnd(9)}  ${text}`]));
+}
+
+/** The policies of one direction, in the order in which they decide. */
+function policiesOf(network: PodNetwork, direction: 'ingress' | 'egress'): string {
+  const ofTier = (wanted: string) =>
+    network.clusterPolicies[direction].flatMap(({ name, tier }) =>
+      tier === wanted ? [`ClusterNetworkPolicy ${name}`] : [],
+    );
+  const isolating = network.policies[direction];
+  // What the policies of a namespace do not allow never gets to tier Baseline.
+  const steps = [ofTier('Admin'), isolating, isolating.length > 0 ? [] : ofTier('Baseline')];
+  const present = steps.filter((step) => step.length > 0).map((step) => step.join(', '));
+  if (present.length === 0) return 'every connection: no policy selects it';
+  return isolating.length > 0 ? present.join(', then ') : `${present.join(', then ')}, then every connection`;
+}

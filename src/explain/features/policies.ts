@@ -1,0 +1,35 @@
+/** What people see of policies. Those that select a pod are part of its network, in pods.ts. */
+
+import type { NetworkConfig, Vpc } from '../../api/index.ts';
+import { conditionOf, notReported } from '../causes.ts';
+import type { FeatureView } from '../feature-view.ts';
+import { marked } from '../lines.ts';
+
+/** The summary warns while policies can be passed through the ports of nodes. The installation is ready all the same. */
+export const policiesView: FeatureView<{ readonly policyEnforcement?: string | undefined }> = {
+  status: {
+    kinds: ['Vpc'],
+    read: (listing) => ({ policyEnforcement: enforcementWarning(listing.config, listing.all('Vpc')) }),
+    lines: ({ policyEnforcement }) => (policyEnforcement ? [marked('warning', policyEnforcement)] : []),
+  },
+  faults: {
+    ClusterNetworkPolicy(cluster, name) {
+      const accepted = conditionOf(cluster, `ClusterNetworkPolicy/${name}`, 'Accepted');
+      // The condition is also True while only some rules have no effect.
+      if (accepted?.status === 'True' && !['NamesUnknown', 'ServiceAddress'].includes(accepted.reason))
+        return undefined;
+      return accepted ?? notReported;
+    },
+  },
+};
+
+/** The warning; `undefined` if every attached Vpc has the strict verdict. */
+function enforcementWarning(config: NetworkConfig | undefined, vpcs: readonly Vpc[]): string | undefined {
+  const open = vpcs.filter(({ status }) => status?.joinCidrs && !status.forwardedCidrs);
+  if (!config || open.length === 0) return undefined;
+  const danger = "policies do not stop clients at the node ports, host ports and load balancers of a pod's own node";
+  if ((config.spec.policyEnforcement ?? config.status?.policyEnforcement) !== 'Strict')
+    return `${danger}: set spec.policyEnforcement: Strict in NetworkConfig default, after "subnetes plan" has shown what that closes`;
+  const names = open.map(({ metadata }) => metadata.name).join(', ');
+  return `in Vpc ${names}, ${danger}: Strict needs the upper half of the join network free, so the Vpc needs a larger one or fewer nodes`;
+}

@@ -1,0 +1,62 @@
+/** What people see of Services. */
+
+import { importOfService } from '../../model/clusters/service-exports.ts';
+import { podsOfNamespace } from '../../model/indexes.ts';
+import { closedDoors, closedDoorText } from '../../preview/doors.ts';
+import { remoteEndpoints } from '../../topology/services/remote-endpoints.ts';
+import { endpointsOfService, routesTo } from '../../topology/services/services.ts';
+import { splitId } from '../causes.ts';
+import type { Cluster, Fault, FeatureView, KnownCluster } from '../feature-view.ts';
+import { serviceMistake } from '../service-mistakes.ts';
+
+/** The note says which node ports and load balancers of a Service the policies of its pods close. */
+export const servicesView: FeatureView<object, { readonly note?: string }> = {
+  why: {
+    read(cluster, id) {
+      const [kind, key] = splitId(id);
+      return kind === 'Service' ? doorNote(cluster, key) : {};
+    },
+  },
+  faults: { Service: serviceFault },
+};
+
+function doorNote(cluster: Cluster, key: string): { readonly note?: string } {
+  const doors = cluster.world
+    .derive(endpointsOfService, key)
+    .flatMap(({ pod }) => (pod ? closedDoors(cluster, `${pod.namespace}/${pod.name}`) : []))
+    .filter(({ service }) => service === key);
+  const sentences = new Set(doors.map((door) => `The policies of its pods ${closedDoorText(door)}.`));
+  return sentences.size > 0 ? { note: [...sentences].join(' ') } : {};
+}
+
+/** A Service has no condition: it works when an endpoint serves each of its ports. */
+function serviceFault({ world, objects }: KnownCluster, key: string): Fault | undefined {
+  const service = world.get('Service', key);
+  if (!service || service.type === 'ExternalName') return undefined;
+  const { namespace, name } = service.meta;
+  const selector = objects.get(`Service/${key}`)?.spec?.selector as Readonly<Record<string, string>> | undefined;
+  const pods = world.list(podsOfNamespace, namespace).flatMap((pod) => world.get('Pod', pod) ?? []);
+  const mistakeOf = (ports: typeof service.ports) => serviceMistake({ namespace, name, selector, ports }, pods);
+  const cause = (message: string): Fault => ({ reason: 'NoEndpoints', message });
+  if (service.clusterIPs.length === 0) {
+    // A headless Service is only a name for its pods.
+    const mistake = service.hasSelector && !service.publishesAll ? mistakeOf([]) : undefined;
+    return mistake === undefined ? undefined : cause(mistake);
+  }
+  const remote = remoteEndpoints(world, service).map(({ endpoint }) => endpoint);
+  const silent = routesTo(service, [...world.derive(endpointsOfService, key), ...remote]).filter(
+    ({ cluster }) => cluster.length === 0,
+  );
+  const ports = service.ports.filter((each) =>
+    silent.some(({ protocol, port }) => protocol === each.protocol && port === each.port),
+  );
+  if (ports.length === 0) return undefined;
+  const imported = importOfService(service)?.split('/')[1];
+  const cure =
+    (imported && `It stands for an import: subnetes why serviceimport ${imported} -n ${namespace}`) ??
+    mistakeOf(ports) ??
+    `See its endpoints: kubectl -n ${namespace} get endpointslices -l kubernetes.io/service-name=${name}`;
+  return cause(
+    `No ready pod answers on ${ports.map(({ protocol, port }) => `${protocol} ${port}`).join(', ')}. ${cure}`,
+  );
+}

@@ -1,0 +1,60 @@
+/** The problems that the topology page shows beside objects. */
+
+import { type Condition, findCondition, hasEndedAsPlanned, type KindName, type Kinds } from '../../api/index.ts';
+import { hasTrait, reasonEntry, severityOf } from '../../api/reason-lookup.ts';
+import { allKinds } from '../../kinds/index.ts';
+import type { StoredObject } from '../../manifests/complete.ts';
+import { keyOf } from '../../model/facts.ts';
+import type { Cluster } from '../feature-view.ts';
+import type { Entry, OtherEntry, Problem } from './topology-data.ts';
+
+/** Whether the objects are only a part of a cluster: every cluster has Nodes. */
+export const isPartial = ({ world }: Cluster): boolean => world.all('Node').length === 0;
+
+/** The entries for the objects of a kind, each with its problem. `entryOf` returns `undefined` to leave an object out. */
+export function entriesOf<K extends KindName, T extends Entry>(
+  cluster: Cluster,
+  kind: K,
+  entryOf: (object: Kinds[K]) => T | undefined,
+): readonly T[] {
+  const partial = isPartial(cluster);
+  return [...cluster.objects.values()].flatMap((object) => {
+    const entry = object.kind === kind ? entryOf(object as unknown as Kinds[K]) : undefined;
+    return entry ? [{ ...entry, ...problemIn(object, partial) }] : [];
+  });
+}
+
+/** The problem of an object, as a field for its entry. @param partial whether the cluster has more objects than are known */
+export function problemIn(object: StoredObject | undefined, partial = false): { readonly problem?: Problem } {
+  const conditions = object?.status?.conditions as readonly Condition[] | undefined;
+  const ready = findCondition(conditions, 'Ready');
+  const usual = ready && severityOf(ready);
+  if (!ready || !usual || hasEndedAsPlanned(ready) || (partial && hasTrait(ready.reason, 'fromNodes'))) return {};
+  const cause = conditions?.find(({ type, status }) => type !== 'Ready' && status === ready.status) ?? ready;
+  const severity = partial && hasTrait(ready.reason, 'mayBeElsewhere') ? 'unknown' : usual;
+  const { reason, message, lastTransitionTime } = ready;
+  // Conditions that were only simulated have no time.
+  const since = lastTransitionTime.startsWith('1970') ? '' : lastTransitionTime;
+  return { problem: { severity, type: cause.type, reason, message, cure: reasonEntry(reason)?.cure ?? '', since } };
+}
+
+/** Kinds that the picture draws, and Inspections, which are questions and no part of the network. */
+const shownElsewhere: readonly string[] = ['NodeNetwork', 'ProviderNetwork', 'Vpc', 'Gateway', 'Subnet', 'Inspection'];
+
+const otherKinds: ReadonlySet<string> = new Set(
+  allKinds.map(({ name }) => name).filter((name) => !shownElsewhere.includes(name)),
+);
+
+/** Objects without a column of their own, if they have a problem. */
+export function others(cluster: Cluster): readonly OtherEntry[] {
+  const partial = isPartial(cluster);
+  return [...cluster.objects.values()].flatMap((object) => {
+    const { kind, metadata } = object;
+    const { problem } = otherKinds.has(kind) ? problemIn(object, partial) : {};
+    if (!problem) return [];
+    // Pods come and go all the time, and a full Subnet has its own problem.
+    const isRoutine = problem.severity !== 'broken' || problem.reason === 'SubnetExhausted';
+    if (kind === 'IP' && isRoutine && cluster.world.get('IP', keyOf(metadata))?.made) return [];
+    return [{ kind, namespace: metadata.namespace ?? '', name: metadata.name, problem }];
+  });
+}

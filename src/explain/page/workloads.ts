@@ -1,0 +1,54 @@
+/** The pods on the topology page. */
+
+import type { StoredObject } from '../../manifests/complete.ts';
+import { ipOfPod } from '../../model/addressing/pod-ip.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { ipsByTarget, targetKey } from '../../model/indexes.ts';
+import { workloadOrSeries } from '../../model/kubernetes/workload.ts';
+import { formatAddress } from '../../net/address.ts';
+import { addressesOf, missingFamilies } from '../../topology/addressing/ip.ts';
+import { subnetNetwork } from '../../topology/addressing/subnets.ts';
+import { type EgressPath, egressOfInterface } from '../../topology/egress/egress-paths.ts';
+import type { Cluster } from '../feature-view.ts';
+import { problemIn } from './problems.ts';
+import type { PodEntry, WorkloadEntry } from './topology-data.ts';
+
+/** Pods by what created them: a Deployment for its ReplicaSets; pods without an owner by their name without the number. */
+export function workloads({ world, objects }: Cluster): readonly WorkloadEntry[] {
+  const found = new Map<string, WorkloadEntry & { pods: PodEntry[]; egress?: Record<string, readonly EgressPath[]> }>();
+  for (const key of world.all('Pod')) {
+    const pod = world.get('Pod', key);
+    if (!pod || pod.hostNetwork || pod.terminal) continue;
+    const { namespace, name } = pod.meta;
+    const ipKey = ipOfPod(world, pod.meta) ?? world.list(ipsByTarget, targetKey('Pod', namespace, name))[0];
+    const ip = ipKey === undefined ? undefined : world.get('IP', ipKey);
+    if (ipKey === undefined || !ip) continue;
+    const { kind, name: owner } = workloadOrSeries(pod);
+    const { subnet } = ip.spec;
+    const id = `${subnet} ${namespace} ${kind} ${owner}`;
+    const entry = found.get(id) ?? { subnet, namespace, kind, name: owner, pods: [] };
+    entry.pods.push(podEntry(world, ip, pod, objects.get(`IP/${ipKey}`)));
+    const paths = world.derive(egressOfInterface, ipKey);
+    if (paths.some(({ by }) => by.kind !== 'Subnet'))
+      entry.egress = Object.assign(entry.egress ?? {}, { [name]: paths });
+    found.set(id, entry);
+  }
+  return [...found.values()];
+}
+
+function podEntry(
+  world: Cluster['world'],
+  ip: Inputs['IP'],
+  pod: Inputs['Pod'],
+  object: StoredObject | undefined,
+): PodEntry {
+  const network = world.derive(subnetNetwork, ip.spec.subnet);
+  const addresses = network ? addressesOf(ip, network) : [];
+  const text = (family: string): string => {
+    const address = addresses.find((each) => each.family === family);
+    return address ? formatAddress(address) : '';
+  };
+  const base = [pod.meta.name, pod.node, text('ipv4'), text('ipv6')] as const;
+  if (network && missingFamilies(ip, network).length === 0) return base;
+  return [...base, problemIn(object).problem?.reason ?? 'Pending'];
+}

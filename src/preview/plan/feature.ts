@@ -1,0 +1,52 @@
+/** How a feature takes part in a plan. features/index.ts lists the features. */
+import type { PodNetwork } from '../pod-network.ts';
+import type { Simulation } from '../simulation.ts';
+import type { Action } from './comparison.ts';
+
+/** What changes for a pod. */
+export interface Effect {
+  /** A sentence without a subject, such as `can no longer reach 10.2.0.0/16`. */
+  readonly effect: string;
+  /** Whether something that works now stops working. */
+  readonly loss: boolean;
+  /** The ranges that the pods reach or no longer reach, if that is the effect. */
+  readonly ranges?: readonly string[];
+}
+
+/** An effect by which something that works now stops working. */
+export const lose = (effect: string): Effect => ({ effect, loss: true });
+
+/** Any other effect. */
+export const gain = (effect: string): Effect => ({ effect, loss: false });
+
+/** The entries of `left` that `right` lacks. */
+export const without = (left: readonly string[], right: readonly string[]): readonly string[] =>
+  left.filter((each) => !right.includes(each));
+
+/** The cluster before and after the manifests are applied. */
+export interface Change {
+  readonly before: Simulation;
+  readonly after: Simulation;
+}
+
+/** Sentences of a plan that are not about pods. */
+export interface Section {
+  readonly title: string;
+  readonly losses: readonly string[];
+  readonly gains: readonly string[];
+}
+
+/** One feature. All functions are pure. `Fields` are its own fields in the JSON output. */
+export interface PlanFeature<Fields = object> {
+  /** The effects on a pod that has a network before and after. `pod` is `namespace/name`. */
+  networkEffects?(was: PodNetwork, is: PodNetwork, change: Change, pod: string): Iterable<Effect>;
+  /** The effects on a pod that exists before and after, with or without a network. */
+  podEffects?(change: Change, pod: string): Iterable<Effect>;
+  /** Where a result is not what its manifest suggests. */
+  notes?(change: Change): readonly string[];
+  /** What the controller would do to further objects, by their ids. */
+  actions?(change: Change): ReadonlyMap<string, Action>;
+  fields?(change: Change): Fields;
+  /** The same fields as text. */
+  section?(fields: Fields): Section;
+}

@@ -1,0 +1,24 @@
+/** What a plan changes about how pods leave their Vpc, and how they are reached from outside. */
+import { gain, lose, type PlanFeature, without } from '../feature.ts';
+
+export const egressPlan: PlanFeature = {
+  *networkEffects(was, is) {
+    if (was.egress !== is.egress) yield (is.egress === 'None' ? lose : gain)(egressEffect(was.egress, is.egress));
+  },
+};
+
+export const floatingPlan: PlanFeature = {
+  *networkEffects(was, is) {
+    const floating = without(is.floating, was.floating);
+    if (floating.length > 0) yield gain(`are reached from outside at ${floating.join(', ')}`);
+    const gone = without(was.floating, is.floating);
+    if (gone.length > 0) yield lose(`are no longer reached from outside at ${gone.join(', ')}`);
+  },
+};
+
+function egressEffect(was: string, is: string): string {
+  const way = (egress: string): string => (egress === 'Distributed' ? 'their own node' : egress);
+  if (is === 'None') return `can no longer leave their Vpc (through ${way(was)} today)`;
+  const change = was === 'None' ? '' : ` instead of ${way(was)}: connections to the outside end`;
+  return `leave their Vpc through ${way(is)}${change}`;
+}

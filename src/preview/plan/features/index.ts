@@ -1,0 +1,42 @@
+/** What a plan tells: one line for each feature. */
+
+import type { Intersection } from '../../../model/intersection.ts';
+import type { PlanFeature } from '../feature.ts';
+import { addressingPlan } from './addressing.ts';
+import { attachmentsPlan } from './attachments.ts';
+import { bgpPlan } from './bgp.ts';
+import { dpdkPlan } from './dpdk.ts';
+import { egressPlan, floatingPlan } from './egress.ts';
+import { hybridPlan } from './hybrid.ts';
+import { mirrorsPlan } from './mirrors.ts';
+import { namesPlan } from './names.ts';
+import { enforcementPlan, rulesPlan, selectionPlan } from './policies.ts';
+import { qosPlan } from './qos.ts';
+import { selfServicePlan } from './self-service.ts';
+import { servicesPlan } from './services.ts';
+import { unknownNodesPlan } from './unknown-nodes.ts';
+
+const features = [
+  addressingPlan,
+  egressPlan,
+  selectionPlan,
+  hybridPlan,
+  namesPlan,
+  floatingPlan,
+  mirrorsPlan,
+  qosPlan,
+  servicesPlan,
+  rulesPlan,
+  attachmentsPlan,
+  selfServicePlan,
+  unknownNodesPlan,
+  dpdkPlan,
+  enforcementPlan,
+  bgpPlan,
+] as const;
+
+/** All features, in the order of their sentences. */
+export const planFeatures: readonly PlanFeature[] = features;
+
+/** The fields that features add to a plan. */
+export type FeatureFields = Intersection<ReturnType<Required<(typeof features)[number]>['fields']>>;
