@@ -70,7 +70,9 @@ export function flowTable(talks: readonly Talk[], links: Links): string {
   const titles = ['Verdict', 'From', 'To', 'Port', 'Decided by', 'Connections', 'Last (UTC)'];
   const hidden = all.length - rows.length + sum(talks, ({ morePorts }) => morePorts);
   return [
-    hidden > 0 ? `<p class="note">${plural(hidden, 'quieter row')} not shown.</p>` : '',
+    hidden > 0
+      ? `<p class="note">${plural(hidden, 'quieter row')} not shown. Choose a namespace or a filter to see others.</p>`
+      : '',
     `<table class="flows"><thead><tr>${titles.map((title) => `<th scope="col">${title}</th>`).join('')}</tr></thead>`,
     `<tbody>${rows.join('')}</tbody></table>`,
   ].join('');

@@ -83,7 +83,7 @@ function headline(scene: Scene): string {
     const { cause = 'dropped by', decidedBy = [] } = talk.ports[0] ?? {};
     const fact = `${portsOf(talk).slice(0, 3).join(', ')}: ${cause} ${decidedBy.join(', ')}`;
     const key = keys.talk + talk.key;
-    return `<li><button class="item" data-k="${esc(key)}" aria-current="${key === selected}">${mark('broken')}<span class="what"><b>${shortened(titleOf(scene, talk))}</b></span><span class="fact">${esc(fact)}</span><span class="age soft">${count(talk.count)}×</span></button></li>`;
+    return `<li><button class="item dropped-talk" data-k="${esc(key)}" aria-current="${key === selected}">${mark('broken')}<span class="what"><b>${shortened(titleOf(scene, talk))}</b></span><span class="fact">${esc(fact)}</span><span class="age soft">${count(talk.count)}×</span></button></li>`;
   });
   const dropped = sum(drops, (each) => each.count);
   const calm = talks.length === 0 ? 'No connection yet' : `${mark('good')} Nothing was dropped`;
