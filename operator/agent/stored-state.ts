@@ -2,12 +2,13 @@
  * The agent's folder in /run and its objects in the kernel outlive a cluster that is reset without a reboot. Another cluster's agent must not go on
  * with them: they hold WireGuard keys, BGP sessions and the links of pods.
  */
+
 import { existsSync } from 'node:fs';
 import { copyFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { Backoff } from '../../src/backoff.ts';
 import { KubeClient, type KubeConnection } from '../../src/kube/index.ts';
-import { Backoff } from '../../src/kube/pause.ts';
 import type { Log } from '../../src/log.ts';
 import { speakerFolder } from '../../src/node/bgp/frr-config.ts';
 import { clusterId, podAccount } from '../process/cluster-identity.ts';

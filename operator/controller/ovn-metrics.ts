@@ -2,25 +2,11 @@
 import { X509Certificate } from 'node:crypto';
 import { Gauge, type Registry } from 'prom-client';
 import { defaultName, kinds, type NetworkConfig, systemNamespace } from '../../src/api/index.ts';
+import { configMaps, deployments } from '../../src/kube/built-in.ts';
 import { type KubeClient, KubeError, type ResourceType } from '../../src/kube/index.ts';
 import type { Log } from '../../src/log.ts';
 import type { TlsMaterial } from '../../src/ovsdb/index.ts';
 import { tlsSecret } from './databases/database-access.ts';
-
-const configMaps: ResourceType = {
-  group: '',
-  version: 'v1',
-  plural: 'configmaps',
-  kind: 'ConfigMap',
-  namespaced: true,
-};
-const deployments: ResourceType = {
-  group: 'apps',
-  version: 'v1',
-  plural: 'deployments',
-  kind: 'Deployment',
-  namespaced: true,
-};
 
 /** Milliseconds for which the values serve before a scrape has them read again. */
 const MAX_AGE_MS = 25_000;

@@ -5,7 +5,8 @@
  */
 import { X509Certificate } from 'node:crypto';
 import { systemNamespace } from '../../src/api/group.ts';
-import { type KubeClient, KubeError, type KubeObject, Reflector, type ResourceType } from '../../src/kube/index.ts';
+import { secrets } from '../../src/kube/built-in.ts';
+import { type KubeClient, KubeError, type KubeObject, Reflector } from '../../src/kube/index.ts';
 import type { Log } from '../../src/log.ts';
 import type { TlsMaterial } from '../../src/ovsdb/index.ts';
 import { authoritySecret, type IdentityName, identities, trustSecret } from './identities.ts';
@@ -18,8 +19,6 @@ export interface Secret extends KubeObject {
   /** Base64. */
   readonly data?: Readonly<Record<string, string>>;
 }
-
-const secrets: ResourceType = { group: '', version: 'v1', plural: 'secrets', kind: 'Secret', namespaced: true };
 
 /** Milliseconds between two looks at the certificates' age. */
 const lookEvery = 60 * 60 * 1000;

@@ -1,4 +1,5 @@
 /** The program that keeps the certificates of the bundled OVN, orders its upgrades, and deletes stale chassis. */
+import { nodes as nodeType } from '../../src/kube/built-in.ts';
 import { loadConnection } from '../../src/kube/connection.ts';
 import { KubeClient, Reflector } from '../../src/kube/index.ts';
 import { componentLabel } from '../install/programs.ts';
@@ -9,7 +10,7 @@ import { certificatesComponent, certificatesHealthPort } from './identities.ts';
 import { StaleChassis } from './stale-chassis.ts';
 import { Strays } from './strays.ts';
 import { Upgrader } from './upgrader.ts';
-import { type Node, nodes as nodeType, readinessOf } from './workloads.ts';
+import { type Node, readinessOf } from './workloads.ts';
 
 const { values } = readFlags('ovn', {
   summary: 'Issues and renews the certificates of the bundled OVN.',

@@ -2,6 +2,7 @@
  * Deletes each chassis that has no Node, or a foreign one. The controller can't, because it reaches the bundled southbound database through the relay, where only a
  * chassis may delete itself. A stale chassis would keep its address from the next node that gets it.
  */
+import { nodes } from '../../src/kube/built-in.ts';
 import { KeyedQueue, type KubeClient, KubeError, type Reflector } from '../../src/kube/index.ts';
 import type { Log } from '../../src/log.ts';
 import { hasForeignLabels } from '../../src/model/hybrid/foreign-nodes.ts';
@@ -10,7 +11,7 @@ import { OvsdbClient, type TlsMaterial } from '../../src/ovsdb/index.ts';
 import { type SouthboundTables, southboundDatabase } from '../../src/southbound/tables.ts';
 import { ovnPrograms } from '../install/ovn-workloads.ts';
 import { southboundPorts } from './identities.ts';
-import { type Node, nodes, podsOf, readinessOf } from './workloads.ts';
+import { type Node, podsOf, readinessOf } from './workloads.ts';
 
 /** An ovn-controller registers its chassis again until its pod ends, which is after its Node has gone. */
 const lookEveryMs = 60_000;

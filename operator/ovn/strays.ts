@@ -2,11 +2,13 @@
  * Moves `ovn-certificates` and `ovn-keeper` off a node that their affinity no longer allows. Kubernetes checks it only when it schedules a pod, and
  * root on the node of either pod can get the databases' keys.
  */
+
 import { systemNamespace } from '../../src/api/group.ts';
+import { pods } from '../../src/kube/built-in.ts';
 import { KeyedQueue, type KubeClient, type Reflector } from '../../src/kube/index.ts';
 import type { Log } from '../../src/log.ts';
 import { ovnPrograms } from '../install/ovn-workloads.ts';
-import { type Node, type Placement, pods, podsOf, readinessOf } from './workloads.ts';
+import { type Node, type Placement, podsOf, readinessOf } from './workloads.ts';
 
 /** Whether a pod is on a node that its affinity forbids, and another node that is up could take it. Our affinities use only `In`, `Exists` and `DoesNotExist`. */
 export function isStray({ nodeName, affinity }: Placement, nodes: readonly Node[]): boolean {

@@ -1,5 +1,7 @@
 /** Replaces the outdated pods of ovn-central when upgrade-order.ts says so, whoever has changed the DaemonSet. */
+
 import { systemNamespace } from '../../src/api/group.ts';
+import { daemonSets, pods } from '../../src/kube/built-in.ts';
 import { KeyedQueue, type KubeClient, Reflector } from '../../src/kube/index.ts';
 import type { Log } from '../../src/log.ts';
 import { ovnPrograms } from '../install/ovn-workloads.ts';
@@ -7,11 +9,9 @@ import { nextMove, type Workload } from './upgrade-order.ts';
 import {
   currentHash,
   type DaemonSet,
-  daemonSets,
   hashLabel,
   type Node,
   type Pod,
-  pods,
   podsOf,
   readinessOf,
   withoutSuccessors,

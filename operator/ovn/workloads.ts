@@ -1,11 +1,9 @@
 /** The DaemonSets of the bundled OVN and their pods, as the API server shows them. */
 import { systemNamespace } from '../../src/api/group.ts';
+import { daemonSets, pods } from '../../src/kube/built-in.ts';
 import type { KubeClient, KubeObject, ResourceType } from '../../src/kube/index.ts';
 import { componentLabel } from '../install/programs.ts';
 
-export const pods: ResourceType = { group: '', version: 'v1', plural: 'pods', kind: 'Pod', namespaced: true };
-export const nodes: ResourceType = { ...pods, plural: 'nodes', kind: 'Node', namespaced: false };
-export const daemonSets: ResourceType = { ...pods, group: 'apps', plural: 'daemonsets', kind: 'DaemonSet' };
 const revisions: ResourceType = { ...daemonSets, plural: 'controllerrevisions', kind: 'ControllerRevision' };
 
 interface Conditions {

@@ -1,14 +1,7 @@
 /** Which cluster a program runs in. */
 import { readFile } from 'node:fs/promises';
-import type { CallOptions, KubeClient, ResourceType } from '../../src/kube/index.ts';
-
-const namespaces: ResourceType = {
-  group: '',
-  version: 'v1',
-  plural: 'namespaces',
-  kind: 'Namespace',
-  namespaced: false,
-};
+import { namespaces } from '../../src/kube/built-in.ts';
+import type { CallOptions, KubeClient } from '../../src/kube/index.ts';
 
 /** The uid of `kube-system`. A restore of etcd keeps it, and a new cluster has another. @throws KubeError */
 export async function clusterId(client: KubeClient, options: CallOptions = { deadlineMs: 30_000 }): Promise<string> {

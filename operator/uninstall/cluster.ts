@@ -16,6 +16,7 @@ import {
   type NodeNetwork,
   systemNamespace,
 } from '../../src/api/index.ts';
+import { daemonSets, deployments, pods } from '../../src/kube/built-in.ts';
 import {
   KubeClient,
   type KubeConnection,
@@ -46,10 +47,6 @@ export interface ClusterRemovalOptions {
   readonly nodesDeadlineMs: number;
   readonly log: Log;
 }
-
-const deployments: ResourceType = { ...apps('deployments', 'Deployment') };
-const daemonSets: ResourceType = { ...apps('daemonsets', 'DaemonSet') };
-const pods: ResourceType = core('pods', 'Pod', true);
 
 /** The kinds in the order in which their objects go: users before what they use, and who says where the databases are at the very end. */
 const order = Object.values(kinds)
@@ -198,12 +195,4 @@ async function unlessGone<T>(call: Promise<T>): Promise<T | undefined> {
     if (error instanceof KubeError && error.notFound) return undefined;
     throw error;
   }
-}
-
-function apps(plural: string, kind: string): ResourceType {
-  return { group: 'apps', version: 'v1', plural, kind, namespaced: true };
-}
-
-function core(plural: string, kind: string, namespaced: boolean): ResourceType {
-  return { group: '', version: 'v1', plural, kind, namespaced };
 }

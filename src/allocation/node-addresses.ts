@@ -69,14 +69,8 @@ export class NodeAddresses {
     return undefined;
 
     function refusal(cause: string): Refusal {
-      const message = `${refusalStart} ${node} can't probe pod ${namespace}/${name}, because ${cause}, or use an exec probe.`;
+      const message = `The kubelet of node ${node} can't probe pod ${namespace}/${name}, because ${cause}, or use an exec probe.`;
       return { reason: 'AddressTaken', message };
     }
   }
 }
-
-const refusalStart = 'The kubelet of node';
-
-/** Whether a condition of an IP says what {@link NodeAddresses.conflict} found. That is about one pod, unlike the other causes of its reason. */
-export const isProbeRefusal = ({ reason, message }: { readonly reason: string; readonly message: string }): boolean =>
-  reason === 'AddressTaken' && message.startsWith(refusalStart);

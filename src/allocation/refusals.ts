@@ -10,8 +10,6 @@ export interface Refusal {
   readonly message: string;
 }
 
-const usedTwiceStart = 'Two interfaces of pod';
-
 /** Another interface of the same pod has the address, in another Vpc. */
 export function usedTwice(
   pod: string,
@@ -20,12 +18,9 @@ export function usedTwice(
 ): Refusal {
   return {
     reason: 'AddressTaken',
-    message: `${usedTwiceStart} ${pod} can't have one address: ${other.interface} has ${other.address} already. Give ${own} another address, or a Subnet with other ranges.`,
+    message: `Two interfaces of pod ${pod} can't have one address: ${other.interface} has ${other.address} already. Give ${own} another address, or a Subnet with other ranges.`,
   };
 }
-
-/** Whether a condition of an IP says {@link usedTwice}. That is about one pod, unlike the other causes of its reason. */
-export const isUsedTwice = ({ message }: { readonly message: string }): boolean => message.startsWith(usedTwiceStart);
 
 /** OVN connects no more pods in a Subnet. */
 export function portsExhausted({ name, vpc, ports }: SubnetNetwork, namespace: string): Refusal {

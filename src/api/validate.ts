@@ -39,6 +39,16 @@ const validators = generated as unknown as Readonly<Record<KindName, Validator>>
  * @returns empty when nothing is wrong
  */
 export function violations(kind: KindName, object: unknown): readonly Violation[] {
+  return causedViolations(kind, object).map(({ cause: _, ...violation }) => violation);
+}
+
+/** A violation, and whether a field is `missing`, or `unknown` without being like a known one. */
+interface CausedViolation extends Violation {
+  readonly cause?: 'missing' | 'unknown';
+}
+
+/** The {@link violations} with their causes. */
+export function causedViolations(kind: KindName, object: unknown): readonly CausedViolation[] {
   if (!isRecord(object) || isStored(object)) return found(kind, object).filter((each) => !each.unknownField);
   const { spec, ...rest } = withoutNulls(object) as Readonly<Record<string, unknown>>;
   const defaulted = withDefaults(kind, spec);
@@ -82,9 +92,10 @@ function withMeantField(kind: KindName, object: object, unknown: Found): Found {
     (each) => nearest(name, [each], mostWrong(name)) && fits(each),
   );
   const meant = nearest(name, near);
-  if (meant !== undefined) return { ...unknown, message: `is not a field of this kind: write ${meant}` };
+  const { cause: _, ...slip } = unknown;
+  if (meant !== undefined) return { ...slip, message: `is not a field of this kind: write ${meant}` };
   if (!fits('matchLabels', (value) => ({ [name]: value }))) return unknown;
-  return { ...unknown, message: `is a label, which belongs below matchLabels: write matchLabels: {${name}: …}` };
+  return { ...slip, message: `is a label, which belongs below matchLabels: write matchLabels: {${name}: …}` };
 }
 
 /** Whether the object's spec is what the type says, with every default filled in. */
@@ -101,7 +112,7 @@ export function describeViolations(list: readonly Violation[]): string {
 }
 
 /** A violation, and whether it is only a field that the kind does not have. */
-interface Found extends Violation {
+interface Found extends CausedViolation {
   readonly unknownField: boolean;
   /** The name of such a field, which may hold dots. */
   readonly field?: string;
@@ -156,11 +167,12 @@ function violation(error: ValidatorError): Found {
   const known = { path, unknownField: false };
   switch (error.keyword) {
     case 'required':
-      return { ...known, path: below(params.missingProperty), message: 'is missing: add it' };
+      return { ...known, path: below(params.missingProperty), message: 'is missing: add it', cause: 'missing' };
     case 'additionalProperties':
       return {
         path: below(params.additionalProperty),
         message: 'is not a field of this kind: correct its name, or remove it',
+        cause: 'unknown',
         unknownField: true,
         field: String(params.additionalProperty),
       };

@@ -3,6 +3,7 @@
  * Kubernetes pass through this file, so it checks the fence of law 8.
  */
 
+import { Backoff } from '../backoff.ts';
 import type { KubeConnection } from './connection.ts';
 import { otherVersion } from './discovery.ts';
 import { errorFromStatus, KubeError, type Status } from './errors.ts';
@@ -10,7 +11,7 @@ import type { HttpRequest, HttpResponse, HttpTransport, TransportOptions } from 
 import { parseLean } from './lean-json.ts';
 import { LineSplitter } from './line-splitter.ts';
 import { newestVersionIn, type Table, tableType } from './newest-version.ts';
-import { Backoff, pause } from './pause.ts';
+import { pause } from './pause.ts';
 import {
   apiVersionOf,
   type KubeList,

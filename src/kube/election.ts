@@ -2,15 +2,17 @@
  * Leader election by a Lease (coordination.k8s.io/v1). The number of leadership changes that the Lease counts
  * (`spec.leaseTransitions`) is the epoch with which the leader fences its database transactions, and {@link LeaderElection.holds} is the fence of its Kubernetes writes (law 8).
  */
+
 import { randomBytes } from 'node:crypto';
 import { hostname } from 'node:os';
 import { anySignal } from '../any-signal.ts';
+import { Backoff } from '../backoff.ts';
 import { type Log, silentLog } from '../log.ts';
 import type { KubeClient } from './client.ts';
 import { elapsedMs, type Instant, now } from './elapsed.ts';
 import { KubeError } from './errors.ts';
 import { microTime } from './micro-time.ts';
-import { Backoff, pause } from './pause.ts';
+import { pause } from './pause.ts';
 import { Reflector } from './reflector.ts';
 import { compareVersions, type KubeObject, type ObjectMeta, type ResourceType } from './resource.ts';
 

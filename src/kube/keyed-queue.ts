@@ -2,9 +2,9 @@
  * A queue of work by key: one job at a time for each key, a limited number at once, again with back-off after an error, and not more
  * often than an interval allows. A job reads the present state when it starts, so adding a key twice is harmless.
  */
+import { Backoff } from '../backoff.ts';
 import { type Log, silentLog } from '../log.ts';
 import { KubeError } from './errors.ts';
-import { Backoff } from './pause.ts';
 
 /** Settings of a {@link KeyedQueue}. */
 export interface KeyedQueueOptions {

@@ -1,4 +1,4 @@
-/** A pause that a signal can end, and back-off for the length of pauses. */
+/** A pause that a signal can end. */
 
 /**
  * Resolves after `milliseconds`; rejects with the signal's reason as soon as it is aborted.
@@ -19,29 +19,4 @@ export function pause(milliseconds: number, signal?: AbortSignal): Promise<void>
     }, milliseconds);
     signal?.addEventListener('abort', onAbort, { once: true });
   });
-}
-
-/** Exponential back-off with jitter: doubles from `firstMs` to `limitMs`; each pause is 50–150 % of its step. */
-export class Backoff {
-  readonly #firstMs: number;
-  readonly #limitMs: number;
-  #nextMs: number;
-
-  constructor(firstMs: number, limitMs: number) {
-    this.#firstMs = firstMs;
-    this.#limitMs = limitMs;
-    this.#nextMs = firstMs;
-  }
-
-  /** Length of the next pause in milliseconds. Jitter keeps a thousand agents from returning in step. */
-  next(): number {
-    const step = this.#nextMs;
-    this.#nextMs = Math.min(step * 2, this.#limitMs);
-    return step * (0.5 + Math.random());
-  }
-
-  /** Starts again with the shortest pause, after a success. */
-  reset(): void {
-    this.#nextMs = this.#firstMs;
-  }
 }

@@ -11,12 +11,13 @@
  */
 
 import { anySignal } from '../any-signal.ts';
+import { Backoff } from '../backoff.ts';
 import { type Log, silentLog } from '../log.ts';
 import type { KubeClient, WatchEvent } from './client.ts';
 import { elapsedMs, type Instant, now } from './elapsed.ts';
 import { KubeError } from './errors.ts';
 import { ObjectCopy } from './object-copy.ts';
-import { Backoff, pause } from './pause.ts';
+import { pause } from './pause.ts';
 import type { ReflectorOptions } from './reflector-options.ts';
 import { compareVersions, type KubeList, type KubeObject, type ResourceType } from './resource.ts';
 import { withSharedParts } from './shared-parts.ts';

@@ -3,7 +3,7 @@ import { decodedClientSide } from './server/decode.ts';
 import type { ManifestObject } from './server/kinds.ts';
 import { type Fields, isFields } from './server/shape.ts';
 import { paced, type Tick } from './tick.ts';
-import type { YamlError } from './yaml/cursor.ts';
+import { AliasError, type YamlError } from './yaml/cursor.ts';
 import type { YamlNode } from './yaml/nodes.ts';
 import { documentsOf } from './yaml/stream.ts';
 import { follow } from './yaml/values.ts';
@@ -65,8 +65,9 @@ export function readManifest(file: string, text: string, tick?: Tick): ManifestF
         const place = at(base + template.index + template[0].length);
         return { documents: [], unreadable: [{ place, message }], ignored: [], others: 0 };
       }
-      const { offset, message } = copiedMistake(part) ?? document.error;
-      unreadable.push({ place: at(base + offset), message: sentenceOf(message) });
+      const mistake = copiedMistake(part) ?? document.error;
+      const message = mistake instanceof AliasError ? mistake.message : `is not YAML: ${mistake.message}`;
+      unreadable.push({ place: at(base + mistake.offset), message });
       continue;
     }
     for (const { name, first, again } of document.repeated) {
@@ -91,8 +92,6 @@ export function readManifest(file: string, text: string, tick?: Tick): ManifestF
   }
   return { documents, unreadable, ignored, others };
 }
-
-const sentenceOf = (message: string): string => (message.startsWith('has ') ? message : `is not YAML: ${message}`);
 
 /** The place of each offset. Most texts never need one. */
 function placesIn(file: string, text: string): (offset: number) => Place {

@@ -1,7 +1,7 @@
 /**
  * An OVSDB client (RFC 7047 with the extensions of Open vSwitch) that knows nothing of OVN or Kubernetes: see README.md.
  */
-export type { BackoffBounds } from './backoff.ts';
+
 export { type Endpoint, type OpenStream, parseEndpoint, type Stream, type TlsMaterial } from './endpoint.ts';
 export {
   OvsdbDisconnectedError,
@@ -21,6 +21,7 @@ export type {
   Operation,
   OperationResult,
 } from './operation.ts';
+export type { BackoffBounds } from './ovsdb-client.ts';
 export { OvsdbClient, type OvsdbClientOptions } from './ovsdb-client.ts';
 export type { Replica } from './replica.ts';
 export type { ReadonlyTable } from './replica-table.ts';

@@ -5,8 +5,8 @@
 import { EventEmitter, once } from 'node:events';
 import { setTimeout as delay } from 'node:timers/promises';
 import { anySignal } from '../any-signal.ts';
+import { Backoff } from '../backoff.ts';
 import type { Log } from '../log.ts';
-import { Backoff, type BackoffBounds } from './backoff.ts';
 import { dispatch } from './dispatch.ts';
 import { type Endpoint, type OpenStream, openStream, parseEndpoint, type TlsMaterial } from './endpoint.ts';
 import { OvsdbDisconnectedError, OvsdbProtocolError, OvsdbRpcError, OvsdbTransactionError } from './errors.ts';
@@ -17,6 +17,9 @@ import { Replica } from './replica.ts';
 import type { TableTypes } from './row.ts';
 import { type DatabaseSchema, parseSchema } from './schema.ts';
 import { advance, type DatabaseStatus, objection, type SeenIndex } from './server-status.ts';
+
+/** The first and the longest pause between connection attempts, in milliseconds. */
+export type BackoffBounds = { readonly minMs: number; readonly maxMs: number };
 
 /** How to reach a database and what to replicate of it. */
 export type OvsdbClientOptions<Tables extends TableTypes = TableTypes> = {
@@ -214,7 +217,8 @@ export class OvsdbClient<Tables extends TableTypes = TableTypes> {
   }
 
   async #run(signal: AbortSignal): Promise<void> {
-    const backoff = new Backoff(this.#options.backoff ?? { minMs: 100, maxMs: 8000 });
+    const { minMs, maxMs } = this.#options.backoff ?? { minMs: 100, maxMs: 8000 };
+    const backoff = new Backoff(minMs, maxMs, 0.5);
     for (let attempt = 0; !signal.aborted; attempt++) {
       const endpoint = this.#endpoints[attempt % this.#endpoints.length] as Endpoint;
       const reason = await this.#serve(endpoint, this.#begin(endpoint));

@@ -2,6 +2,7 @@
 
 import { dirname } from 'node:path';
 import { systemNamespace } from '../../../src/api/index.ts';
+import { secrets } from '../../../src/kube/built-in.ts';
 import { type KubeObject, Reflector } from '../../../src/kube/index.ts';
 import { nodeAttachments } from '../../../src/node/attachments/node-attachments.ts';
 import { passwordsSecret } from '../../../src/node/bgp/sessions.ts';
@@ -63,8 +64,6 @@ export function bgp({ options, node, client, store, followed, facts, kernel, log
 }
 
 type Secret = KubeObject & { readonly data?: Readonly<Record<string, string>> };
-
-const secrets = { group: '', version: 'v1', plural: 'secrets', kind: 'Secret', namespaced: true };
 
 /** `undefined` while it is not known: the speaker then stays as it is. */
 function wantedOn(world: World<AgentInputs>, node: string): { readonly wanted?: WantedSpeaker } | undefined {

@@ -5,10 +5,10 @@ import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import packageFile from '../../../package.json' with { type: 'json' };
 import { systemNamespace } from '../../../src/api/index.ts';
-import type { KubeObject, ResourceType } from '../../../src/kube/index.ts';
+import { configMaps, daemonSets, deployments, v1Type } from '../../../src/kube/built-in.ts';
+import { type KubeObject, leases } from '../../../src/kube/index.ts';
 import { type SourceKind, sources } from '../../../src/model/sources.ts';
 import { Api } from '../cluster/api.ts';
-import { configMaps, daemonSets } from '../cluster/cluster-facts.ts';
 import { clusterObjects } from '../cluster/cluster-objects.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
 import { readStatus, screen } from '../commands/status.ts';
@@ -24,20 +24,9 @@ export interface BundleFlags extends ClusterFlags {
   readonly output: Format;
 }
 
-const type = (group: string, version: string, plural: string, kind: string): ResourceType => ({
-  group,
-  version,
-  plural,
-  kind,
-  namespaced: true,
-});
-const events = type('events.k8s.io', 'v1', 'events', 'Event');
+const events = v1Type('events.k8s.io', 'events', 'Event', true);
 /** What else the system's namespace has that explains a fault. Secrets are never read. */
-const systemKinds = [
-  daemonSets,
-  type('apps', 'v1', 'deployments', 'Deployment'),
-  type('coordination.k8s.io', 'v1', 'leases', 'Lease'),
-];
+const systemKinds = [daemonSets, deployments, leases];
 
 /** The ConfigMaps that Subnetes writes itself. Others may hold anything. */
 const ownConfigMaps = ['install-settings', 'ovn-databases', 'api-server'];

@@ -1,11 +1,13 @@
 /** `subnetes check connectivity`: pods on several nodes try what must work and what must not. Everything it makes is in one namespace. */
+
 import { writeFile } from 'node:fs/promises';
 import { setTimeout as delay } from 'node:timers/promises';
 import { systemNamespace } from '../../../src/api/index.ts';
+import { nodes, secrets } from '../../../src/kube/built-in.ts';
 import { sources } from '../../../src/model/sources.ts';
 import type { Manifest } from '../../install/manifest.ts';
 import { Api } from '../cluster/api.ts';
-import { type NodeObject, nodes, secrets } from '../cluster/cluster-facts.ts';
+import type { NodeObject } from '../cluster/cluster-facts.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
 import { isOwn, isReady } from '../cluster/node-states.ts';
 import type { PodState } from '../cluster/pod-trouble.ts';

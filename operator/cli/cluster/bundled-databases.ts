@@ -1,13 +1,9 @@
 /** What the keeper of the bundled databases has stored. */
+
 import { defaultName, kinds, type NetworkConfig } from '../../../src/api/index.ts';
+import { configMaps } from '../../../src/kube/built-in.ts';
 import { databases } from '../../ovn/databases/plan.ts';
-import {
-  configMaps,
-  type DatabaseRecord,
-  type RecordObject,
-  readRecord,
-  recordRef,
-} from '../../ovn/databases/record.ts';
+import { type DatabaseRecord, type RecordObject, readRecord, recordRef } from '../../ovn/databases/record.ts';
 import type { Api } from './api.ts';
 
 /** Without plans if the databases are not bundled. */

@@ -3,7 +3,8 @@
 import { isIP } from 'node:net';
 import { parse } from 'yaml';
 import { kinds, type NetworkConfig } from '../../../src/api/index.ts';
-import type { KubeObject, ResourceType } from '../../../src/kube/index.ts';
+import { configMaps, daemonSets, nodes, services, v1Type } from '../../../src/kube/built-in.ts';
+import type { KubeObject } from '../../../src/kube/index.ts';
 import { hasForeignLabels } from '../../../src/model/hybrid/foreign-nodes.ts';
 import { hostPort } from '../../../src/net/text.ts';
 import { type Api, unlessMissing } from './api.ts';
@@ -88,20 +89,8 @@ export interface ClusterFacts {
   readonly networkConfig: NetworkConfig['spec'] | undefined;
 }
 
-const type = (group: string, version: string, kind: string, plural: string, namespaced: boolean): ResourceType => ({
-  group,
-  version,
-  kind,
-  plural,
-  namespaced,
-});
-export const nodes = type('', 'v1', 'Node', 'nodes', false);
-export const daemonSets = type('apps', 'v1', 'DaemonSet', 'daemonsets', true);
-export const configMaps = type('', 'v1', 'ConfigMap', 'configmaps', true);
-export const secrets = type('', 'v1', 'Secret', 'secrets', true);
-const services = type('', 'v1', 'Service', 'services', true);
-const endpointSlices = type('discovery.k8s.io', 'v1', 'EndpointSlice', 'endpointslices', true);
-const serviceCidrObjects = type('networking.k8s.io', 'v1', 'ServiceCIDR', 'servicecidrs', false);
+const endpointSlices = v1Type('discovery.k8s.io', 'endpointslices', 'EndpointSlice', true);
+const serviceCidrObjects = v1Type('networking.k8s.io', 'servicecidrs', 'ServiceCIDR', false);
 
 interface EndpointSlice {
   readonly ports?: readonly { readonly port?: number }[] | null;

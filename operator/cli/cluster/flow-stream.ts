@@ -112,9 +112,9 @@ export function statusReader(): (status: InspectionStatus) => readonly FlowEvent
   };
 }
 
-/** An older definition of the kind does not have the field, and then misses a question. */
+/** An older definition of the kind does not have the field, and then refuses the spec as a whole for lack of a question. */
 function explainRefusal(error: unknown): never {
-  if (error instanceof KubeError && error.message.includes('exactly one of packet and object'))
+  if (error instanceof KubeError && error.causes.some(({ field }) => field === 'spec'))
     throw new UsageError('the Subnetes in this cluster is too old to show flows: upgrade it with "subnetes install"');
   throw error;
 }

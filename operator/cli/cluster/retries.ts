@@ -1,7 +1,9 @@
 /** Carries a long command through times in which the API server is slow or away. */
+
 import { setMaxListeners } from 'node:events';
+import { Backoff } from '../../../src/backoff.ts';
 import { KubeError } from '../../../src/kube/errors.ts';
-import { Backoff, pause } from '../../../src/kube/pause.ts';
+import { pause } from '../../../src/kube/pause.ts';
 import { UsageError } from '../errors.ts';
 import { progress } from '../report.ts';
 

@@ -4,7 +4,7 @@ import type { Writable } from 'node:stream';
 import { setTimeout as delay } from 'node:timers/promises';
 import { anySignal } from '../../../src/any-signal.ts';
 import { type Condition, findCondition, kinds } from '../../../src/api/index.ts';
-import type { KubeObject } from '../../../src/kube/index.ts';
+import { KubeError, type KubeObject } from '../../../src/kube/index.ts';
 import { hasForeignLabels } from '../../../src/model/hybrid/foreign-nodes.ts';
 import { sources } from '../../../src/model/sources.ts';
 import { Api, unlessForbidden } from '../cluster/api.ts';
@@ -163,7 +163,9 @@ async function remove(
     api.client.delete(sources.Pod.type, { name, namespace }),
     label(api, made, null),
   ]);
-  const left = gone.filter((each) => each.status === 'rejected' && !/not found/i.test(String(each.reason)));
+  const left = gone.filter(
+    (each) => each.status === 'rejected' && !(each.reason instanceof KubeError && each.reason.notFound),
+  );
   if (left.length > 0)
     progress('warning', `not everything was removed: kubectl -n ${namespace} get pods,mirrorsessions`);
 }

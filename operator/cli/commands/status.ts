@@ -16,7 +16,8 @@ import {
   withoutConditions,
 } from '../../../src/api/index.ts';
 import { type FeatureSummaries, featureViews } from '../../../src/explain/features/index.ts';
-import { type KubeList, type KubeObject, type Lease, leases, type ResourceType } from '../../../src/kube/index.ts';
+import { daemonSets, deployments, nodes } from '../../../src/kube/built-in.ts';
+import { type KubeList, type KubeObject, type Lease, leases } from '../../../src/kube/index.ts';
 import type { DatabaseLag } from '../../controller/databases/database-lag.ts';
 import { removalName } from '../../install/removal.ts';
 import { type InstallSettings, isBundled } from '../../install/settings.ts';
@@ -25,7 +26,7 @@ import type { Summary } from '../../ovn/databases/record.ts';
 import { Api, unlessForbidden, unlessMissing } from '../cluster/api.ts';
 import { activitiesOf, databaseRecord } from '../cluster/bundled-databases.ts';
 import { type ClusterDns, clusterDns, dnsAdvice } from '../cluster/cluster-dns.ts';
-import { daemonSets, type NodeObject, nodes } from '../cluster/cluster-facts.ts';
+import type { NodeObject } from '../cluster/cluster-facts.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
 import { isOwn, mayHoldDatabases } from '../cluster/node-states.ts';
 import { describeRelease, type OvnRelease, ovnReleaseOf } from '../cluster/ovn-release.ts';
@@ -95,13 +96,6 @@ const statusViews = featureViews.flatMap((view) => view.status ?? []);
 /** More problems than this do not help anybody to begin. */
 const shownProblems = 10;
 const pageSize = 1000;
-const deployments: ResourceType = {
-  group: 'apps',
-  version: 'v1',
-  plural: 'deployments',
-  kind: 'Deployment',
-  namespaced: true,
-};
 
 interface Observed extends KubeObject {
   readonly status?: { readonly conditions?: readonly Condition[]; readonly databaseSchema?: string };

@@ -2,9 +2,9 @@
 
 import packageFile from '../../../package.json' with { type: 'json' };
 import { systemNamespace } from '../../../src/api/index.ts';
+import { daemonSets } from '../../../src/kube/built-in.ts';
 import { Api, unlessForbidden } from '../cluster/api.ts';
 import { databaseSchema } from '../cluster/bundled-databases.ts';
-import { daemonSets } from '../cluster/cluster-facts.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
 import { ovnReleaseOf } from '../cluster/ovn-release.ts';
 import { explain } from '../errors.ts';

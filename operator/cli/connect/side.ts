@@ -8,6 +8,7 @@ import {
   type RemoteCluster,
   systemNamespace,
 } from '../../../src/api/index.ts';
+import { secrets } from '../../../src/kube/built-in.ts';
 import type { KubeConnection, ResourceType } from '../../../src/kube/index.ts';
 import type { Manifest } from '../../install/manifest.ts';
 import { Api, resourceOf, unlessMissing } from '../cluster/api.ts';
@@ -17,8 +18,6 @@ import { UsageError } from '../errors.ts';
 import { progress } from '../report.ts';
 import type { Invitation } from './invitation.ts';
 import { accessObjects, type Pair, peerLabel, readerObjects, tokenSecret, tokenType } from './objects.ts';
-
-const secrets: ResourceType = { group: '', version: 'v1', plural: 'secrets', kind: 'Secret', namespaced: true };
 
 /** The flags that choose the other cluster. */
 export interface PeerFlags extends ClusterFlags {

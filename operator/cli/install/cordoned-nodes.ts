@@ -1,12 +1,14 @@
 /** Starts `ovn-keeper` and `ovn-certificates` for a command that needs them while all their nodes are cordoned. */
+
 import { systemNamespace } from '../../../src/api/index.ts';
+import { nodes } from '../../../src/kube/built-in.ts';
 import { KubeError } from '../../../src/kube/index.ts';
 import { sources } from '../../../src/model/sources.ts';
 import { ovnPrograms } from '../../install/ovn.ts';
 import { componentLabel } from '../../install/programs.ts';
 import { databaseLabel } from '../../ovn/databases/plan.ts';
 import type { Api } from '../cluster/api.ts';
-import { conditionOf, type NodeObject, nodes } from '../cluster/cluster-facts.ts';
+import { conditionOf, type NodeObject } from '../cluster/cluster-facts.ts';
 import { hasLabel, isDown, isOwn, mayHoldDatabases } from '../cluster/node-states.ts';
 import type { PodState } from '../cluster/pod-trouble.ts';
 import { settingsInForce } from './installed-settings.ts';

@@ -1,9 +1,10 @@
 /** Keeps nodes that are down from holding up an uninstallation: no kubelet starts a pod there, or confirms that one has ended. */
+
 import { systemNamespace } from '../../../src/api/index.ts';
+import { nodes, pods } from '../../../src/kube/built-in.ts';
 import type { KubeObject } from '../../../src/kube/index.ts';
-import { pods } from '../../ovn/workloads.ts';
 import type { Api } from '../cluster/api.ts';
-import { type NodeObject, nodes } from '../cluster/cluster-facts.ts';
+import type { NodeObject } from '../cluster/cluster-facts.ts';
 import { isDown, isOwn } from '../cluster/node-states.ts';
 
 export const downNodes = async (api: Api): Promise<readonly NodeObject[]> =>

@@ -1,16 +1,11 @@
 /** The installation beside Flannel: all nodes become foreign, and Flannel and kube-proxy stay on the nodes with that label. */
+
 import { foreignLabel, group } from '../../../src/api/index.ts';
+import { configMaps, daemonSets, nodes } from '../../../src/kube/built-in.ts';
 import { sources } from '../../../src/model/sources.ts';
 import type { InstallSettings } from '../../install/settings.ts';
 import { type Api, unlessMissing } from '../cluster/api.ts';
-import {
-  type ClusterFacts,
-  configMaps,
-  type DaemonSetObject,
-  daemonSets,
-  type NodeObject,
-  nodes,
-} from '../cluster/cluster-facts.ts';
+import type { ClusterFacts, DaemonSetObject, NodeObject } from '../cluster/cluster-facts.ts';
 import { isLinux, nodeNames } from '../cluster/node-states.ts';
 import { type Patience, waitUntil } from '../cluster/waiting.ts';
 import { UsageError } from '../errors.ts';

@@ -3,6 +3,7 @@
 import { readFile } from 'node:fs/promises';
 import packageFile from '../../../package.json' with { type: 'json' };
 import { systemNamespace } from '../../../src/api/index.ts';
+import { configMaps, secrets } from '../../../src/kube/built-in.ts';
 import { dpdkProgram } from '../../../src/model/dpdk.ts';
 import { hostPort } from '../../../src/net/text.ts';
 import { installationLabels, type Manifest, toYaml } from '../../install/manifest.ts';
@@ -13,7 +14,7 @@ import { type InstallSettings, isBundled, splitHostPort } from '../../install/se
 import { speakerName } from '../../install/speaker.ts';
 import { Api } from '../cluster/api.ts';
 import { databaseSchema } from '../cluster/bundled-databases.ts';
-import { type ClusterFacts, configMaps, type NodeObject, readCluster, secrets } from '../cluster/cluster-facts.ts';
+import { type ClusterFacts, type NodeObject, readCluster } from '../cluster/cluster-facts.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
 import { controllerReplicas, isDown, isOwn, nodeNames } from '../cluster/node-states.ts';
 import { Retries } from '../cluster/retries.ts';

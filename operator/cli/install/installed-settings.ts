@@ -1,6 +1,8 @@
 /** The settings that an installation leaves in the cluster, from which the next one, and the uninstallation, start. */
+
 import packageFile from '../../../package.json' with { type: 'json' };
 import { systemNamespace } from '../../../src/api/index.ts';
+import { configMaps, daemonSets, deployments } from '../../../src/kube/built-in.ts';
 import { dpdkProgram } from '../../../src/model/dpdk.ts';
 import { installationLabels, type Manifest } from '../../install/manifest.ts';
 import { ovnPrograms } from '../../install/ovn.ts';
@@ -9,7 +11,6 @@ import { ovnVersionIn } from '../../install/ovn-versions.ts';
 import { nodePaths } from '../../install/programs.ts';
 import { type BundledOvnSettings, defaultImage, type InstallSettings } from '../../install/settings.ts';
 import type { Api } from '../cluster/api.ts';
-import { configMaps } from '../cluster/cluster-facts.ts';
 import { present } from './values.ts';
 
 const name = 'install-settings';
@@ -49,9 +50,6 @@ async function read(api: Pick<Api, 'find'>): Promise<Kept> {
   const { settings = '{}', version = '' } = (map.data ?? {}) as Readonly<Record<string, string | undefined>>;
   return { settings: JSON.parse(settings) as InstallSettings, version };
 }
-
-const deployments = { group: 'apps', version: 'v1', plural: 'deployments', kind: 'Deployment', namespaced: true };
-const daemonSets = { ...deployments, plural: 'daemonsets', kind: 'DaemonSet' };
 
 /** The pods of a workload, as far as they are read. */
 interface PodSpec {

@@ -1,4 +1,6 @@
 /** Recognises a node without the kernel module of Open vSwitch, whichever program the installer is waiting for. */
+
+import { MISSING_MODULE } from '../../ovn/steps/exit-codes.ts';
 import type { PodState } from '../cluster/pod-trouble.ts';
 import type { Trouble } from '../cluster/waiting.ts';
 
@@ -14,7 +16,7 @@ export function missingModule(pods: readonly PodState[], firstSeen: Map<string, 
       const earlierRestarts = firstSeen.get(key) ?? restartCount;
       firstSeen.set(key, earlierRestarts);
       const exit = state?.terminated ?? (state?.waiting && lastState?.terminated);
-      if (restartCount === earlierRestarts || !exit?.message?.includes('cannot load the module openvswitch')) continue;
+      if (restartCount === earlierRestarts || exit?.exitCode !== MISSING_MODULE) continue;
       return {
         gravity: 'final',
         message: `the kernel of node ${spec.nodeName} cannot load the module openvswitch`,

@@ -2,20 +2,17 @@
 
 import { setTimeout as delay } from 'node:timers/promises';
 import { systemNamespace } from '../../../src/api/index.ts';
-import type { ResourceType } from '../../../src/kube/index.ts';
+import { configMaps, daemonSets, nodes, pods } from '../../../src/kube/built-in.ts';
 import type { Manifest } from '../../install/manifest.ts';
 import { type BundledOvnSettings, bundledOvn, bundledOvnRemoval } from '../../install/ovn.ts';
 import { componentLabel } from '../../install/programs.ts';
 import type { InstallSettings } from '../../install/settings.ts';
 import { marksFor } from '../../ovn/databases/node-marks.ts';
 import { databaseLabel } from '../../ovn/databases/plan.ts';
-import { configMaps, recordRef } from '../../ovn/databases/record.ts';
+import { recordRef } from '../../ovn/databases/record.ts';
 import { clusterId } from '../../process/cluster-identity.ts';
 import { type Api, resourceOf, unlessMissing } from '../cluster/api.ts';
-import { type NodeObject, nodes } from '../cluster/cluster-facts.ts';
-
-const pods: ResourceType = { group: '', version: 'v1', plural: 'pods', kind: 'Pod', namespaced: true };
-const daemonSets: ResourceType = { ...pods, group: 'apps', plural: 'daemonsets', kind: 'DaemonSet' };
+import type { NodeObject } from '../cluster/cluster-facts.ts';
 
 interface Pod {
   readonly spec: { readonly nodeName?: string };

@@ -1,8 +1,9 @@
 /** Waits until the kubelets have found the network plugin. */
+import { nodes } from '../../../src/kube/built-in.ts';
 import { pathsOf } from '../../install/programs.ts';
 import type { InstallSettings } from '../../install/settings.ts';
 import type { Api } from '../cluster/api.ts';
-import { conditionOf, type NodeObject, nodes } from '../cluster/cluster-facts.ts';
+import { conditionOf, type NodeObject } from '../cluster/cluster-facts.ts';
 import { isDown, isOwn, isReady } from '../cluster/node-states.ts';
 import { type Patience, type Trouble, waitUntil } from '../cluster/waiting.ts';
 import { reportedProblem } from './own-conditions.ts';

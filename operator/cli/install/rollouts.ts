@@ -1,6 +1,7 @@
 /** Waits until the programs run on all nodes that are up, and names the first cause when they don't. */
 
 import { systemNamespace } from '../../../src/api/index.ts';
+import { daemonSets, nodes } from '../../../src/kube/built-in.ts';
 import { sources } from '../../../src/model/sources.ts';
 import type { Manifest } from '../../install/manifest.ts';
 import { ovnPrograms } from '../../install/ovn.ts';
@@ -9,7 +10,7 @@ import { readRecord } from '../../ovn/databases/record.ts';
 import { currentHash, hashLabel, withoutSuccessors } from '../../ovn/workloads.ts';
 import { type Api, resourceOf, unlessMissing } from '../cluster/api.ts';
 import { activitiesOf, databaseRecord } from '../cluster/bundled-databases.ts';
-import { conditionOf, daemonSets, type NodeObject, nodes } from '../cluster/cluster-facts.ts';
+import { conditionOf, type NodeObject } from '../cluster/cluster-facts.ts';
 import { isDown } from '../cluster/node-states.ts';
 import { type ContainerState, lastWarning, lastWords, type PodState, podTrouble } from '../cluster/pod-trouble.ts';
 import { reached } from '../cluster/temporary-pods.ts';

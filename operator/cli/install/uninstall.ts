@@ -3,13 +3,14 @@
 import { createInterface } from 'node:readline/promises';
 import { setTimeout as delay } from 'node:timers/promises';
 import { inUseFinalizer, kinds, systemNamespace } from '../../../src/api/index.ts';
+import { nodes } from '../../../src/kube/built-in.ts';
 import type { KubeObject } from '../../../src/kube/index.ts';
 import type { Manifest } from '../../install/manifest.ts';
 import { installation } from '../../install/objects.ts';
 import { confirmationAnnotation, confirmationValue, removal } from '../../install/removal.ts';
 import { type InstallSettings, isBundled } from '../../install/settings.ts';
 import { Api, resourceOf, unlessMissing } from '../cluster/api.ts';
-import { type NodeObject, nodes } from '../cluster/cluster-facts.ts';
+import type { NodeObject } from '../cluster/cluster-facts.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
 import { isOwn, nodeNames } from '../cluster/node-states.ts';
 import { Retries } from '../cluster/retries.ts';

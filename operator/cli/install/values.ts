@@ -7,6 +7,7 @@ import { readFile } from 'node:fs/promises';
 import { isIP } from 'node:net';
 import { type Document, isScalar, parseDocument } from 'yaml';
 import packageFile from '../../../package.json' with { type: 'json' };
+import { ruleTrees } from '../../../src/api/generated/rules.ts';
 import { apiVersion, defaultName, violations } from '../../../src/api/index.ts';
 import type { Shape } from '../../../src/generate/shape.ts';
 import { areLeaseTimes } from '../../../src/kube/election.ts';
@@ -114,12 +115,18 @@ export function refuseWrongSelector(selector: string | undefined, place: string)
     throw new UsageError(`${place} "${selector}" is no selector of the databases' nodes: ${selectorAdvice}`);
 }
 
+/** The rules that compare the ranges of a NetworkConfig with each other. The checks of the cluster say more about an overlap (preflight.ts). */
+const overlapRules = (ruleTrees.NetworkConfig.fields?.spec?.rules ?? []).filter(
+  ({ fieldPath }) => fieldPath === '.podCidrs' || fieldPath === '.serviceCidrs',
+);
+
 /** Says what the API server would refuse, before anything is printed or changed. */
 function refuseWrongConfig({ networkConfig }: InstallSettings, nameOf: (field: string) => string): void {
   if (networkConfig === undefined) return;
   const object = { apiVersion, kind: 'NetworkConfig', metadata: { name: defaultName }, spec: networkConfig };
-  // Of overlaps the checks of the cluster say more (preflight.ts).
-  const first = violations('NetworkConfig', object).find(({ message }) => !message.startsWith('overlaps'));
+  const first = violations('NetworkConfig', object).find(
+    ({ message }) => !overlapRules.some((rule) => rule.message === message),
+  );
   if (first !== undefined) throw new UsageError(`${nameOf(first.path.replace(/^spec\./, ''))} ${first.message}`);
 }
 

@@ -1,8 +1,9 @@
 /** `subnetes move`: leads one node from Flannel to Subnetes, or back. Without a node it shows how far the cluster is. */
 
 import { defaultName, kinds, type NetworkConfig } from '../../../src/api/index.ts';
+import { nodes } from '../../../src/kube/built-in.ts';
 import { Api } from '../cluster/api.ts';
-import { type DaemonSetObject, type NodeObject, nodes } from '../cluster/cluster-facts.ts';
+import type { DaemonSetObject, NodeObject } from '../cluster/cluster-facts.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
 import { isOwn, nodeNames } from '../cluster/node-states.ts';
 import { Retries } from '../cluster/retries.ts';

@@ -1,13 +1,14 @@
 /** What a move does for the controllers and the bundled databases, which have few nodes to choose from meanwhile. */
 
 import { systemNamespace } from '../../../src/api/index.ts';
+import { nodes } from '../../../src/kube/built-in.ts';
 import { sources } from '../../../src/model/sources.ts';
 import { componentLabel } from '../../install/programs.ts';
 import { type InstallSettings, isBundled } from '../../install/settings.ts';
 import { databases } from '../../ovn/databases/plan.ts';
 import { type Api, resourceOf } from '../cluster/api.ts';
 import { activitiesOf, databaseRecord } from '../cluster/bundled-databases.ts';
-import { type NodeObject, nodes } from '../cluster/cluster-facts.ts';
+import type { NodeObject } from '../cluster/cluster-facts.ts';
 import { controllerReplicas, isOwn, isReady, mayHoldDatabases } from '../cluster/node-states.ts';
 import type { PodState } from '../cluster/pod-trouble.ts';
 import { type Patience, waitUntil } from '../cluster/waiting.ts';

@@ -10,13 +10,14 @@ import {
   type NodeNetwork,
   systemNamespace,
 } from '../../../src/api/index.ts';
+import { nodes } from '../../../src/kube/built-in.ts';
 import { KubeError, type KubeObject } from '../../../src/kube/index.ts';
 import { sources } from '../../../src/model/sources.ts';
 import { overlaps, parseCidr } from '../../../src/net/cidr.ts';
 import { componentLabel, pathsOf } from '../../install/programs.ts';
 import type { InstallSettings } from '../../install/settings.ts';
 import type { Api } from '../cluster/api.ts';
-import { conditionOf, type DaemonSetObject, type NodeObject, nodes } from '../cluster/cluster-facts.ts';
+import { conditionOf, type DaemonSetObject, type NodeObject } from '../cluster/cluster-facts.ts';
 import { isOwn, isReady, nodeNames } from '../cluster/node-states.ts';
 import { podTrouble } from '../cluster/pod-trouble.ts';
 import { reached, temporaryLabel } from '../cluster/temporary-pods.ts';

@@ -3,6 +3,7 @@
  * token was revoked, and notices a silent server only after minutes, so a small request checks both.
  */
 import { kinds, type RemoteCluster, systemNamespace } from '../../../src/api/index.ts';
+import { secrets } from '../../../src/kube/built-in.ts';
 import { KubeClient, KubeError, type KubeObject, pause, Reflector } from '../../../src/kube/index.ts';
 import type { Log } from '../../../src/log.ts';
 import type { HearingFacts } from '../../../src/model/clusters/remote-clusters.ts';
@@ -38,8 +39,6 @@ const pauses = { least: 1_000, most: 10_000 } as const;
 
 /** Milliseconds for one request. */
 const DEADLINE_MS = 10_000;
-
-const secrets = { group: '', version: 'v1', plural: 'secrets', kind: 'Secret', namespaced: true };
 
 /** The reader of one RemoteCluster. */
 export class Listener {

@@ -4,6 +4,7 @@
  */
 import { isIP } from 'node:net';
 import { defaultName, kinds, type NetworkConfig, systemNamespace } from '../../../src/api/index.ts';
+import { secrets } from '../../../src/kube/built-in.ts';
 import { type KubeClient, type KubeObject, Reflector } from '../../../src/kube/index.ts';
 import type { Log } from '../../../src/log.ts';
 import { parseEndpoint, type TlsMaterial } from '../../../src/ovsdb/index.ts';
@@ -129,9 +130,8 @@ async function renewedSecret(
 
 /** A Secret of type kubernetes.io/tls in our namespace, with the authority beside it. */
 export async function tlsSecret(client: KubeClient, name: string, signal: AbortSignal): Promise<TlsMaterial> {
-  const type = { group: '', version: 'v1', plural: 'secrets', kind: 'Secret', namespaced: true };
   const secret = (await client.get<KubeObject>(
-    type,
+    secrets,
     { namespace: systemNamespace, name },
     { signal },
   )) as KubeObject & { readonly data?: Readonly<Record<string, string>> };

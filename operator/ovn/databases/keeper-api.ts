@@ -3,7 +3,8 @@
 import { kinds } from '../../../src/api/generated/kinds.ts';
 import { defaultName, systemNamespace } from '../../../src/api/group.ts';
 import type { NetworkConfig } from '../../../src/api/index.ts';
-import { type KubeClient, KubeError, type KubeObject, Reflector, type ResourceType } from '../../../src/kube/index.ts';
+import { configMaps, nodes, pods } from '../../../src/kube/built-in.ts';
+import { type KubeClient, KubeError, type KubeObject, Reflector } from '../../../src/kube/index.ts';
 import type { Log } from '../../../src/log.ts';
 import { installationLabels } from '../../install/manifest.ts';
 import { ovnPrograms } from '../../install/ovn-workloads.ts';
@@ -12,10 +13,7 @@ import type { KeeperApi, KeeperView } from './keeper.ts';
 import type { NodeMarks } from './node-marks.ts';
 import type { NodeObject } from './nodes.ts';
 import { type Both, both } from './plan.ts';
-import { configMaps, type RecordObject, recordRef } from './record.ts';
-
-const nodes: ResourceType = { group: '', version: 'v1', plural: 'nodes', kind: 'Node', namespaced: false };
-const pods: ResourceType = { ...configMaps, plural: 'pods', kind: 'Pod' };
+import { type RecordObject, recordRef } from './record.ts';
 
 type ConfigObject = KubeObject & Pick<NetworkConfig, 'spec' | 'status'>;
 

@@ -1,7 +1,7 @@
 /** The disk and the ovsdb-server of a member, in its container. */
 
 import { readFile, rename, writeFile } from 'node:fs/promises';
-import { Backoff } from '../../../src/kube/pause.ts';
+import { Backoff } from '../../../src/backoff.ts';
 import type { Log } from '../../../src/log.ts';
 import { unfilledKey } from '../../../src/northbound/unfilled.ts';
 import { LISTENER_PROBE_MS } from '../timers.ts';

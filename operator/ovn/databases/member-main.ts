@@ -2,6 +2,7 @@
 
 import { rmSync, writeFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
+import { configMaps } from '../../../src/kube/built-in.ts';
 import { KubeClient, KubeError, loadConnection } from '../../../src/kube/index.ts';
 import type { Log, LogFields } from '../../../src/log.ts';
 import { awaitClaim, claimState } from '../state/claim.ts';
@@ -10,7 +11,7 @@ import { NodeMachine } from './machine.ts';
 import { Member } from './member.ts';
 import { Northd } from './northd.ts';
 import { type Database, databases, type Plan, type Report } from './plan.ts';
-import { configMaps, type RecordObject, readRecord, recordRef, reportKey } from './record.ts';
+import { type RecordObject, readRecord, recordRef, reportKey } from './record.ts';
 
 /** What a container does each second. */
 interface Program {

@@ -1,15 +1,7 @@
 /** The ConfigMap that holds the plans and the reports. */
 import { systemNamespace } from '../../../src/api/group.ts';
-import type { KubeObject, ResourceType } from '../../../src/kube/index.ts';
+import type { KubeObject } from '../../../src/kube/index.ts';
 import { type Both, both, type Database, type Plans, type Report } from './plan.ts';
-
-export const configMaps: ResourceType = {
-  group: '',
-  version: 'v1',
-  plural: 'configmaps',
-  kind: 'ConfigMap',
-  namespaced: true,
-};
 
 export const recordRef = { namespace: systemNamespace, name: 'ovn-databases' } as const;
 

@@ -1,6 +1,7 @@
 /** Before a program of the bundled OVN opens its files on the node, it makes sure that they are this installation's. */
+
 import { setTimeout as delay } from 'node:timers/promises';
-import { Backoff } from '../../../src/kube/pause.ts';
+import { Backoff } from '../../../src/backoff.ts';
 import { podAccount } from '../../process/cluster-identity.ts';
 import { StateFolder } from '../../process/state-folder.ts';
 import type { Installation } from './installation.ts';

@@ -5,6 +5,7 @@ import { renewCertificate } from './chassis-certificate.ts';
 import { watchChecksums } from './checksums.ts';
 import { awaitController, prepareController } from './controller.ts';
 import { configureDpdk, leaveDpdk, prepareDpdk, stopDpdk } from './dpdk.ts';
+import { StepError } from './exit-codes.ts';
 import { rescueNode, startGuard } from './guard.ts';
 import { removeAll } from './removal.ts';
 import { configureSwitch, prepareSwitch, stopSwitch } from './switch.ts';
@@ -38,5 +39,5 @@ const unknown = () =>
   // The pod's status quotes this file. In the log, the lines of a daemon that is ending would follow the cause.
   const status = '/dev/termination-log';
   if (statSync(status, { throwIfNoEntry: false })?.size === 0) writeFileSync(status, error.message);
-  process.exit(1);
+  process.exit(error instanceof StepError ? error.exitCode : 1);
 });

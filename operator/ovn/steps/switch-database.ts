@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs';
 import { rm, writeFile } from 'node:fs/promises';
 import { dpdkKeys } from '../../../src/model/dpdk.ts';
+import { MISSING_MODULE, StepError } from './exit-codes.ts';
 import { isNicTaken, returnNic } from './nic.ts';
 import {
   answers,
@@ -51,7 +52,8 @@ async function loadModule(): Promise<void> {
   // A kernel that has it built in answers too, and has nothing in /sys/module.
   if (await succeeds(run('ovs-dpctl', ['dump-dps']))) return;
   if (existsSync('/sys/module/openvswitch') || (await succeeds(run('modprobe', ['openvswitch'])))) return;
-  throw new Error(
+  throw new StepError(
+    MISSING_MODULE,
     'The kernel of this node cannot load the module openvswitch. Install it (on Ubuntu: linux-modules-extra), or choose the userspace datapath with --datapath userspace.',
   );
 }

@@ -230,6 +230,7 @@ function hopsOf(story: Story): PacketAnswer['hops'] {
       does: `${names.end(packet.from)} sends ${trafficOf(packet)} to ${packet.to.address}`,
     },
   ];
+  let routing: InspectionHop | undefined;
   for (const step of trace.steps) {
     const place = placeOf(story, step);
     const backends = step.actions.flatMap((action) => /^ct_lb(?:_mark)?\(backends=([^;)]*)/.exec(action)?.[1] ?? []);
@@ -247,9 +248,11 @@ function hopsOf(story: Story): PacketAnswer['hops'] {
     const hop = routed
       ? step.actions.flatMap((action) => /^(?:xx)?reg0 = ([0-9a-f.:]+);$/.exec(action)?.[1] ?? [])[0]
       : undefined;
+    if (!hop) continue;
     // A policy of the router overrides its route.
-    if (hop && hops.at(-1)?.at === place.at && hops.at(-1)?.does.startsWith('next hop')) hops.pop();
-    if (hop) hops.push({ ...place, does: `next hop ${hop}` });
+    if (routing?.at === place.at && hops.at(-1) === routing) hops.pop();
+    routing = { ...place, does: `next hop ${hop}` };
+    hops.push(routing);
   }
   return hops;
 }

@@ -1,6 +1,6 @@
 /** The form and the rules of a ClusterNetworkPolicy, as the experimental channel of network-policy-api 0.3 defines them. */
 import type { Shape } from '../../generate/shape.ts';
-import { cidrMistake, each, type Mistake, type Mistakes, repeats } from './mistakes.ts';
+import { each, type Mistakes, repeats, strictCidrMistake } from './mistakes.ts';
 
 const text: Shape = { type: 'string' };
 const object = (properties: Readonly<Record<string, Shape>>, more: Shape = {}): Shape => ({
@@ -99,15 +99,9 @@ function* ruleMistakes(at: string, { to = [], protocols = [] }: Rule): Mistakes 
       yield [`${at}.protocols[${index}]`, 'names a port, and only pods have named ports: write its number'];
   }
   for (const [index, { networks, domainNames }] of to.entries()) {
-    yield* each(`${at}.to[${index}].networks`, networks, networkMistake);
+    yield* each(`${at}.to[${index}].networks`, networks, strictCidrMistake);
     yield* repeats(`${at}.to[${index}].networks`, networks, 'a network');
     yield* each(`${at}.to[${index}].domainNames`, domainNames, (name) => !domainName.test(name) && 'is no domain name');
     yield* repeats(`${at}.to[${index}].domainNames`, domainNames, 'a name');
   }
-}
-
-/** This kind is strict in every release of Kubernetes. */
-function networkMistake(text: string): Mistake {
-  const mistake = cidrMistake(text);
-  return typeof mistake === 'object' ? mistake.message.replace(/, which[^:]*/, '') : mistake;
 }

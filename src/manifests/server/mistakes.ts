@@ -114,15 +114,21 @@ export const endpointMistake = (text: string): Mistake =>
   addressMistake(text) ||
   (isInRanges(nowhere, text) && 'is unspecified, loopback or link-local: write an address that nodes can route to');
 
-export function cidrMistake(text: string): Mistake {
+export const cidrMistake = (text: string): Mistake => networkMistake(text, legacy);
+
+/** The same for a kind that is strict in every release of Kubernetes. */
+export const strictCidrMistake = (text: string): Mistake =>
+  networkMistake(text, (what, right) => `${what}: write ${right}`);
+
+function networkMistake(text: string, looseForm: typeof legacy): Mistake {
   const cidr = text === text.trim() ? parseLooseCidr(text) : undefined;
   if (!cidr) {
     const meant = parseLooseCidr(asNetwork(text.trim()));
     return `is no network: write ${meant ? formatCidr(meant) : 'for example 192.0.2.0/24 or 2001:db8::/64'}`;
   }
   if (parseCidr(text)?.family !== cidr.family)
-    return legacy('has leading zeros or is mapped into IPv6', formatCidr(cidr));
+    return looseForm('has leading zeros or is mapped into IPv6', formatCidr(cidr));
   const address = text.slice(0, text.indexOf('/'));
   const cure = `${formatCidr(cidr)}, or ${asNetwork(address)} for one address`;
-  return parseAddress(address)?.value !== cidr.first && legacy('has host bits', cure);
+  return parseAddress(address)?.value !== cidr.first && looseForm('has host bits', cure);
 }

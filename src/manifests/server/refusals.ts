@@ -1,5 +1,6 @@
 /** Why the API server refuses an object, said without one. test/integration/extended/manifests compares the two. */
-import { type KindName, kinds, violations } from '../../api/index.ts';
+import { type KindName, kinds } from '../../api/index.ts';
+import { causedViolations } from '../../api/validate.ts';
 import type { Shape } from '../../generate/shape.ts';
 import { familyOf, formatAddress, parseAddress } from '../../net/address.ts';
 import { formatCidr, isWithin } from '../../net/cidr.ts';
@@ -66,10 +67,7 @@ export function refusals(object: ManifestObject): readonly Misfit[] {
 /** The validators and rules of our kinds do not know metadata. */
 function ownMisfits({ status: _, ...object }: ManifestObject): readonly Misfit[] {
   const { name } = object.metadata;
-  const found = violations(object.kind as KindName, { ...object, metadata: { name } }).map((violation): Misfit => {
-    if (violation.message.endsWith('correct its name, or remove it')) return { ...violation, cause: 'unknown' };
-    return violation.message.startsWith('is missing') ? { ...violation, cause: 'missing' } : violation;
-  });
+  const found = causedViolations(object.kind as KindName, { ...object, metadata: { name } });
   return [...misfits(kubernetesShapes.ObjectMeta, object.metadata, 'metadata'), ...found];
 }
 

@@ -11,6 +11,9 @@ export class YamlError extends Error {
   }
 }
 
+/** An alias that cannot be resolved, in a text whose syntax is right. */
+export class AliasError extends YamlError {}
+
 export const isBlank = (char: string): boolean => char === ' ' || char === '\t';
 
 /** YAML 1.1 has three line breaks more than later versions. */

@@ -1,6 +1,6 @@
 /** The tree of a document, in which each part knows its place in the text. */
 import type { Tick } from '../tick.ts';
-import { YamlError } from './cursor.ts';
+import { AliasError, YamlError } from './cursor.ts';
 import { resolved } from './resolve.ts';
 import { deepest, depthMistake, Tokens, type TokenType } from './tokens.ts';
 
@@ -100,7 +100,7 @@ class Parser {
     const mistake = anchor
       ? `within its own anchor &${name}: no value can contain itself`
       : `without an anchor &${name} before it in the same document`;
-    throw new YamlError(start, `has the alias *${name} ${mistake}`);
+    throw new AliasError(start, `has the alias *${name} ${mistake}`);
   }
 
   #scalar(tag: string | undefined, isAnchored: boolean): YamlNode {

@@ -1,5 +1,5 @@
 /** The value that kubectl sends for the tree of a document, and the way back from a field to its node. */
-import { YamlError } from './cursor.ts';
+import { AliasError, YamlError } from './cursor.ts';
 import type { Pair, YamlNode } from './nodes.ts';
 import { deepest, depthMistake } from './tokens.ts';
 
@@ -22,7 +22,7 @@ export function sentValue(root: YamlNode, allowance: Allowance): { value: unknow
   const repeated: RepeatedKey[] = [];
   /** @param alias the place of the outermost alias that leads here */
   const convert = (node: YamlNode, depth: number, alias: number | undefined): unknown => {
-    if (alias !== undefined && --allowance.values < 0) throw new YamlError(alias, 'has too many aliases');
+    if (alias !== undefined && --allowance.values < 0) throw new AliasError(alias, 'has too many aliases');
     if (depth > deepest) throw new YamlError(alias ?? node.start, depthMistake);
     if (node.kind === 'alias') return convert(node.target, depth, alias ?? node.start);
     if (node.kind === 'list') return node.items.map((item) => convert(item, depth + 1, alias));

@@ -1,16 +1,12 @@
 /** The pods of workloads once Kubernetes' controllers have followed a change. A pod that is replaced keeps its name here. */
 import { isDeepStrictEqual } from 'node:util';
+import type { OwnerReference } from '../../kube/resource.ts';
 import { complete, idOf, isPlanned, podsOf, type StoredObject, templateOf } from '../../manifests/complete.ts';
 import { threeWay } from '../../manifests/server/client-side.ts';
 import { defaulted } from '../../manifests/server/defaults.ts';
 import { knownKinds, type ManifestObject } from '../../manifests/server/kinds.ts';
 import { except } from '../../manifests/server/shape.ts';
-
-interface OwnerReference {
-  readonly kind: string;
-  readonly name: string;
-  readonly controller?: boolean;
-}
+import { workloadOf } from '../../model/kubernetes/workload.ts';
 
 /** Labels that controllers add to those of a template. */
 const addedLabel =
@@ -28,13 +24,12 @@ export class Rollouts {
   constructor(objects: ReadonlyMap<string, StoredObject>) {
     this.#objects = objects;
     for (const [id, object] of objects) {
-      const { namespace, ownerReferences = [] } = object.metadata;
+      const { namespace, labels = {}, ownerReferences = [] } = object.metadata;
       const owner = (ownerReferences as readonly OwnerReference[]).find(({ controller }) => controller);
       if (object.kind !== 'Pod' || !owner || isPlanned(object)) continue;
-      // A Deployment has its pods through a ReplicaSet: NAME-HASH.
-      const deployment =
-        owner.kind === 'ReplicaSet' ? [`Deployment/${namespace}/${owner.name.replace(/-[^-]*$/, '')}`] : [];
-      for (const key of [`${owner.kind}/${namespace}/${owner.name}`, ...deployment])
+      // The pod of a Deployment also belongs to its ReplicaSet.
+      const workload = workloadOf({ ownerReferences: [owner], labels }) ?? owner;
+      for (const key of new Set([owner, workload].map(({ kind, name }) => `${kind}/${namespace}/${name}`)))
         this.#stored.set(key, [...(this.#stored.get(key) ?? []), id]);
     }
   }

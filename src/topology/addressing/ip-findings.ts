@@ -30,7 +30,8 @@ export function ipFinding(world: World<Inputs>, key: string): Finding | undefine
   );
 }
 
-const ipFault: Derivation<Inputs, Finding | undefined> = {
+/** Why an IP is not accepted, whichever pod it is for. */
+export const ipFault: Derivation<Inputs, Finding | undefined> = {
   name: 'ipFault',
   compute(world, key) {
     const ip = world.get('IP', key);

@@ -40,6 +40,26 @@ spec: {replicas: 2, template: {spec: {containers: [{name: main}]}}}
 ).documents.map(({ object }) => object);
 
 describe('the topology page', () => {
+  it('shows a Deployment only for the ReplicaSets that one has created', () => {
+    const pod = (owner: string, labels: Record<string, string>) => {
+      const ownerReferences = [
+        { apiVersion: 'apps/v1', kind: 'ReplicaSet', name: owner, uid: owner, controller: true },
+      ];
+      return {
+        apiVersion: 'v1',
+        kind: 'Pod',
+        metadata: { name: `${owner}-x`, namespace: 'red', labels, ownerReferences },
+      };
+    };
+    const pods = [pod('db-cache', {}), pod('db-5d8f', { 'pod-template-hash': '5d8f' })];
+    const { workloads } = topology(simulate([...objects, ...pods]), 'test', new Date(0));
+    assert.deepEqual(workloads.map(({ kind, name }) => `${kind} ${name}`).sort(), [
+      'Deployment db',
+      'Pod web',
+      'ReplicaSet db-cache',
+    ]);
+  });
+
   it('shows pods by workload, addresses in use, and what is wrong', () => {
     const data = topology(simulate(objects), 'test', new Date(0));
     const [web, more] = [...data.subnets].reverse();

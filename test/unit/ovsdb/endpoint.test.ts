@@ -1,6 +1,5 @@
 // Endpoint notation, and the pauses between attempts.
 import assert from 'node:assert/strict';
-import { Backoff } from '../../../src/ovsdb/backoff.ts';
 import { parseEndpoint } from '../../../src/ovsdb/endpoint.ts';
 
 describe('parseEndpoint', () => {
@@ -35,23 +34,4 @@ describe('parseEndpoint', () => {
       assert.throws(() => parseEndpoint(text), { name: 'OvsdbEncodeError' });
     });
   }
-});
-
-describe('Backoff', () => {
-  it('doubles up to its bound, never falls below half, and starts over when reset', () => {
-    for (const random of [0, 0.5, 0.999]) {
-      const backoff = new Backoff({ minMs: 100, maxMs: 1000 }, () => random);
-      const factor = 0.5 + random / 2;
-      const delays = (): number[] => Array.from({ length: 6 }, () => backoff.next());
-      const expected = [100, 200, 400, 800, 1000, 1000].map((delay) => delay * factor);
-      assert.deepEqual(delays(), expected);
-      backoff.reset();
-      assert.deepEqual(delays(), expected);
-    }
-  });
-
-  it('stays finite after very many failures', () => {
-    const backoff = new Backoff({ minMs: 100, maxMs: 1000 });
-    for (let i = 0; i < 5000; i++) assert(backoff.next() <= 1000);
-  });
 });

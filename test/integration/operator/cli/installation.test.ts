@@ -8,6 +8,7 @@ import type { Manifest } from '../../../../operator/install/manifest.ts';
 import { installation } from '../../../../operator/install/objects.ts';
 import { metadataOf } from '../../../../operator/install/ovn-workloads.ts';
 import { linuxNodes } from '../../../../operator/install/programs.ts';
+import { MISSING_MODULE } from '../../../../operator/ovn/steps/exit-codes.ts';
 import packageFile from '../../../../package.json' with { type: 'json' };
 import { systemNamespace } from '../../../../src/api/index.ts';
 import { loadConnection } from '../../../../src/kube/index.ts';
@@ -118,7 +119,7 @@ describe('subnetes install', function () {
     new Rollouts(api, [], patience).waitFor([await applyWorkload('ovn-keeper')]).catch((error: Error) => {
       failure = error.message;
     });
-    const terminated = { exitCode: 1, message: 'The kernel of this node cannot load the module openvswitch.' };
+    const terminated = { exitCode: MISSING_MODULE };
     let restarts = 0;
     await eventually('the wait ends', 30, async () => {
       await putSwitchPod(++restarts, { terminated });
