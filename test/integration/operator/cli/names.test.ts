@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Api } from '../../../../operator/cli/cluster/api.ts';
+import { watchFlows } from '../../../../operator/cli/cluster/flow-stream.ts';
 import { connectionOf } from '../../../../operator/cli/cluster/kubeconfig.ts';
 import { programImage } from '../../../../operator/cli/cluster/temporary-pods.ts';
 import { findEnd, hostAndPortOf, mistakeBehind } from '../../../../operator/cli/trace/trace-ends.ts';
@@ -128,6 +129,30 @@ describe('names on the command line', function () {
     await server.kubectl(['run', '-n', 'subnetes-system', ...agent]);
     assert.equal((await programImage(api)).image, 'mirror.example/net:1');
     assert.equal((await programImage(api, 'mine')).image, 'mine');
+  });
+
+  it('lead flows to an upgrade if the Inspections of the cluster cannot ask for them', async () => {
+    const definition = `---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: inspections.subnetes.io}
+spec:
+  group: subnetes.io
+  scope: Namespaced
+  names: {kind: Inspection, plural: inspections}
+  versions:
+  - name: v1alpha1
+    served: true
+    storage: true
+    schema:
+      openAPIV3Schema:
+        type: object
+        properties:
+          spec: {type: object, properties: {packet: {type: object}}, x-kubernetes-validations: [{rule: has(self.packet)}]}`;
+    await server.kubectl(['create', '-f', '-'], definition);
+    await server.kubectl(['wait', '--for=condition=Established', '--timeout=60s', 'crd/inspections.subnetes.io']);
+    const flows = watchFlows(api, { filter: {}, follow: false }, new AbortController().signal);
+    await assert.rejects(flows.next(), /too old to show flows/);
   });
 
   it('leave a MirrorSession that has expired out of the problems', async () => {

@@ -276,6 +276,23 @@ describe('allocation of addresses', function () {
     await bed.condition('ips', 'twin-b/db', 'Accepted', 'True', 'Accepted');
   });
 
+  it('binds an IP and ends its refusal in one write, once the kubelet can probe its pod', async () => {
+    const container = { readinessProbe: { tcpSocket: { port: 80 } } };
+    const spec = { addresses: ['10.47.0.7'], target: { kind: 'Pod', name: 'db' } };
+    for (const name of ['twin-a', 'twin-b']) {
+      await bed.apply(object('Vpc', name));
+      await tenant(name, ['10.47.0.0/24'], { vpc: name });
+      await bed.apply(object('IP', `${name}/db`, { ...spec, subnet: name }));
+      await bed.condition('ips', `${name}/db`, 'Ready', 'True', 'Reserved');
+    }
+    await bed.ipOf(await bed.createPod('db', { namespace: 'twin-a', container }));
+    const pod = await bed.createPod('db', { namespace: 'twin-b', container });
+    await bed.condition('ips', 'twin-b/db', 'Accepted', 'False', 'AddressTaken');
+    const bound = bed.until('the IP is bound', () => bed.ipsOf(pod)[0]);
+    await bed.deletePod('db', 'twin-a');
+    assert.notEqual(conditionOf(await bound, 'Accepted')?.reason, 'AddressTaken');
+  });
+
   it('binds an IP that a user created first to its pod, and keeps it across restarts of the pod', async () => {
     await tenant('fixed', ['10.14.0.0/24', 'fd14::/64']);
     const key = 'fixed/db';
