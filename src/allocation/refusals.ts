@@ -1,13 +1,14 @@
 /** Why an IP gets no address, with the cure. */
+
+import type { Finding } from '../model/verdict.ts';
 import { type Family, familyName } from '../net/address.ts';
 import { unpooled } from '../topology/addressing/subnet-ranges.ts';
 import { mostPorts as portLimits, type SubnetNetwork } from '../topology/addressing/subnets.ts';
 import type { AddressRoom } from '../topology/hybrid/ranges.ts';
 
 /** What can't be given, and why. */
-export interface Refusal {
+export interface Refusal extends Finding {
   readonly reason: 'SubnetExhausted' | 'QuotaExceeded' | 'AddressTaken' | 'NodeNotConnected';
-  readonly message: string;
 }
 
 /** Another interface of the same pod has the address, in another Vpc. */
@@ -28,6 +29,7 @@ export function portsExhausted({ name, vpc, ports }: SubnetNetwork, namespace: s
     ports === portLimits.VXLAN ? ` because a node uses VXLAN tunnels (with Geneve: ${portLimits.Geneve})` : '';
   return {
     reason: 'SubnetExhausted',
+    refs: [`Subnet/${name}`],
     message: `Subnet ${name} has ${ports} pods. OVN can't connect more${why}. Add a Subnet in Vpc ${vpc} that serves namespace ${namespace}, or delete pods: kubectl -n ${namespace} get ips --field-selector spec.subnet=${name}`,
   };
 }
@@ -55,7 +57,7 @@ export function exhausted(
   if (pools.length > 0) {
     const list = pools.map((pool) => `pool ${pool.name} ${full(pool.name)}`).join(' and ');
     const message = `Subnet ${name} has no free ${which} address in ${list}, from which this pod of namespace ${namespace} must get one. Add ranges to the pool (spec.pools), or ${release}`;
-    return { reason: 'SubnetExhausted', message };
+    return { reason: 'SubnetExhausted', refs: [`Subnet/${name}`], message };
   }
   const outside = network.parts.length > 1 ? ' outside of its pools' : '';
   const more =
@@ -63,7 +65,7 @@ export function exhausted(
       ? 'Widen its spec.cidrs, remove addresses from spec.excludes, or'
       : `Widen its spec.cidrs or add a Subnet in Vpc ${vpc} for namespace ${namespace}, as its condition tells the network admin, or`;
   const message = `Subnet ${name} has no free ${which} address${outside} ${full(unpooled)}. ${more} ${release}`;
-  return { reason: 'SubnetExhausted', message };
+  return { reason: 'SubnetExhausted', refs: [`Subnet/${name}`], message };
 }
 
 /** The Subnet has free addresses, but only in ranges of other nodes of the hybrid overlay. */
@@ -72,5 +74,5 @@ export function roomExhausted({ name }: SubnetNetwork, namespace: string, { node
   const message = node
     ? `Subnet ${name} has no free address in ${node.cidr}, the podCIDR of node ${node.name}, from which the hybrid overlay needs it. Run the pod on another node, or ${release}`
     : `Subnet ${name} has free IPv4 addresses only in ranges of other nodes of the hybrid overlay. Widen its spec.cidrs, or ${release}`;
-  return { reason: 'SubnetExhausted', message };
+  return { reason: 'SubnetExhausted', refs: [`Subnet/${name}`], message };
 }

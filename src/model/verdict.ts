@@ -1,13 +1,20 @@
 /** Results of the checks that kinds do. A message names the object and the field, the cause, and what to do. */
-import type { ConditionType, Reason, Verdict } from '../api/index.ts';
+import type { ConditionType, KindName, Reason, Verdict } from '../api/index.ts';
 import { reasonEntry } from '../api/reason-lookup.ts';
 import { getOrCreate } from '../store/get-or-create.ts';
 import { keyOf, type Meta } from './meta.ts';
+
+/** `Subnet/web` or `Service/shop/db`. */
+export type ObjectId = `${KindName | 'Node' | 'Pod' | 'Service'}/${string}`;
 
 /** What a check has found. Code decides by the reason and its entry in src/api/reasons.ts; the message is only for people. */
 export interface Finding {
   readonly reason: Reason;
   readonly message: string;
+  /** The other objects that it is about. An object that is missing or refuses comes first. */
+  readonly refs?: readonly ObjectId[];
+  /** The text in the spec that is at fault, unless that is a name from `refs`. `subnetes lint` points at its line. */
+  readonly value?: string | undefined;
 }
 
 /** A condition's verdict: True with the reason `good`, or False with the finding. */

@@ -32,6 +32,7 @@ import { mainInterface } from '../model/addressing/pod-ip.ts';
 import { type Inputs, keyOf } from '../model/facts.ts';
 import { indexes, ipsByAddress } from '../model/indexes.ts';
 import { type SourceKind, sources } from '../model/sources.ts';
+import type { Finding } from '../model/verdict.ts';
 import { formatAddress } from '../net/address.ts';
 import type { Atom, Uuid, Value } from '../ovsdb/index.ts';
 import { Assembly } from '../reconcile/assemble.ts';
@@ -60,6 +61,8 @@ export interface Simulation {
   readonly rows: ReadonlyMap<Uuid, SimulatedRow>;
   /** Why pods got no address, by `namespace/name`. */
   readonly refusals: ReadonlyMap<string, Refusal>;
+  /** The findings behind the conditions of each object, by its id and their type. They have what a condition has no fields for. */
+  readonly findings: ReadonlyMap<string, Readonly<Record<string, Finding>>>;
 }
 
 /** The controller comes to rest after two or three; more would be a fault in a translation. */
@@ -91,6 +94,7 @@ class Run implements Simulation {
   readonly outputs = new Map<string, Output>();
   readonly rows = new Map<Uuid, SimulatedRow>();
   readonly refusals = new Map<string, Refusal>();
+  readonly findings = new Map<string, Readonly<Record<string, Finding>>>();
   readonly #store = new Store<Inputs>(indexes, implications);
   readonly #decisions = new Decisions(this.#store, {
     now: () => 0,
@@ -376,6 +380,7 @@ class Run implements Simulation {
         const object = this.objects.get(`${kind}/${key}`);
         const said = object && report?.(this.world, key);
         if (!said) continue;
+        this.findings.set(`${kind}/${key}`, said.verdicts);
         const previous = (object.status?.conditions ?? []) as readonly Condition[];
         const { generation } = object.metadata;
         const conditions = buildConditions(said.verdicts, { generation, previous, now: new Date(0) });

@@ -46,12 +46,9 @@ export function surroundings(present: readonly ManifestObject[]): readonly Manif
   ];
 }
 
-/** Whether a message names one of these objects, as `Vpc default` or `vpcs.subnetes.io default`: the cluster's own may differ. */
-export const isAboutAny = (message: string, around: readonly ManifestObject[]): boolean =>
-  around.some(({ kind, metadata }) =>
-    new RegExp(`\\b${kind}(?:s\\.subnetes\\.io)? ${metadata.name}(?![\\w-])`, 'i').test(message),
-  );
-
-/** Whether a message misses something that is there, but whose addresses only the cluster knows. */
-export const missesSurroundings = (message: string): boolean =>
-  /\b(?:Subnet default|Service (?:kube-system\/kube-dns|default\/kubernetes))[ .]/.test(message);
+/** The objects that a cluster has, but that cannot be added to manifests because only the cluster knows their addresses. */
+export const unknownSurroundings: ReadonlySet<string> = new Set([
+  'Subnet/default',
+  'Service/kube-system/kube-dns',
+  'Service/default/kubernetes',
+]);

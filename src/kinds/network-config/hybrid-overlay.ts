@@ -30,8 +30,8 @@ export function hybridStatus(world: World<Inputs>): HybridOverlayStatus | undefi
 export function withHybridOverlay(world: World<Inputs>, verdicts: Verdicts): Verdicts {
   const { refusal } = world.derive(hybridSettings, '');
   if (refusal) {
-    const { type, reason, message } = refusal;
-    return { ...verdicts, [type]: { status: 'False', reason, message } satisfies Verdict };
+    const { type, ...finding } = refusal;
+    return { ...verdicts, [type]: { status: 'False', ...finding } satisfies Verdict };
   }
   const [first, ...others] = world.derive(hybridPeers, '')?.omitted ?? [];
   if (!first) return verdicts;

@@ -38,6 +38,7 @@ function missingPeer(
       if (group !== undefined && !world.get('SecurityGroup', `${namespace}/${group}`))
         return {
           reason: 'RefNotFound',
+          refs: [`SecurityGroup/${namespace}/${group}`],
           message: `Rule ${name} names SecurityGroup ${namespace}/${group}, which does not exist. The other peers and rules are in force. Create the group, or correct the name.`,
         };
   return undefined;

@@ -41,6 +41,7 @@ export function growthFinding(
   if (message === undefined) return undefined;
   return {
     reason: 'Overlap',
+    value: steps[0]?.text,
     message: `${message} Until then the Subnet keeps ${present.join(', ')}; write that in spec.cidrs to withdraw the change.`,
   };
 }

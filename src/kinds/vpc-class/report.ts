@@ -3,8 +3,7 @@
 import type { Verdict } from '../../api/conditions.ts';
 import type { VpcClassSpec } from '../../api/generated/types.ts';
 import type { Inputs } from '../../model/facts.ts';
-import type { Finding } from '../../model/verdict.ts';
-import { noNetworkConfig, trueFor, verdict } from '../../model/verdict.ts';
+import { type Finding, noNetworkConfig, type ObjectId, trueFor, verdict } from '../../model/verdict.ts';
 import { grantsOfClass } from '../../model/vpc-claims.ts';
 import { parseCidr } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
@@ -29,16 +28,21 @@ export function report(world: World<Inputs>, name: string): Report | undefined {
 }
 
 function references(world: World<Inputs>, { sharedVpc, gateway, allowFrom = [] }: VpcClassSpec): Finding | undefined {
-  const missing = (what: string): Finding => ({
+  const missing = (id: ObjectId, what: string): Finding => ({
     reason: 'RefNotFound',
+    refs: [id],
     message: `${what} not found. Create it, or reference another one.`,
   });
   if (!configOf(world)) return noNetworkConfig;
-  if (sharedVpc !== undefined && !world.get('Vpc', sharedVpc)) return missing(`Vpc ${sharedVpc} (sharedVpc)`);
+  if (sharedVpc !== undefined && !world.get('Vpc', sharedVpc))
+    return missing(`Vpc/${sharedVpc}`, `Vpc ${sharedVpc} (sharedVpc)`);
   if (gateway && world.get('Subnet', gateway.external.subnet)?.spec.type !== 'External')
-    return missing(`External Subnet ${gateway.external.subnet} (gateway.external.subnet)`);
+    return missing(
+      `Subnet/${gateway.external.subnet}`,
+      `External Subnet ${gateway.external.subnet} (gateway.external.subnet)`,
+    );
   const peer = allowFrom.find(({ subnet }) => subnet !== undefined && !world.get('Subnet', subnet));
-  return peer && missing(`Subnet ${peer.subnet} (allowFrom)`);
+  return peer && missing(`Subnet/${peer.subnet}`, `Subnet ${peer.subnet} (allowFrom)`);
 }
 
 function ready(world: World<Inputs>, { meta, spec }: Inputs['VpcClass']): Verdict {

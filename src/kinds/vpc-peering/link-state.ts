@@ -21,15 +21,17 @@ export function clusterReference(world: World<Inputs>, cluster: string): Finding
   if (cluster === world.derive(clusterName, ''))
     return {
       reason: 'RefNotFound',
+      value: cluster,
       message: `${cluster} is the name of this cluster. Recreate this VpcPeering with the name of the other one, or without cluster: kubectl get vclus`,
     };
   if (!world.get('RemoteCluster', cluster))
     return {
       reason: 'RefNotFound',
+      refs: [`RemoteCluster/${cluster}`],
       message: `RemoteCluster ${cluster} not found. Create it with subnetes connect, or recreate this VpcPeering with another one: kubectl get vclus`,
     };
   const message = `RemoteCluster ${cluster} is not accepted: ${remoteFinding(world, cluster)?.message}`;
-  return { reason: 'RefNotAccepted', message };
+  return { reason: 'RefNotAccepted', refs: [`RemoteCluster/${cluster}`], message };
 }
 
 /** `Ready`. @param unknownRange says that a range of `spec.cidrs` is in no Subnet */

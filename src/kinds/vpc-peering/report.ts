@@ -59,7 +59,7 @@ function remoteReport(world: World<Inputs>, name: string, rows: Verdict): Report
   const found = world.derive(remotePeering, name);
   const link = world.derive(clusterLink, name);
   const reference = peeringReference(world, name) ?? clusterReference(world, spec.cluster ?? '');
-  const unknown = unknownRange(world, 'cidrs', spec.cidrs, spec.vpc, undefined);
+  const unknown = unknownRange(world, 'cidrs', spec.cidrs, spec.vpc, undefined)?.message;
   const verdicts = {
     Accepted: verdict('Accepted', world.derive(peeringFinding, name)),
     ResolvedRefs: verdict('ResolvedRefs', configOf(world) ? reference : noNetworkConfig),
@@ -94,21 +94,16 @@ const withheld: Verdict = {
 function ready(world: World<Inputs>, { name, sides, leftOut }: Peering): Verdict {
   const { cidrs, peerCidrs } = world.get('VpcPeering', name)?.spec ?? {};
   const [own, other] = sides;
-  const message = [
-    unknownRange(world, 'cidrs', cidrs, own.vpc, other.vpc),
-    unknownRange(world, 'peerCidrs', peerCidrs, other.vpc, own.vpc),
-    leftOut?.message,
-  ].find((each) => each !== undefined);
+  const gap =
+    unknownRange(world, 'cidrs', cidrs, own.vpc, other.vpc) ??
+    unknownRange(world, 'peerCidrs', peerCidrs, other.vpc, own.vpc) ??
+    leftOut;
   const empty = sides.find(({ reached }) => reached.length === 0);
-  if (empty)
-    return {
-      status: 'True',
-      reason: 'NothingToReach',
-      message: message ?? `Vpc ${empty.vpc} has no Subnet yet. Create one: it will be reached at once.`,
-    };
-  return message === undefined
-    ? { status: 'True', reason: 'Ready', message: '' }
-    : { status: 'True', reason: 'PartlyReachable', message };
+  if (empty) {
+    const message = `Vpc ${empty.vpc} has no Subnet yet. Create one: it will be reached at once.`;
+    return { ...(gap ?? { value: empty.vpc, message }), status: 'True', reason: 'NothingToReach' };
+  }
+  return gap ? { ...gap, status: 'True', reason: 'PartlyReachable' } : { status: 'True', reason: 'Ready', message: '' };
 }
 
 /** The first range of a list that is in no Subnet of its Vpc. */
@@ -118,7 +113,7 @@ function unknownRange(
   cidrs: readonly string[] | undefined,
   vpc: string,
   other: string | undefined,
-): string | undefined {
+): Omit<Finding, 'reason'> | undefined {
   const isIn = (text: string, name: string): boolean => {
     const range = parseCidr(text);
     return range !== undefined && world.derive(subnetRanges, name).some((each) => overlaps(each.range, range));
@@ -129,5 +124,5 @@ function unknownRange(
     other !== undefined && isIn(unknown, other)
       ? `It is in Vpc ${other}: move it to ${field === 'cidrs' ? 'peerCidrs' : 'cidrs'}.`
       : 'Create such a Subnet, or correct the range.';
-  return `${field}: ${unknown} is in no Subnet of Vpc ${vpc}. ${cure}`;
+  return { value: unknown, message: `${field}: ${unknown} is in no Subnet of Vpc ${vpc}. ${cure}` };
 }

@@ -1,8 +1,5 @@
 /** Finds mistakes in manifests before anything is applied: in single objects, and between the objects of all files. */
-import type { Condition } from '../../api/index.ts';
-import { mostWrong, nearest } from '../../api/nearest.ts';
-import { hasTrait, isEndedByPerson } from '../../api/reason-lookup.ts';
-import { groupOf, nameOf, ownKind, placed, sourceKind } from '../../manifests/complete.ts';
+import { groupOf, nameOf, placed, sourceKind } from '../../manifests/complete.ts';
 import type { ManifestDocument, ManifestFile, ManifestObject } from '../../manifests/documents.ts';
 import { paced, type Tick } from '../../manifests/tick.ts';
 import type { Inputs } from '../../model/facts.ts';
@@ -11,8 +8,9 @@ import { tooLargeMessage } from '../../model/policies/policy-size.ts';
 import { equal } from '../../store/equal.ts';
 import type { World } from '../../store/store.ts';
 import { simulate } from '../simulation.ts';
-import { isAboutAny, missesSurroundings, surroundings } from '../surroundings.ts';
+import { surroundings } from '../surroundings.ts';
 import { policyFindings } from './cluster-policy-findings.ts';
+import { conditionFindings, firstCauses } from './condition-findings.ts';
 import { fieldFindings, type LintFinding } from './field-findings.ts';
 import { nearMisses } from './near-misses.ts';
 import { policySlips } from './policy-slips.ts';
@@ -20,10 +18,6 @@ import { serviceRangeFindings } from './service-range-findings.ts';
 import { servingFindings } from './serving.ts';
 
 export { fieldFindings, type LintFinding };
-
-/** Without `cidrs`, the Subnets to reach may be in the cluster. */
-const isWithoutEffect = (reason: string, { spec }: ManifestObject): boolean =>
-  hasTrait(reason, 'withoutEffect') && (reason !== 'NothingToReach' || Boolean(spec?.cidrs ?? spec?.peerCidrs));
 
 /** Checks the objects of some files together. */
 export function lint(files: readonly ManifestFile[], tick?: Tick): readonly LintFinding[] {
@@ -88,27 +82,8 @@ function conflicts(
       step();
       return check(document);
     });
-  const { objects } = simulation;
-  const reported = eachDocument(({ object, place }) => {
-    const name = nameOf(object);
-    const conditions = (objects.get(name)?.status?.conditions ?? []) as readonly Condition[];
-    const condition = conditions.find(({ type, status, reason }) =>
-      type === 'Ready' ? isWithoutEffect(reason, object) : status === 'False' && isEndedByPerson(reason),
-    );
-    if (!condition || ownKind(object) === undefined) return [];
-    const { reason: code } = condition;
-    const { field, value } = namedField(object, condition.message);
-    if (code === 'RefNotFound' && (unsound.has(value) || missesSurroundings(condition.message))) return [];
-    const isCertain =
-      !hasTrait(code, 'mayBeElsewhere') && !hasTrait(code, 'withoutEffect') && !isAboutAny(condition.message, around);
-    const severity = isCertain ? ('error' as const) : ('warning' as const);
-    const meant = code === 'RefNotFound' ? meantObject(value, condition.message, present) : undefined;
-    const message = meant === undefined ? condition.message : `${condition.message} These files have ${meant}.`;
-    return [{ severity, code, object: name, message, place: place(field), refersTo: value }];
-  });
-  // An object whose reference is not accepted for a reason that is told already has no mistake of its own.
-  const told = new Set(reported.map(({ object }) => object.split('/').at(-1)));
-  const causes = reported.filter(({ code, refersTo }) => code !== 'RefNotAccepted' || !told.has(refersTo));
+  const context = { simulation, present, assumed: new Set(around.map(nameOf)), unsound };
+  const causes = firstCauses(eachDocument((document) => conditionFindings(context, document)));
   const served = eachDocument(({ object, place }) =>
     [
       ...servingFindings(simulation, object),
@@ -143,13 +118,10 @@ function conflicts(
     })),
   );
   // In the wrong namespace nothing else is right either.
-  const lost = new Set(misses.flatMap(({ field, object }) => (field === 'metadata.namespace' ? [object] : [])));
-  return [
-    ...[...causes.map(({ refersTo: _, ...each }) => each), ...served, ...policies].filter(
-      ({ object }) => !lost.has(object),
-    ),
-    ...misses,
-  ];
+  const lost = new Set<string | undefined>(
+    misses.flatMap(({ field, object }) => (field === 'metadata.namespace' ? [object] : [])),
+  );
+  return [...[...causes, ...served, ...policies].filter(({ object }) => !lost.has(object)), ...misses];
 }
 
 function sizeFindings(world: World<Inputs>, object: ManifestObject) {
@@ -161,30 +133,6 @@ function sizeFindings(world: World<Inputs>, object: ManifestObject) {
 }
 
 const isClusterPolicy = (object: ManifestObject): boolean => sourceKind(object) === 'ClusterNetworkPolicy';
-
-/** An object of a kind that the message names, whose name is nearly the one that was not found, or the same in another namespace. */
-function meantObject(name: string, message: string, present: readonly ManifestObject[]): string | undefined {
-  const candidates = present.filter((each) => ownKind(each) !== undefined && message.includes(`${each.kind} `));
-  const names = candidates.map(({ metadata }) => metadata.name);
-  const found = candidates[names.indexOf(nearest(name, names, mostWrong(name)) ?? '')];
-  return found && nameOf(found);
-}
-
-/** The field that a message is about, and its value: the first one that the message names. */
-function namedField(object: ManifestObject, message: string): { readonly field: string; readonly value: string } {
-  const words = new Set(message.split(/[\s,;:()"]+/).map((word) => word.replace(/\.$/, '')));
-  const search = (value: unknown, field: string): { field: string; value: string } | undefined => {
-    if (typeof value === 'string')
-      return value !== object.metadata.name && words.has(value) ? { field, value } : undefined;
-    if (typeof value !== 'object' || value === null) return undefined;
-    for (const [key, each] of Object.entries(value)) {
-      const found = search(each, Array.isArray(value) ? `${field}[${key}]` : `${field}.${key}`);
-      if (found !== undefined) return found;
-    }
-    return undefined;
-  };
-  return search(object.spec, 'spec') ?? { field: '', value: '' };
-}
 
 function byPlace(a: LintFinding, b: LintFinding): number {
   const [left, right] = [a.place, b.place];

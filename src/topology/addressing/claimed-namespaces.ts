@@ -17,6 +17,7 @@ export const classNameOf = (world: World<Inputs>, namespace: string): string | u
 /** The finding for a class that does not exist. */
 export const missingClass = (name: string): Finding => ({
   reason: 'RefNotFound',
+  refs: [`VpcClass/${name}`],
   message: `There is no VpcClass ${name}. Ask the network admin to create it, or to correct the namespace's label.`,
 });
 

@@ -16,6 +16,7 @@ export function foreignFinding(world: World<Inputs>, ip: IPFacts): Finding | und
   return (
     found && {
       reason: 'ForeignAddress',
+      value: found.address,
       message: `A host on the physical network (MAC ${found.mac}) has address ${found.address}. Give that host another one, or choose another one here.`,
     }
   );

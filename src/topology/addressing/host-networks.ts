@@ -153,6 +153,7 @@ export function hostNetworkFinding(
     ? undefined
     : {
         reason: 'Overlap',
+        value: wanted.find((each) => hostNetworkOverlap(world, [each]))?.text,
         message: `${overlap}. ${cure}.`,
       };
 }

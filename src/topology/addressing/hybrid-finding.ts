@@ -24,6 +24,7 @@ export function hybridFinding(world: World<Inputs>, ip: IPFacts): Finding | unde
     if (whose)
       return {
         reason: 'AddressReserved',
+        value: address,
         message: `Address ${address} is ${whose} in the hybrid overlay. Choose another one, from the podCIDR of a node with Subnetes.`,
       };
   }

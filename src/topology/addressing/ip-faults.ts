@@ -1,7 +1,6 @@
 /** What is wrong with the addresses and the MAC that an IP names. */
 
-import type { IPFacts } from '../../model/addressing/ip-facts.ts';
-import { isAllocated } from '../../model/addressing/ip-facts.ts';
+import { type IPFacts, isAllocated } from '../../model/addressing/ip-facts.ts';
 import { isRouterIP } from '../../model/addressing/physical.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { claimedAddresses, claimedMac } from '../../model/indexes.ts';
@@ -14,8 +13,7 @@ import { hybridFinding } from './hybrid-finding.ts';
 import { isOfGateway } from './ip.ts';
 import { byRecreation, ipReferences } from './ip-references.ts';
 import { poolFinding } from './subnet-pools.ts';
-import type { SubnetNetwork } from './subnets.ts';
-import { familyFor, subnetNetwork } from './subnets.ts';
+import { familyFor, type SubnetNetwork, subnetNetwork } from './subnets.ts';
 import { establishedHolder, isEstablished, mayClaim, rivalOf } from './winner.ts';
 
 /** The fault of an IP that no other new IP has a part in. */
@@ -52,14 +50,14 @@ export function conflict(world: World<Inputs>, key: string, contest: typeof esta
       routerMove(world, winner) ??
       (world.get('IP', winner)?.meta.namespace === namespace ? 'delete that IP' : undefined);
     const message = `Address ${text} is held by ${describe(world, winner, namespace)}. Choose another address${release ? `, or ${release}` : ''}.`;
-    return byRecreation(ip, { reason: 'AddressTaken', message }, 'addresses');
+    return byRecreation(ip, { reason: 'AddressTaken', value: text, message }, 'addresses');
   }
   const mac = claimedMac(ip);
   if (mac === undefined) return undefined;
   const taken = (whose: string) =>
     byRecreation(
       ip,
-      { reason: 'MACTaken', message: `MAC ${mac} ${whose}. Choose another one, or remove spec.mac.` },
+      { reason: 'MACTaken', value: mac, message: `MAC ${mac} ${whose}. Choose another one, or remove spec.mac.` },
       'mac',
     );
   if (mac === world.derive(subnetNetwork, subnet)?.routerMac) return taken(`belongs to the router of Subnet ${subnet}`);
@@ -73,11 +71,12 @@ export function conflict(world: World<Inputs>, key: string, contest: typeof esta
  */
 export function addressFinding(text: string, network: SubnetNetwork, holder?: IPFacts): Finding | undefined {
   const address = parseAddress(text);
-  if (!address) return { reason: 'Invalid', message: `spec.addresses: ${text} is not an IP address.` };
+  if (!address) return { reason: 'Invalid', value: text, message: `spec.addresses: ${text} is not an IP address.` };
   // Text is what conflicts are found by: one address must have one spelling.
   if (formatAddress(address) !== text)
     return {
       reason: 'Invalid',
+      value: text,
       message: `spec.addresses: ${text} is not in canonical form. Write ${formatAddress(address)}.`,
     };
   const family = familyFor(network, address);
@@ -85,16 +84,19 @@ export function addressFinding(text: string, network: SubnetNetwork, holder?: IP
   if (!family)
     return {
       reason: 'AddressOutOfRange',
+      value: text,
       message: `Address ${text} is not in ${ranges} of Subnet ${network.name}. Choose an address in this range, or another Subnet.`,
     };
   if (family.gateway.value === address.value)
     return {
       reason: 'AddressReserved',
+      value: text,
       message: `Address ${text} is the router's of Subnet ${network.name}. Choose another one.`,
     };
   if (family.reserved.some((range) => contains(range, address)))
     return {
       reason: 'AddressReserved',
+      value: text,
       message: `Address ${text} is reserved in ${family.text} (network, broadcast or anycast address). Choose another one.`,
     };
   if ((holder && holds(holder, text)) || !family.excluded.some((range) => contains(range, address))) return undefined;
@@ -103,6 +105,7 @@ export function addressFinding(text: string, network: SubnetNetwork, holder?: IP
     : 'is in spec.excludes';
   return {
     reason: 'AddressExcluded',
+    value: text,
     message: `Address ${text} ${why} of Subnet ${network.name}. Choose another one.`,
   };
 }
@@ -128,6 +131,7 @@ function pinned(ip: IPFacts): Finding | undefined {
     if (held !== undefined && held !== formatAddress(address!)) {
       return {
         reason: 'AddressPinned',
+        value: text,
         message: `This IP has address ${held}, which can't be changed. Recreate this IP with spec.addresses ${held} to keep it, or with ${text}.`,
       };
     }

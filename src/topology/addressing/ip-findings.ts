@@ -126,6 +126,7 @@ export function requestFinding(
 export function quotaExceeded(subnet: string, namespace: string, limit: number) {
   return {
     reason: 'QuotaExceeded',
+    refs: [`Subnet/${subnet}`],
     message: `Namespace ${namespace} has ${limit} IPs in Subnet ${subnet}, which is its limit (spec.limits.addressesPerNamespace). Release one: kubectl -n ${namespace} get ips --field-selector spec.subnet=${subnet}`,
   } as const satisfies Finding;
 }
@@ -149,6 +150,7 @@ function targetConflict(world: World<Inputs>, key: string, ip: IPFacts): Finding
   const what = ip.spec.floating ? `floating address ips.subnetes.io ${winner}` : `ips.subnetes.io ${winner}`;
   return {
     reason: 'TargetTaken',
+    value: name,
     message: `${kind} ${name} has ${what} for ${ip.spec.interface} already. Delete one of the two, or change the target of this one.`,
   };
 }

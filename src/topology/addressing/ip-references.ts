@@ -5,8 +5,7 @@ import { isPhysical } from '../../model/addressing/physical.ts';
 import { mainInterface } from '../../model/addressing/pod-ip.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { selects } from '../../model/kubernetes/selector.ts';
-import type { Finding } from '../../model/verdict.ts';
-import { noNetworkConfig } from '../../model/verdict.ts';
+import { type Finding, noNetworkConfig } from '../../model/verdict.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { configOf } from './join-network.ts';
 import { permission } from './subnet-selection.ts';
@@ -39,17 +38,20 @@ function lackOf(world: World<Inputs>, name: string, subnet: Inputs['Subnet'] | u
   if (!subnet)
     return {
       reason: 'RefNotFound',
+      refs: [`Subnet/${name}`],
       message: `There is no Subnet ${name}. Reference another one, or ask the network admin to create it.`,
     };
   const finding = world.derive(subnetFinding, name);
   if (finding && !subnet.programmed)
     return {
       reason: 'RefNotAccepted',
+      refs: [`Subnet/${name}`],
       message: `Subnet ${name} is not accepted (${finding.reason}). Ask the network admin to correct it.`,
     };
   if (!world.derive(subnetNetwork, name))
     return {
       reason: 'RefNotAccepted',
+      refs: [`Subnet/${name}`],
       message: `Subnet ${name} is not in force. Ask the network admin to check its conditions.`,
     };
   return undefined;
@@ -74,11 +76,13 @@ export const ipReferences: Derivation<Inputs, Finding | undefined> = {
     if (!connects && ip.spec.target && !ip.spec.floating && !ip.made)
       return {
         reason: 'RefNotPermitted',
+        refs: [`Subnet/${name}`],
         message: `Subnet ${name} has type External and no vpc, so it can't connect pods or virtual machines. Recreate this IP with spec.floating: true to make it a floating address, or in another Subnet.`,
       };
     if (!external && ip.spec.floating)
       return {
         reason: 'NotExternal',
+        refs: [`Subnet/${name}`],
         message: `Subnet ${name} is not of type External, so it has no floating addresses. Recreate this IP in an External Subnet, or without spec.floating.`,
       };
     if (ip.spec.virtual) return connects ? virtualRefusal(world, name, ip.meta.namespace) : noPods(name);
@@ -116,6 +120,7 @@ function virtualRefusal(world: World<Inputs>, name: string, namespace: string): 
     return permission(world, subnet, namespace);
   return {
     reason: 'RefNotPermitted',
+    refs: [`Subnet/${name}`],
     message: `Subnet ${name} does not permit virtual IPs in namespace ${namespace}. Ask the network admin to select the namespace in spec.virtualIPs.namespaceSelector of the Subnet.`,
   };
 }
@@ -129,16 +134,19 @@ function missingDevice(world: World<Inputs>, { attachment, meta, pod, spec }: IP
   if (!facts || facts.devices?.includes(resource)) return undefined;
   return {
     reason: 'DeviceNotRequested',
+    value: name,
     message: `Interface ${spec.interface} of pod ${name} is to be a device of ${resource}, and no container of the pod requests one. Add ${resource} to resources.limits of a container, and recreate the pod.`,
   };
 }
 
 const beingDeleted = (name: string): Finding => ({
   reason: 'RefNotAccepted',
+  refs: [`Subnet/${name}`],
   message: `Subnet ${name} is being deleted. Reference another one.`,
 });
 
 const noPods = (name: string): Finding => ({
   reason: 'RefNotPermitted',
+  refs: [`Subnet/${name}`],
   message: `Subnet ${name} has type External and no vpc, so it can't connect pods. Use another Subnet, or ask the network admin to add spec.vpc.`,
 });

@@ -27,6 +27,7 @@ export function routedFinding(
   const { physical, vpc } = subnet.spec;
   const refusal = (lack: string, cure: string): Finding => ({
     reason: 'NotOnRoutedNetwork',
+    refs: [`ProviderNetwork/${physical?.providerNetwork}`],
     message: `ProviderNetwork ${physical?.providerNetwork} is routed, so it has no ${lack}. ${cure}, or use a ProviderNetwork with NICs.`,
   });
   if (physical?.vlan !== undefined) return refusal('VLANs', 'Remove physical.vlan');

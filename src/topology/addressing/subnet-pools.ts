@@ -58,6 +58,7 @@ export function poolRefusal(
   const whom = pod === undefined ? `namespace ${namespace}` : `pod ${namespace}/${pod}`;
   return {
     reason: 'AddressReserved',
+    value: text,
     message: `Address ${text} belongs to pool ${pool.name} of Subnet ${network.name}, which does not select ${whom}. Choose an address outside of spec.pools, or ask the network admin to change the pool's selectors.`,
   };
 }

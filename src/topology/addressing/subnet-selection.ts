@@ -147,7 +147,7 @@ export const whyUnserved = (world: World<Inputs>, pod: Inputs['Pod']): Finding =
   awaitedNetwork(world, pod) ?? { reason: 'NotServed', message: notServed(pod.meta.namespace, pod.meta.name) };
 
 /** The message for a pod that no Subnet serves. */
-export function notServed(namespace: string, pod: string): string {
+function notServed(namespace: string, pod: string): string {
   return `no Subnet serves pod ${namespace}/${pod}: create a Subnet whose namespaceSelector matches namespace ${namespace}, or one with default: true`;
 }
 
@@ -163,6 +163,7 @@ export function permission(world: World<Inputs>, subnet: Inputs['Subnet'], names
   if (permitted) return undefined;
   return {
     reason: 'RefNotPermitted',
+    refs: [`Subnet/${name}`],
     message: `Subnet ${name} does not permit namespace ${namespace} (spec.allowedNamespaces.from: ${from}). Use another Subnet, or ask the network admin to permit the namespace.`,
   };
 }

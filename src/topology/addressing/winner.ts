@@ -55,7 +55,7 @@ export function isEstablished(world: World<Inputs>, key: string): boolean {
 export type Contested = [what: 'address' | 'mac', subnet: string, value: string];
 
 /** The IPs that name an address or a MAC. */
-export const claimantsOf = (world: World<Inputs>, ...[what, subnet, value]: Contested): readonly string[] =>
+const claimantsOf = (world: World<Inputs>, ...[what, subnet, value]: Contested): readonly string[] =>
   world.list(what === 'mac' ? ipsByMac : ipsByAddress, subnet, value);
 
 /** Decides once for all rivals which of the IPs that pass a test has an address or a MAC. */

@@ -40,20 +40,23 @@ export function isWritten(world: World<Inputs>, slice: OwnSlice): boolean {
 }
 
 /** Why a Service can't lead to an additional interface. */
-function obstacleOf(service: ServiceFacts | undefined, name: string): Finding | undefined {
+function obstacleOf(service: ServiceFacts | undefined, namespace: string, name: string): Finding | undefined {
   if (!service)
     return {
       reason: 'RefNotFound',
+      refs: [`Service/${namespace}/${name}`],
       message: `Service ${name} (spec.services) not found. Create it without a selector, or remove the entry.`,
     };
   if (service.type === 'ExternalName')
     return {
       reason: 'ServiceHasEndpoints',
+      value: name,
       message: `Service ${name} (spec.services) has type ExternalName, so it leads to another host. Change its type, or remove the entry.`,
     };
   if (!service.hasSelector) return undefined;
   return {
     reason: 'ServiceHasEndpoints',
+    value: name,
     message: `Service ${name} (spec.services) has a selector, so Kubernetes leads it to eth0. Create the Service again without spec.selector: this NetworkAttachment selects the pods.`,
   };
 }
@@ -64,7 +67,7 @@ export const listedServiceFinding = (
   { meta, spec }: Inputs['NetworkAttachment'],
 ): Finding | undefined =>
   (spec.services ?? [])
-    .map((name) => obstacleOf(world.get('Service', `${meta.namespace}/${name}`), name))
+    .map((name) => obstacleOf(world.get('Service', `${meta.namespace}/${name}`), meta.namespace, name))
     .find((each) => each);
 
 /** The EndpointSlices that the controller writes for a Service. If several NetworkAttachments list it, it leads to the interfaces of all. */
@@ -73,7 +76,7 @@ export const slicesToWrite: Derivation<Inputs, readonly OwnSlice[]> = {
   compute(world, key) {
     const attachments = world.list(attachmentsOfService, key);
     const service = attachments.length === 0 ? undefined : world.get('Service', key);
-    if (!service || service.meta.deleting || obstacleOf(service, '')) return [];
+    if (!service || service.meta.deleting || obstacleOf(service, service.meta.namespace, service.meta.name)) return [];
     const interfaces = attachments
       .flatMap((each) => world.derive(podsOfAttachment, each).ips)
       .map((each) => world.get('IP', each)!)

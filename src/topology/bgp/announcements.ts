@@ -76,7 +76,11 @@ type Decision = BGPAnnouncementStatus | Finding;
 
 const isInForce = (decision: Decision): decision is BGPAnnouncementStatus => 'ranges' in decision;
 
-const notAnnounceable = (message: string): Finding => ({ reason: 'NotAnnounceable', message });
+const notAnnounceable = (name: string, message: string): Finding => ({
+  reason: 'NotAnnounceable',
+  value: name,
+  message,
+});
 
 /** A Subnet with `evpn` is stretched whether or not its ranges can be announced. It says itself why it is not. */
 function stretched(world: World<Inputs>, subnet: string, decision: Decision): readonly Decision[] {
@@ -93,6 +97,7 @@ function decidePool(world: World<Inputs>, name: string): Decision {
   if (!pool)
     return {
       reason: 'RefNotFound',
+      refs: [`LoadBalancerIPPool/${name}`],
       message: `LoadBalancerIPPool ${name} (announce) not found. Create it, or reference another one: kubectl get vlbp`,
     };
   const { subnet } = pool.spec;
@@ -102,12 +107,14 @@ function decidePool(world: World<Inputs>, name: string): Decision {
   }
   if (subnet !== undefined)
     return notAnnounceable(
+      name,
       `LoadBalancerIPPool ${name} has addresses of Subnet ${pool.spec.subnet}, which routers reach on its physical network. Remove the entry.`,
     );
   const ranges = rangesInForce(world, pool);
   if (ranges.length > 0) return { loadBalancerIPPool: name, ranges, from: 'Nodes' };
   return {
     reason: 'RefNotAccepted',
+    refs: [`LoadBalancerIPPool/${name}`],
     message: `LoadBalancerIPPool ${name} (announce) is not accepted. See kubectl describe vlbp ${name}`,
   };
 }
@@ -119,25 +126,30 @@ const decideSubnet: Derivation<Inputs, Decision> = {
     if (!subnet)
       return {
         reason: 'RefNotFound',
+        refs: [`Subnet/${name}`],
         message: `Subnet ${name} (announce) not found. Create it, or reference another one: kubectl get vsub`,
       };
     const egress = world.derive(egressOf, name);
     if (!egress && !isRouted(world, subnet))
       return notAnnounceable(
+        name,
         `Subnet ${name} is a physical network, which routers reach by themselves. Remove the entry.`,
       );
     if (!subnet.accepted && !subnet.programmed)
       return {
         reason: 'RefNotAccepted',
+        refs: [`Subnet/${name}`],
         message: `Subnet ${name} (announce) is not accepted. See kubectl describe vsub ${name}`,
       };
     if (!egress) return { subnet: name, ranges: subnet.spec.cidrs, from: 'Gateways' };
     if (egress.mode === 'None')
       return notAnnounceable(
+        name,
         `Nothing leaves Subnet ${name}, so its pods could not answer. Write egress.mode Distributed or Centralized there, or remove the entry.`,
       );
     if (subnet.spec.egress.snat === 'Enabled' && !subnet.spec.egress.snatExceptions)
       return notAnnounceable(
+        name,
         `Subnet ${name} has source NAT, so its pods would answer from another address. Write egress.snat: Disabled there, or list the clients in egress.snatExceptions.`,
       );
     const common = { subnet: name, ranges: subnet.spec.cidrs };
@@ -149,6 +161,7 @@ const decideSubnet: Derivation<Inputs, Decision> = {
     // With an IPv6 next hop FRR also sends the node's link-local address, and routers prefer that.
     if (common.ranges.every((text) => text.includes(':')))
       return notAnnounceable(
+        name,
         `Subnet ${name} has IPv6 only, and a Gateway on a VLAN is announced for IPv4 only. Remove the entry.`,
       );
     const nextHops = onVlans.flatMap((way) => sourceAddress(way, 'ipv4', undefined) ?? []);
@@ -164,6 +177,7 @@ function takenOnNodes(world: World<Inputs>, subnet: Inputs['Subnet']): Finding |
   return (
     clash && {
       reason: 'AnnouncementOverlaps',
+      refs: [`Subnet/${subnet.meta.name}`],
       message: `Subnet ${subnet.meta.name} is not announced: ${describeClash(clash)} Remove the entry, or use a Subnet with another range.`,
     }
   );
@@ -203,6 +217,7 @@ const overlapFindings: Derivation<Inputs, ReadonlyMap<string, Finding>> = {
       else
         findings.set(meta.name, {
           reason: 'AnnouncementOverlaps',
+          refs: [`Subnet/${meta.name}`],
           message: `Subnet ${meta.name} is not announced: ${overlap}. Remove one of the two, or use a Subnet with another range.`,
         });
     }

@@ -95,6 +95,7 @@ const otherNumber = (node: string, asn: number, holder: string): Finding => ({
 /** The finding of a second session with one router. */
 export const routerTaken = (node: string, router: string, holder: string): Finding => ({
   reason: 'RouterTaken',
+  value: router,
   message: `Node ${node} has a session with ${router} from BGPPeer ${holder}. Remove this router and add the entries to that BGPPeer, or select other nodes.`,
 });
 

@@ -21,6 +21,9 @@ export const claimsOf = (use: Use, texts: readonly string[], holder: string, rel
     return range ? [{ use, range, text, holder, ...(release === undefined ? {} : { release }) }] : [];
   });
 
+const throughVpc = (vpc: string, claims: readonly HeldClaim[]): readonly HeldClaim[] =>
+  claims.map((claim) => ({ ...claim, vpc }));
+
 const first = (holder: string): string => `${holder}, which was accepted first`;
 
 /** Whether a Subnet has its ranges on its physical network, or else in its Vpc. */
@@ -56,15 +59,18 @@ export function subnetClaims(subnet: Inputs['Subnet'], cidrs = rangesOf(subnet))
 
 /** The join network of a Vpc. */
 export const joinClaims = (vpc: string, cidrs: readonly string[]): readonly HeldClaim[] =>
-  claimsOf('join', cidrs, first(`the join network of vpcs.subnetes.io ${vpc}`));
+  throughVpc(vpc, claimsOf('join', cidrs, first(`the join network of vpcs.subnetes.io ${vpc}`)));
 
 /** The External Subnet of a Gateway. */
 export const gatewayClaims = (world: World<Inputs>, { meta, spec }: Inputs['Gateway']): readonly HeldClaim[] =>
-  claimsOf(
-    'gateway',
-    world.get('Subnet', spec.external.subnet)?.spec.cidrs ?? [],
-    `Subnet ${spec.external.subnet}, which Vpc ${spec.vpc} reaches through Gateway ${meta.name}`,
-    'delete that Gateway',
+  throughVpc(
+    spec.vpc,
+    claimsOf(
+      'gateway',
+      world.get('Subnet', spec.external.subnet)?.spec.cidrs ?? [],
+      `Subnet ${spec.external.subnet}, which Vpc ${spec.vpc} reaches through Gateway ${meta.name}`,
+      'delete that Gateway',
+    ),
   );
 
 /** The ranges that a pool has. Earlier releases did not record them. */
@@ -86,7 +92,10 @@ function installationClaims(world: World<Inputs>, use: 'Services' | 'node', way:
 
 /** What an attached Vpc reaches through its nodes. */
 export const reachedThroughNodes = (world: World<Inputs>, vpc: string, use: 'Services' | 'node') =>
-  installationClaims(world, use, (holder) => `${holder}, which Vpc ${vpc} reaches through its nodes`);
+  throughVpc(
+    vpc,
+    installationClaims(world, use, (holder) => `${holder}, which Vpc ${vpc} reaches through its nodes`),
+  );
 
 function peerClaims(world: World<Inputs>, vpc: string): readonly HeldClaim[] {
   return (world.derive(reachedByVpc, '').get(vpc) ?? []).flatMap((reached) => {
@@ -126,7 +135,7 @@ export const heldInRouter: Derivation<Inputs, readonly HeldClaim[], [vpc: string
           .flatMap((gateway) => (gateway.programmed ? gatewayClaims(world, gateway) : []));
       case 'peer':
       case 'physical peer':
-        return peerClaims(world, name).filter((claim) => claim.use === use);
+        return throughVpc(name, peerClaims(world, name)).filter((claim) => claim.use === use);
       case 'Services':
       case 'node':
         return joinCidrs() ? reachedThroughNodes(world, name, use) : [];

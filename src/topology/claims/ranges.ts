@@ -66,5 +66,7 @@ export const describeClash = ({ want, held }: Clash): string => `${want.text} ov
 export const refusalFor = (clash: Clash | undefined, cure = 'Choose another range'): Finding | undefined =>
   clash && {
     reason: 'Overlap',
+    refs: clash.held.vpc === undefined ? [] : [`Vpc/${clash.held.vpc}`],
+    value: clash.want.text,
     message: `${describeClash(clash)} ${cure}${clash.held.release === undefined ? '' : `, or ${clash.held.release}`}.`,
   };

@@ -39,6 +39,8 @@ export interface Claim {
 export interface HeldClaim extends Claim {
   /** Follows "of" in a message. */
   readonly holder: string;
+  /** The Vpc whose settings put the range in the way, if it is not one of a Subnet there. */
+  readonly vpc?: string;
   /** What frees the range, if users can. */
   readonly release?: string;
 }

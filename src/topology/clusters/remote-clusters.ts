@@ -22,6 +22,7 @@ export function remoteFinding(world: World<Inputs>, name: string): Finding | und
   if (own === undefined)
     return {
       reason: 'ClusterNameInvalid',
+      refs: ['NetworkConfig/default'],
       message:
         'This cluster has no name. Write the one by which the other cluster knows it into spec.clusterName of NetworkConfig default.',
     };

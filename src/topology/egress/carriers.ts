@@ -80,6 +80,7 @@ export function gatewayListFinding(world: World<Inputs>, list: GatewayList): Fin
   const known = ways.flatMap(({ addresses }) => addresses).join(', ');
   return {
     reason: 'AddressNotOfGateway',
+    value: strange,
     message: `${list.field.replace(/gateways$/, 'snatAddresses')}: no Gateway in ${list.field} has address ${strange}. Use one of theirs (${known}), or add it to external.addresses of one.`,
   };
 }
@@ -89,21 +90,25 @@ function gatewayFinding(world: World<Inputs>, name: string, { field, vpc, inForc
   if (!gateway)
     return {
       reason: 'RefNotFound',
+      refs: [`Gateway/${name}`],
       message: `Gateway ${name} (${field}) not found. Create it, or reference another one: kubectl get vgw`,
     };
   if (gateway.spec.vpc !== vpc)
     return {
       reason: 'GatewayOfOtherVpc',
+      refs: [`Gateway/${name}`, `Vpc/${gateway.spec.vpc}`, `Vpc/${vpc}`],
       message: `Gateway ${name} (${field}) belongs to Vpc ${gateway.spec.vpc}. Reference a Gateway of Vpc ${vpc}: kubectl get vgw --field-selector spec.vpc=${vpc}`,
     };
   if (gateway.meta.deleting && !inForce)
     return {
       reason: 'RefNotAccepted',
+      refs: [`Gateway/${name}`],
       message: `Gateway ${name} (${field}) is being deleted. Reference another one: kubectl get vgw`,
     };
   if (!world.derive(gatewayWay, name))
     return {
       reason: 'RefNotAccepted',
+      refs: [`Gateway/${name}`],
       message: `Gateway ${name} (${field}) is not accepted, or has no external address yet. See kubectl describe vgw ${name}`,
     };
   return undefined;

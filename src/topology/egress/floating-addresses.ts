@@ -147,6 +147,7 @@ export function answeringGateway(
 function answersElsewhere({ spec }: IPFacts, subnet: string): Finding {
   return {
     reason: 'AnswersElsewhere',
+    value: spec.target?.name,
     message: `${spec.target?.kind} ${spec.target?.name} is on physical network ${subnet}, and answers through its router instead of a Gateway. Hosts outside reach it at its own address. Choose another target.`,
   };
 }
@@ -154,6 +155,7 @@ function answersElsewhere({ spec }: IPFacts, subnet: string): Finding {
 function egressNone({ spec }: IPFacts, subnet: string): Finding {
   return {
     reason: 'EgressNone',
+    value: spec.target?.name,
     message: `${spec.target?.kind} ${spec.target?.name} is in Subnet ${subnet}, which has egress.mode None and so admits no floating address. Choose another target, or ask the network admin for another mode.`,
   };
 }
@@ -161,6 +163,7 @@ function egressNone({ spec }: IPFacts, subnet: string): Finding {
 function noGateway({ spec }: IPFacts, vpc: string): Finding {
   return {
     reason: 'NoGateway',
+    refs: [`Subnet/${spec.subnet}`, `Vpc/${vpc}`],
     message: `${spec.target?.kind} ${spec.target?.name} is in Vpc ${vpc}, which has no accepted Gateway on Subnet ${spec.subnet}. Ask the network admin to create one.`,
   };
 }

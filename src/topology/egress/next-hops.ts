@@ -29,6 +29,7 @@ export function nextHopFinding({ spec }: Inputs['Gateway'], network: SubnetNetwo
   const ranges = network.families.map(({ text }) => text).join(' and ');
   return {
     reason: 'AddressOutOfRange',
+    value: formatAddress(strange),
     message: `external.nextHops: ${formatAddress(strange)} is not in ${ranges} of Subnet ${network.name}. Use a router in that range.`,
   };
 }
@@ -42,6 +43,7 @@ export function routedHopFinding({ spec: { external } }: Inputs['Gateway']): Fin
   if (fields.length === 0) return undefined;
   return {
     reason: 'NotOnRoutedNetwork',
+    refs: [`Subnet/${external.subnet}`],
     message: `Subnet ${external.subnet} is routed, so the node chooses the routers. Remove ${fields.join(' and ')}. A BGPPeer has learn and bfd.`,
   };
 }

@@ -82,6 +82,7 @@ export function missingVpcs(world: World<Inputs>, { vpcs = [] }: FlowExportSpec)
   const others = missing.length === vpcs.length ? 'Nothing is exported' : 'The other Vpcs are exported';
   return {
     reason: 'RefNotFound',
+    refs: missing.map((name) => `Vpc/${name}` as const),
     message: `${subject} ${missing.join(', ')} not found. ${others}. ${cure}, or correct spec.vpcs: kubectl get vpc`,
   };
 }

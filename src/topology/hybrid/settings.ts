@@ -2,7 +2,7 @@
 import { type ConditionType, defaultName } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { hybridState } from '../../model/hybrid/hybrid-overlay.ts';
-import type { Finding } from '../../model/verdict.ts';
+import type { Finding, ObjectId } from '../../model/verdict.ts';
 import { tunnelPorts } from '../../net/tunnel.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { stretchOf } from '../addressing/evpn.ts';
@@ -29,8 +29,13 @@ interface Decision {
   readonly refusal?: HybridRefusal;
 }
 
-const refused = (type: ConditionType, reason: Finding['reason'], message: string): Decision => ({
-  refusal: { type, reason, message },
+const refused = (
+  type: ConditionType,
+  reason: Finding['reason'],
+  message: string,
+  ...refs: readonly ObjectId[]
+): Decision => ({
+  refusal: { type, reason, refs, message },
 });
 
 /** The decision. */
@@ -70,19 +75,24 @@ function subnetObstacle(world: World<Inputs>, name: string): Decision | undefine
     // The controller is about to create it.
     if (name === defaultName && !configOf(world)?.defaultsCreated) return {};
     const message = `There is no Subnet ${name} (spec.hybridOverlay.subnet). Create it with the range that contains the nodes' podCIDRs, or remove spec.hybridOverlay.`;
-    return refused('ResolvedRefs', 'RefNotFound', message);
+    return refused('ResolvedRefs', 'RefNotFound', message, `Subnet/${name}`);
   }
   if (!subnet.programmed && !world.derive(subnetNetwork, name)) {
     const message = `Subnet ${name} (spec.hybridOverlay.subnet) is not in force. See why: kubectl describe vsub ${name}`;
-    return refused('ResolvedRefs', 'RefNotAccepted', message);
+    return refused('ResolvedRefs', 'RefNotAccepted', message, `Subnet/${name}`);
   }
   const { vpc, type } = subnet.spec;
   const another = 'Remove spec.hybridOverlay, and add it again with another subnet';
   if (vpc === undefined || type === 'External' || !world.derive(sharedRange, ''))
-    return refused('Accepted', 'NotAttached', `Subnet ${name} is no overlay with an IPv4 range. ${another}.`);
+    return refused(
+      'Accepted',
+      'NotAttached',
+      `Subnet ${name} is no overlay with an IPv4 range. ${another}.`,
+      `Subnet/${name}`,
+    );
   if (world.derive(isAttached, vpc)) return undefined;
   const message = `Packets for foreign nodes pass our nodes, and Vpc ${vpc} of Subnet ${name} has no nodeAttachment. ${another}, or add nodeAttachment to the Vpc.`;
-  return refused('Accepted', 'NotAttached', message);
+  return refused('Accepted', 'NotAttached', message, `Subnet/${name}`);
 }
 
 /** Open vSwitch takes every VNI on its port. Whoever comes while the hybrid overlay has the port is refused, and is no holder. */

@@ -87,6 +87,8 @@ export class Direction {
         : `, which Vpc ${from} reaches through VpcPeering ${other.peering}`;
     return {
       reason: 'Overlap',
+      refs: [`Vpc/${from}`],
+      value: formatCidr(offer.range),
       message: `${formatCidr(offer.range)} of ${offer.holder} overlaps ${formatCidr(other.range)} of ${other.holder}${where}. ${cureOf(offer)}`,
     };
   }

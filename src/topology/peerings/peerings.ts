@@ -184,11 +184,13 @@ const isInForce = ({ accepted, reached }: VpcPeeringFacts): boolean =>
 
 const peeringExists = (other: string, vpc: string, peer: string): Finding => ({
   reason: 'PeeringExists',
+  refs: [`Vpc/${vpc}`, `Vpc/${peer}`],
   message: `VpcPeering ${other} joins Vpc ${vpc} and Vpc ${peer} already. Delete one of the two: kubectl get vpeer`,
 });
 
 const tooMany = (vpc: string, peer: string): Finding => ({
   reason: 'Overlap',
+  refs: [`Vpc/${vpc}`, `Vpc/${peer}`],
   message: `No network is left for the link between Vpc ${vpc} and Vpc ${peer}: a Vpc can have ${mostLinks} VpcPeerings. Delete some.`,
 });
 
@@ -196,10 +198,17 @@ function missing(world: World<Inputs>, vpc: string): Finding | undefined {
   if (!world.get('Vpc', vpc))
     return {
       reason: 'RefNotFound',
+      refs: [`Vpc/${vpc}`],
       message: `Vpc ${vpc} not found. Create it, or recreate this VpcPeering with another one: kubectl get vpc`,
     };
   const finding = world.derive(vpcObstacle, vpc);
-  return finding && { reason: 'RefNotAccepted', message: `Vpc ${vpc} is not accepted: ${finding.message}` };
+  return (
+    finding && {
+      reason: 'RefNotAccepted',
+      refs: [`Vpc/${vpc}`],
+      message: `Vpc ${vpc} is not accepted: ${finding.message}`,
+    }
+  );
 }
 
 /** An accepted peering with another cluster. {@link peering} and {@link peersOf} never show these. */

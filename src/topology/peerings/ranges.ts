@@ -88,6 +88,7 @@ export function obstacle(world: World<Inputs>, vpc: string, offer: Known): Findi
   if (route)
     return {
       reason: 'Overlap',
+      refs: [`Vpc/${vpc}`],
       message: `${text} of ${holder} is the destination of static route ${route.name} of Vpc ${vpc}. ${cure}`,
     };
   // A Gateway that arrives together with the peering goes first.
@@ -101,13 +102,15 @@ export function obstacle(world: World<Inputs>, vpc: string, offer: Known): Findi
       : decidedClaims(world, vpc)(table, use);
   const wants = [{ use: 'peer', range, text: `${text} of ${holder}` } as const];
   const clash = firstClash(world, { kind: 'VpcPeering', router: { vpc, wants }, decided });
-  if (clash) return { reason: 'Overlap', message: `${describeClash(clash)} ${cure}` };
+  if (clash)
+    return { reason: 'Overlap', refs: [`Vpc/${vpc}`], value: text, message: `${describeClash(clash)} ${cure}` };
   if (!world.derive(hasNodePorts, vpc)) return undefined;
   const used = hostNetworkOverlap(world, [{ range, text: `${text} of ${holder}` }]);
   return used === undefined
     ? undefined
     : {
         reason: 'Overlap',
+        refs: [`Vpc/${vpc}`],
         message: `${used}, and Vpc ${vpc} reaches it through the nodes. ${cure}`,
       };
 }

@@ -61,6 +61,7 @@ export class LinkKeys {
     if (other?.spec.vpc === vpc && other.spec.peer === peer)
       return {
         reason: 'PeeringExists',
+        refs: [`Vpc/${vpc}`],
         message: `VpcPeering ${other.meta.name} joins Vpc ${vpc} and Vpc ${peer} of cluster ${cluster} already. Delete one of the two: kubectl get vpeer`,
       };
     if (other)

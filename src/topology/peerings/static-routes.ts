@@ -25,6 +25,8 @@ export function staticRouteFinding(
   if (!side) return undefined;
   return {
     reason: 'Overlap',
+    refs: [`Vpc/${side.vpc}`],
+    value: name,
     message: `Static route ${name} is not in effect: Vpc ${vpc} reaches ${text} of Vpc ${side.vpc} through VpcPeering ${side.peering}. Remove the route, or leave that range out of the VpcPeering.`,
   };
 }

@@ -6,16 +6,12 @@ import type { Meta } from '../../model/meta.ts';
 import { byAge } from '../../model/precedence.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { askedBy, undecidedClaims } from '../../model/vpc-claims.ts';
-import type { Family } from '../../net/address.ts';
-import { formatAddress } from '../../net/address.ts';
-import type { Cidr, Range } from '../../net/cidr.ts';
-import { formatCidr, gaps, isInRanges, outermost, overlaps, without } from '../../net/cidr.ts';
+import { type Family, formatAddress } from '../../net/address.ts';
+import { type Cidr, formatCidr, gaps, isInRanges, outermost, overlaps, type Range, without } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { classRanges, parseCidrs, supplyOf, takenRanges } from './holdings.ts';
-import type { ClaimRequest } from './requests.ts';
-import { claimRequest } from './requests.ts';
-import type { WantedRange } from './wanted-ranges.ts';
-import { resized } from './wanted-ranges.ts';
+import { type ClaimRequest, claimRequest } from './requests.ts';
+import { resized, type WantedRange } from './wanted-ranges.ts';
 
 /** Networks that nothing uses. Each is as large as its position allows. */
 type FreeBlocks = readonly Cidr[];
@@ -66,7 +62,7 @@ function takenFinding(free: FreeBlocks, { cidr, held, isOwn }: WantedRange): Fin
   const message = held
     ? `${formatCidr(held)} can't grow to ${formatCidr(cidr)}, because a part of that is in use. Write prefixLength: ${held.prefix} again, and add a Subnet with the same podSelector.`
     : `${formatCidr(cidr)} of spec.allocated is in use. Remove spec.allocated to get new ranges; fixed addresses must change then.`;
-  return { reason: 'RangeTaken', message };
+  return { reason: 'RangeTaken', value: formatCidr(cidr), message };
 }
 
 /** The router keeps its address when a range grows or is restored. */
@@ -100,6 +96,7 @@ function grant(
   if (stray !== undefined)
     return {
       reason: 'NextHopUnreachable',
+      value: stray,
       message: `Next hop ${stray} is in no Subnet of this claim. Use an address of one, or remove the route.`,
     };
   const ranges = request.subnets.map(({ name, ranges: wanted, gateways }) => {
@@ -113,7 +110,7 @@ function grant(
  * The next grants and the refusals for lack of room, by the key of the claim. Claims that name their ranges go first, then the older ones.
  * A namespace gets one grant at a time, because its next claim must be checked against that one.
  */
-export const claimDecisions: Derivation<Inputs, ReadonlyMap<string, VpcClaimGrant | Finding>> = {
+const claimDecisions: Derivation<Inputs, ReadonlyMap<string, VpcClaimGrant | Finding>> = {
   name: 'claimDecisions',
   compute(world) {
     const decisions = new Map<string, VpcClaimGrant | Finding>();

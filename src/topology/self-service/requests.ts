@@ -4,19 +4,14 @@ import type { VpcClaimSubnet, VpcClassLimits } from '../../api/generated/types.t
 import { classLabel } from '../../api/group.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { keyOf } from '../../model/meta.ts';
-import type { Finding } from '../../model/verdict.ts';
-import { noNetworkConfig } from '../../model/verdict.ts';
-import type { PartKind } from '../../model/vpc-claims.ts';
-import { isUndecided, partName, subnetEntries } from '../../model/vpc-claims.ts';
-import type { Cidr } from '../../net/cidr.ts';
-import { formatCidr, overlaps } from '../../net/cidr.ts';
+import { type Finding, noNetworkConfig } from '../../model/verdict.ts';
+import { isUndecided, type PartKind, partName, subnetEntries } from '../../model/vpc-claims.ts';
+import { type Cidr, formatCidr, overlaps } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { classNameOf, missingClass, servingClaim } from '../addressing/claimed-namespaces.ts';
 import { configOf } from '../addressing/join-network.ts';
-import type { Holdings } from './holdings.ts';
-import { holdingsOf, parseCidrs } from './holdings.ts';
-import type { WantedRange } from './wanted-ranges.ts';
-import { forbiddenRange, movedRange, wantedRanges } from './wanted-ranges.ts';
+import { type Holdings, holdingsOf, parseCidrs } from './holdings.ts';
+import { forbiddenRange, movedRange, type WantedRange, wantedRanges } from './wanted-ranges.ts';
 
 type Claim = Inputs['VpcClaim'];
 
@@ -54,6 +49,7 @@ export function classFinding(world: World<Inputs>, { meta, granted }: Claim): Fi
   return own.meta.deleting && !granted
     ? {
         reason: 'RefNotAccepted',
+        refs: [`VpcClass/${name}`],
         message: `VpcClass ${name} is being deleted. Ask the network admin for another class.`,
       }
     : undefined;
@@ -103,6 +99,7 @@ function nameFinding(world: World<Inputs>, { meta }: Claim, entries: readonly Vp
   if (long)
     return {
       reason: 'NameTooLong',
+      value: long.name,
       message: `The name of Subnet ${long.name} would have ${partName(meta, long.name).length} characters, and ${MAX_NAME_LENGTH} are allowed. Shorten the claim's name or the Subnet's.`,
     };
   const names: readonly (readonly [PartKind, string])[] = [
@@ -136,14 +133,17 @@ function entryFinding(
   { meta, spec }: Claim,
   entries: readonly VpcClaimSubnet[],
 ): Finding | undefined {
-  const invalid = (message: string): Finding => ({ reason: 'Invalid', message });
   const unknown = entries
     .flatMap(({ allowFrom = [] }) => allowFrom)
     .find((name) => !entries.some((entry) => entry.name === name));
   if (unknown !== undefined)
-    return invalid(`allowFrom names ${unknown}, which is no Subnet of this claim. Correct the name, or remove it.`);
+    return {
+      reason: 'Invalid',
+      value: unknown,
+      message: `allowFrom names ${unknown}, which is no Subnet of this claim. Correct the name, or remove it.`,
+    };
   if (spec.peers?.some((peer) => keyOf(peer) === keyOf(meta)))
-    return invalid('spec.peers names this claim itself. Remove that entry.');
+    return { reason: 'Invalid', message: 'spec.peers names this claim itself. Remove that entry.' };
   const serving = world.derive(servingClaim, meta.namespace);
   if (serving === undefined || serving === keyOf(meta) || !entries.some(({ podSelector }) => podSelector))
     return undefined;
@@ -163,7 +163,7 @@ function quotaFinding(
   holdings: Holdings,
   subnets: readonly WantedSubnet[],
 ): Finding | undefined {
-  const exceeded = (message: string): Finding => ({ reason: 'QuotaExceeded', message });
+  const exceeded = (message: string, value?: string): Finding => ({ reason: 'QuotaExceeded', value, message });
   const counts = [
     ['claims', holdings.claims.length, Number(!holdings.claims.includes(keyOf(meta)))],
     [
@@ -193,6 +193,7 @@ function quotaFinding(
         : `Write prefixLength: ${prefix} or a larger number`;
       return exceeded(
         `Subnet ${name} needs ${text(needed)} addresses, and namespace ${meta.namespace} has ${text(left)} of ${text(limits.ipv4Addresses)} left. ${prefix <= 29 ? smaller : 'Remove a Subnet first, or ask the network admin to raise limits.ipv4Addresses'}.`,
+        name,
       );
     }
     left -= needed;
@@ -215,6 +216,7 @@ function innerOverlap({ meta }: Claim, holdings: Holdings, subnets: readonly Wan
       if (clash)
         return {
           reason: 'Overlap',
+          value: formatCidr(clash),
           message: `${formatCidr(clash)} of Subnet ${name} overlaps Subnet ${other}. Choose another range.`,
         };
     }

@@ -3,10 +3,8 @@
 import type { VpcClaimSubnet, VpcClassSpec } from '../../api/generated/types.ts';
 import type { Inputs } from '../../model/facts.ts';
 import type { Finding } from '../../model/verdict.ts';
-import type { Family } from '../../net/address.ts';
-import { formatAddress } from '../../net/address.ts';
-import type { Cidr, Range } from '../../net/cidr.ts';
-import { formatCidr, isWithin, overlaps, parseCidr } from '../../net/cidr.ts';
+import { type Family, formatAddress } from '../../net/address.ts';
+import { type Cidr, formatCidr, isWithin, overlaps, parseCidr, type Range } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
 import { hostNetworkOverlap } from '../addressing/host-networks.ts';
 import { heldOnNodes } from '../claims/held.ts';
@@ -63,6 +61,7 @@ export function movedRange(name: string, wanted: readonly WantedRange[], held: r
   if (held.length === 0 || stays) return undefined;
   return {
     reason: 'Invalid',
+    value: name,
     message: `Subnet ${name} has ${held.map(formatCidr).join(' and ')}, and a range can only grow. Undo the change, or add a Subnet with another name.`,
   };
 }
@@ -75,7 +74,7 @@ export function forbiddenRange(
 ): Finding | undefined {
   if (!cidr || cidr.prefix === held?.prefix) return undefined;
   const text = formatCidr(cidr);
-  const refused = (message: string): Finding => ({ reason: 'RefNotPermitted', message });
+  const refused = (message: string): Finding => ({ reason: 'RefNotPermitted', value: text, message });
   if (!isOwn) {
     // No quota counts IPv6 addresses, so their size is the class's choice.
     const fits = spec.ranges.some(
@@ -103,6 +102,7 @@ export function forbiddenRange(
     return undefined;
   return {
     reason: 'Overlap',
+    value: text,
     message: `${text} overlaps a network that the cluster uses or keeps for automatic ranges. Choose another range, or remove cidrs.`,
   };
 }

@@ -62,6 +62,7 @@ function findingOf(world: World<Inputs>, vpc: string, key: string): Finding | un
   if (hidden === undefined) return undefined;
   return {
     reason: 'ServiceOverlaps',
+    refs: [`Service/${key}`],
     message: `Service ${key} (clusterServices) has an address in Subnet ${hidden} of this Vpc, so pods look for it there. Replace the Subnet by one with another range, or remove the entry.`,
   };
 }
@@ -83,7 +84,7 @@ const serviceForOthers: Derivation<Inputs, ServiceForOthers> = {
     const none = (reason: Finding['reason'], message: string): ServiceForOthers => ({
       addresses: [],
       vpcs: [],
-      obstacle: { reason, message },
+      obstacle: { reason, refs: [`Service/${key}`], message },
     });
     if (!service)
       return none(

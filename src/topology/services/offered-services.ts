@@ -27,16 +27,19 @@ const obstacleOf: Derivation<Inputs, Finding | undefined, [vpc: string, service:
     if (!service)
       return {
         reason: 'RefNotFound',
+        refs: [`Service/${key}`],
         message: `Service ${key} (servicesForNodes) not found. Create it, or remove the entry: kubectl get services -A`,
       };
     if (!isForwarded(service))
       return {
         reason: 'ServiceOutOfReach',
+        refs: [`Service/${key}`],
         message: `Service ${key} (servicesForNodes) has no ClusterIP at which nodes could use it. List a Service with a ClusterIP.`,
       };
     if (importOfService(service) !== undefined)
       return {
         reason: 'ServiceOutOfReach',
+        refs: [`Service/${key}`],
         message: `Service ${key} (servicesForNodes) belongs to a ServiceImport, and nodes do not reach other clusters. List the exported Service itself.`,
       };
     const others = world.derive(placesOfService, key).filter((each) => each !== vpc);
@@ -50,6 +53,7 @@ const obstacleOf: Derivation<Inputs, Finding | undefined, [vpc: string, service:
           : `belongs to Vpc ${others.join(', ')}`;
     return {
       reason: 'ServiceOutOfReach',
+      refs: [`Service/${key}`],
       message: `Service ${key} (servicesForNodes) ${where}. Run all its pods in Vpc ${vpc}, or remove the entry.`,
     };
   },

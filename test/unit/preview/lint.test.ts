@@ -30,6 +30,14 @@ const wrong: Readonly<Record<string, readonly [yaml: string, findings: readonly 
     ['13 SubnetExhausted', '14 NotServed'],
   ],
   'a Vpc that these files do not have': [subnet('a', '  cidrs: [10.2.0.0/24]'), ['5 RefNotFound']],
+  'a missing Vpc with the name of its Subnet': [subnet('shop', '  cidrs: [10.2.0.0/24]'), ['5 RefNotFound']],
+  'a missing Gateway, in a Vpc whose name is a word of the message': [
+    (vpc + subnet('a', '  cidrs: [10.2.0.0/24]\n  egress: {mode: Centralized, gateways: [edge]}')).replaceAll(
+      'shop',
+      'one',
+    ),
+    ['11 RefNotFound'],
+  ],
   'an object twice, in two ways': [`${vpc}${vpc.slice(0, -5)}\nspec: {staticRoutes: []}\n`, ['5 Duplicate']],
   'a Helm template': ['metadata:\n  {{- if .Values.vpc }}\n  name: x\n', ['2 Unreadable']],
   'text that is not YAML': ['a: [1, 2\nb: 3\n', ['2 Unreadable']],
