@@ -14,7 +14,7 @@ export type CniVersion = (typeof cniVersions)[number];
 export const newestCniVersion: CniVersion = '1.1.0';
 
 /** The commands of CNI 1.1.0, as in the environment variable `CNI_COMMAND`. */
-export const cniCommands = ['ADD', 'DEL', 'CHECK', 'GC', 'STATUS', 'VERSION'] as const;
+const cniCommands = ['ADD', 'DEL', 'CHECK', 'GC', 'STATUS', 'VERSION'] as const;
 
 /** One command of CNI 1.1.0. */
 export type CniCommand = (typeof cniCommands)[number];

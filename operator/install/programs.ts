@@ -123,7 +123,7 @@ const leaseArgs = ({ controller }: InstallSettings): readonly string[] =>
 export const pluginInImage = '/usr/lib/subnetes/cni';
 
 /** Path of a bundled program in the image. */
-export const programInImage = (name: string): string => `/usr/lib/subnetes/${name}.js`;
+const programInImage = (name: string): string => `/usr/lib/subnetes/${name}.js`;
 
 /**
  * Flags of Node.js for the controller. What it holds grows with the cluster and stays, so V8 would let garbage grow with it: it collects after 30 %

@@ -29,10 +29,9 @@ export interface ClaimOptions {
 const ownerFile = 'owner.json';
 
 /** The subfolder with the state of other owners. */
-export const setAsideFolder = 'set-aside';
+const setAsideFolder = 'set-aside';
 
-export const isSameOwner = (a: Owner, b: Owner): boolean =>
-  a.cluster === b.cluster && a.installation === b.installation;
+const isSameOwner = (a: Owner, b: Owner): boolean => a.cluster === b.cluster && a.installation === b.installation;
 
 /** One such folder. Only one process at a time may claim it. */
 export class StateFolder {

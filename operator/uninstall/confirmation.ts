@@ -11,7 +11,7 @@ import { until } from './until.ts';
 const jobs: ResourceType = { group: 'batch', version: 'v1', plural: 'jobs', kind: 'Job', namespaced: true };
 
 /** What a person types to confirm without the command `subnetes`. */
-export const confirmCommand = `kubectl annotate -n ${systemNamespace} job/${removalName} ${confirmationAnnotation}=${confirmationValue}`;
+const confirmCommand = `kubectl annotate -n ${systemNamespace} job/${removalName} ${confirmationAnnotation}=${confirmationValue}`;
 
 /** Whether a Job carries the confirmation. */
 export const isConfirmed = ({ metadata }: KubeObject): boolean =>

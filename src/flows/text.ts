@@ -5,7 +5,7 @@ import type { Flow, FlowDecider, FlowEnd } from '../model/flows/flow.ts';
 import { hostPort } from '../net/text.ts';
 
 /** `shop/db-0`, `Service shop/db`, `node n1`, a domain name or an address. */
-export function endName({ kind, namespace, name, address, domainName }: FlowEnd): string {
+function endName({ kind, namespace, name, address, domainName }: FlowEnd): string {
   if (kind === 'Address') return domainName ?? address;
   return { Pod: `${namespace}/${name}`, Service: `Service ${namespace}/${name}`, Node: `node ${name}` }[kind];
 }

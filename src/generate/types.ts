@@ -15,7 +15,7 @@ export type Side = 'read' | 'written';
 const writtenSuffix = 'Props';
 
 /** Types that several kinds share: one interface each, equal on both sides. */
-export const sharedTitles: ReadonlySet<string> = new Set([
+const sharedTitles: ReadonlySet<string> = new Set([
   'LabelSelector',
   'LabelSelectorRequirement',
   'PortRange',

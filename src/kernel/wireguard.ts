@@ -43,7 +43,7 @@ export function wireGuardOf(dump: string): SeenWireGuard {
 const KEEPALIVE = '25';
 
 /** The network of one address. */
-export const networkOfHost = (address: string): string => `${address}/${address.includes(':') ? 128 : 32}`;
+const networkOfHost = (address: string): string => `${address}/${address.includes(':') ? 128 : 32}`;
 
 /** The arguments of `wg set` for each peer that differs. An endpoint may differ: WireGuard follows a peer that answers from another address. */
 export function peerChanges({ peers, port }: WireGuardPeers, seen: SeenWireGuard): readonly (readonly string[])[] {

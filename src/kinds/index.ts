@@ -64,7 +64,7 @@ export const kinds = {
 export const allKinds: readonly Kind[] = Object.values(kinds);
 
 /** Kinds that become rows and are not ours to write. Sets of pods stand before those who name them. */
-export const kubernetesKinds: readonly ReadOnlyKind[] = [
+const kubernetesKinds: readonly ReadOnlyKind[] = [
   service,
   podSet,
   networkPolicy,

@@ -17,7 +17,7 @@ function isPossible(all: readonly Requirement[]): boolean {
   });
 }
 
-export const commonPods = (left: readonly PodSet[], right: readonly PodSet[]): readonly PodSet[] =>
+const commonPods = (left: readonly PodSet[], right: readonly PodSet[]): readonly PodSet[] =>
   inBoth(left, right).filter(({ namespaces, pods }) => isPossible(namespaces) && isPossible(pods));
 
 /** Whether two rules may be about the same pod. */

@@ -23,7 +23,7 @@ const decisions: ReadonlyMap<unknown, Decision> = new Map([
 ]);
 
 /** The collectors that OVN samples for, of a FlowExport. */
-export const sampleCollectorOf = (northbound: Northbound, flowExport: string): string =>
+const sampleCollectorOf = (northbound: Northbound, flowExport: string): string =>
   uuidOf(northbound, 'Sample_Collector', `FlowExport/${flowExport}`);
 
 /**

@@ -10,7 +10,7 @@ import { dnsServiceOf } from './detected-settings.ts';
 import { distributionOf } from './distributions.ts';
 
 /** The oldest Kubernetes whose API server accepts the CRDs (its cost estimate of CEL rules). */
-export const minimumKubernetes = [1, 32] as const;
+const minimumKubernetes = [1, 32] as const;
 
 /** What a check found. */
 export interface Finding {

@@ -195,7 +195,7 @@ export function writeFounding(database: Database, address: string, log: Log): Pr
  * Moves the log of a new cluster to higher indexes (ovsdb(5), "Clustered Format"). OVN's programs refuse a server whose index is lower than one that
  * they have seen, even of another cluster. Indexes that follow the clock are higher than those of every earlier cluster.
  */
-export function withLogFrom(file: Buffer, offset: number): Buffer {
+function withLogFrom(file: Buffer, offset: number): Buffer {
   const records: Buffer[] = [];
   for (let at = 0; at < file.length; ) {
     const start = file.indexOf('\n', at) + 1;

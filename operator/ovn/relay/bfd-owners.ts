@@ -17,7 +17,7 @@ const lastSourcePort = 65_535;
  * What gives each session to its chassis. The relays of all members may send the same.
  * @param claimant the chassis that carries a router's port
  */
-export function ownerOperations(
+function ownerOperations(
   sessions: readonly Session[],
   claimant: (port: string) => string | undefined,
 ): readonly Operation[] {

@@ -40,12 +40,7 @@ export const hybridView: FeatureView<
       const pod = kind === 'Pod' ? world.get('Pod', key) : undefined;
       return pod && world.derive(isForeign, pod.node) ? { foreignNode: pod.node } : {};
     },
-    lines: ({ foreignNode }) =>
-      foreignNode === undefined
-        ? []
-        : [
-            `  It runs on foreign node ${foreignNode}: another plugin gives it its address, and no policy applies to it there.`,
-          ],
+    lines: ({ foreignNode }) => (foreignNode === undefined ? [] : [foreignLine(foreignNode)]),
   },
   faults: {
     Node(cluster, name) {
@@ -92,3 +87,6 @@ export function hybridLines({ ready, connected, isClear, refusal, omitted }: Hyb
     ...omitted.slice(0, 10).map(({ reason, message }) => `    ${reason}: ${message}`),
   ];
 }
+
+const foreignLine = (node: string): string =>
+  `  It runs on foreign node ${node}: another plugin gives it its address, and no policy applies to it there.`;

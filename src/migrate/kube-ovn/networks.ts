@@ -8,7 +8,7 @@ import { peekCidrs, withoutDots } from '../values.ts';
 
 export const prefix = 'ovn.kubernetes.io/';
 /** Kube-OVN's own networks, in whose place `subnetes install` makes a Vpc and a Subnet. */
-export const ownVpc = 'ovn-cluster';
+const ownVpc = 'ovn-cluster';
 export const ownSubnet = 'ovn-default';
 export const joinSubnet = 'join';
 

@@ -28,13 +28,13 @@ const [MOST_UNREACHED, LONGEST_PROBLEM] = [16, 1024];
 type Report = { readonly [field in keyof NodeNetworkEncryption]-?: NodeNetworkEncryption[field] | undefined };
 
 /** Whether the agent knows enough to report on its node. */
-export const isEncryptionChecked = (world: World<AgentInputs>): boolean =>
+const isEncryptionChecked = (world: World<AgentInputs>): boolean =>
   world.derive(encryptionState, '')
     ? world.get('WireGuard', local) !== undefined && world.get('NodeKeys', local) !== undefined
     : !isEncryptionWanted(world);
 
 /** `NodeNetwork.status.encryption`; `undefined` while encryption is off. */
-export const encryptionReport: Derivation<AgentInputs, Partial<Report> | undefined> = {
+const encryptionReport: Derivation<AgentInputs, Partial<Report> | undefined> = {
   name: 'encryptionReport',
   compute(world, node) {
     const state = world.derive(encryptionState, '');

@@ -16,7 +16,7 @@ import type { AgentInputs } from '../facts.ts';
 import type { NodeFeature } from '../feature.ts';
 
 /** The VNIs that a node's sessions announce, each with its Subnet. */
-export const nodeVnis: Derivation<AgentInputs, ReadonlyMap<number, string>> = {
+const nodeVnis: Derivation<AgentInputs, ReadonlyMap<number, string>> = {
   name: 'nodeVnis',
   compute: (world, node) =>
     new Map(

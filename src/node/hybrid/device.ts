@@ -74,7 +74,7 @@ export const hybridEnd: Derivation<AgentInputs, HybridEnd | undefined> = {
 };
 
 /** `status.hybridOverlay` of the NodeNetwork. While the kernel refuses a change, what was said stands. */
-export function hybridReport(world: World<AgentInputs>, node: string): NodeNetworkHybridOverlay | undefined {
+function hybridReport(world: World<AgentInputs>, node: string): NodeNetworkHybridOverlay | undefined {
   const end = world.derive(hybridEnd, node);
   if (!end) return undefined;
   const kernel = world.get('Kernel', hybridOwner);

@@ -26,7 +26,7 @@ export function probesKernel(
 }
 
 /** The table for the probes of these links. */
-export function probesTableOf(links: readonly NodeLink[], group: KubeletGroup): Table {
+function probesTableOf(links: readonly NodeLink[], group: KubeletGroup): Table {
   const steered = families.flatMap((family) => {
     const elements = links.flatMap(({ cable, probes }) =>
       probes
@@ -66,7 +66,7 @@ export function fallbackObjects({ cable, devices }: NodeLink): readonly KernelOb
 }
 
 /** `NodeNetwork.status.privateProbes`; `undefined` while there are no such probes. */
-export function probeSteeringState(world: World<AgentInputs>): ProbeSteeringState | undefined {
+function probeSteeringState(world: World<AgentInputs>): ProbeSteeringState | undefined {
   const kubelet = world.get('Kubelet', local);
   if (!kubelet) return undefined;
   return (

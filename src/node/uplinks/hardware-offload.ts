@@ -20,7 +20,7 @@ export interface HardwareOffload {
 }
 
 /** Whether hardware offload is wanted and is not switched on, because it would send tunnel packets past WireGuard. */
-export const isOffloadWithheld = (world: World<AgentInputs>, node: string): boolean =>
+const isOffloadWithheld = (world: World<AgentInputs>, node: string): boolean =>
   world.get('NodeNetwork', node)?.spec.hardwareOffload === 'Enabled' &&
   (isEncryptionWanted(world) || world.derive(encryptionState, '') !== undefined) &&
   world.get('OpenVSwitch', local)?.hardwareOffload?.toLowerCase() !== 'true';

@@ -30,7 +30,7 @@ export const offerPort = ({ name, protocol, port, appProtocol }: ClusterOfferPor
 });
 
 /** Whether a Service can be exported. */
-export const isExportable = (service: ServiceFacts): boolean => service.type !== 'ExternalName';
+const isExportable = (service: ServiceFacts): boolean => service.type !== 'ExternalName';
 
 /** What this cluster exports under a name. Nothing while it has no name itself: another implementation may serve its exports. */
 export const ownExport: Derivation<Inputs, Export | undefined> = {
