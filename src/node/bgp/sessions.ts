@@ -82,7 +82,8 @@ type Problem = Required<Pick<NodeNetworkBGPSession, 'reason' | 'message'>>;
 
 function problemOf(session: Session, seen: Seen, shown: ShownNeighbour | undefined): Problem | undefined {
   const { neighbour, finding, hasBfd, passwordKey } = session;
-  if (!neighbour) return finding as Problem;
+  // The API server would drop the other fields of a finding, and the agent would write them again and again.
+  if (!neighbour) return finding && ({ reason: finding.reason, message: finding.message } as Problem);
   const password = passwordProblem(passwordKey, seen.secret);
   if (password) return password;
   if (!seen.neighbours)

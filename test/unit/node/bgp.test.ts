@@ -10,6 +10,7 @@ import { bgpStatus, type Seen } from '../../../src/node/bgp/sessions.ts';
 import { nodePrefixes, nodeSpeaker } from '../../../src/node/bgp/speaker.ts';
 import { type AgentInputs, local } from '../../../src/node/facts.ts';
 import { type Index, Store } from '../../../src/store/store.ts';
+import { routerTaken } from '../../../src/topology/bgp/peers.ts';
 import { sketch } from '../../support/topology/history.ts';
 
 function storeOf(...lines: readonly string[]): Store<AgentInputs> {
@@ -157,6 +158,11 @@ describe('a node with BGP', () => {
     assert.equal(says(peer(), { neighbours: undefined }), 'Down SpeakerMissing');
     assert.equal(says(peer('', '{address: 172.30.0.2}')), 'Down NoSession');
     assert.equal(says(peer('', '{interface: eth9}')), 'Down InterfaceNotFound');
+    const speaker = speakerOf(peer());
+    const finding = routerTaken('n1', '172.30.0.1', 'other');
+    const sessions = speaker.sessions.map(({ neighbour: _, ...session }) => ({ ...session, finding }));
+    const [refused = {}] = bgpStatus({ ...speaker, sessions }, seen, undefined).sessions;
+    assert.deepEqual(Object.keys(refused), ['peer', 'router', 'reason', 'message', 'state']);
     assert.equal(says(peer('', '{defaultGateway: IPv6}')), 'Down InterfaceNotFound');
   });
 });
