@@ -61,4 +61,12 @@ chapter('a third node', () => {
       await assertMembers(cluster, machines);
     });
   });
+
+  step('loses its power and returns with a new address, which the other nodes do not feel', async (cluster) => {
+    await undisturbed(cluster, async () => {
+      await cluster.cutPower([spare]);
+      await assertNetworkOn(cluster, spare);
+      await assertMembers(cluster, machines);
+    });
+  });
 });

@@ -48,6 +48,15 @@ beside() {
   ) 9>&- &
 }
 
+# every SECONDS COMMAND…: runs it again and again while this shell lives, also after it has failed
+every() {
+  (
+    seconds=$1
+    shift
+    while sleep "$seconds" && kill -0 $$ 2>/dev/null; do "$@" || true; done
+  ) 9>&- &
+}
+
 # guard: in a pod, starts the process that outlives this container. This shell and the daemon hold its pipe open.
 guard() {
   [ -z "${POD_UID:-}" ] || exec 9> >(step start-guard)

@@ -8,5 +8,6 @@ stop() {
 await prepare-dpdk 'step leave-dpdk'
 guard
 beside step watch-checksums
+every 10 /usr/lib/subnetes/tunnel-neighbours.sh
 beside step configure-dpdk
 serve stop ovs-vswitchd $logging --monitor --unixctl=/run/openvswitch/ovs-vswitchd.ctl unix:/run/openvswitch/db.sock

@@ -8,6 +8,9 @@ stop() {
 await prepare-switch
 /usr/lib/subnetes/encryption-guard.sh
 guard
-[ "$DATAPATH" != userspace ] || beside step watch-checksums
+if [ "$DATAPATH" = userspace ]; then
+  beside step watch-checksums
+  every 10 /usr/lib/subnetes/tunnel-neighbours.sh
+fi
 beside step configure-switch
 serve stop ovs-vswitchd $logging --monitor --unixctl=/run/openvswitch/ovs-vswitchd.ctl unix:/run/openvswitch/db.sock

@@ -113,12 +113,12 @@ export class KindCluster {
     await this.on(machine, 'kubeadm', 'reset', '--force');
   }
 
-  /** Kills all machines at once, and starts them again. podman gives each a new address. */
-  async cutPower(): Promise<void> {
-    progress('cutting the power of all machines');
-    await this.host.run(['podman', 'kill', ...machines]);
-    await this.host.run(['podman', 'wait', '--condition=exited', ...machines]);
-    await this.host.run(['podman', 'start', ...machines]);
+  /** Kills machines at once, and starts them again. podman gives each a new address. */
+  async cutPower(victims: readonly string[] = machines): Promise<void> {
+    progress(`cutting the power of ${victims.join(', ')}`);
+    await this.host.run(['podman', 'kill', ...victims]);
+    await this.host.run(['podman', 'wait', '--condition=exited', ...victims]);
+    await this.host.run(['podman', 'start', ...victims]);
     await this.#finishBoot();
   }
 
