@@ -220,7 +220,7 @@ class Exchange {
     this.response.catch(() => {}); // awaited by the caller; this only keeps an early failure from being "unhandled"
     this.#timer = setTimeout(() => {
       this.#kill(
-        new KubeError(`${request.method} ${request.path}: no answer in ${Math.round(deadlineMs)} ms`, {
+        new KubeError(`${request.method} ${request.path}: no answer in ${Math.round(request.deadlineMs)} ms`, {
           reason: 'DeadlineExceeded',
           executed: this.#sent ? 'unknown' : 'no',
         }),
