@@ -2,7 +2,7 @@
 
 import { setTimeout as delay } from 'node:timers/promises';
 import { UsageError } from '../errors.ts';
-import { progress } from '../report.ts';
+import { print, progress } from '../report.ts';
 import { isTransient } from './retries.ts';
 
 /** Why something is not ready, and what to do about it. */
@@ -74,9 +74,11 @@ export async function waitUntil<T>(
         `${what} is not ready after ${isLate ? seconds : Math.round((now - started) / 1000)} s: ${message || observed.state || 'Kubernetes reports no progress'}\n${cure}`,
       );
     const isDue = message !== '' && now - present.since >= limits[gravity].report;
-    for (const line of isDue ? [observed.state, message] : [observed.state]) {
-      if (line !== '' && !reported.has(line)) progress('warning', line);
-      reported.add(line);
+    if (observed.state !== '' && !reported.has(observed.state)) print('stderr', `… ${observed.state}`);
+    reported.add(observed.state);
+    if (isDue && !reported.has(message)) {
+      progress('warning', message);
+      reported.add(message);
     }
     // The lists of a large cluster take long, and cost its API server as much.
     await delay(Math.max(500, 4 * (now - asked)), undefined, { signal });
