@@ -34,7 +34,7 @@ export function statefulSets({ images }: ServerCluster, count: number = pods.len
         spec: {
           nodeSelector: { 'kubernetes.io/hostname': node },
           terminationGracePeriodSeconds: 1,
-          containers: [testServer(images.agnhost)],
+          containers: [{ ...testServer(images.agnhost), readinessProbe: { httpGet: { path: '/healthz', port: 8080 } } }],
         },
       },
     },

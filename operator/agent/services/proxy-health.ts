@@ -65,7 +65,8 @@ export class ProxyHealth {
       response.end(JSON.stringify({ lastUpdated: currentTime, currentTime, ...eligibility, healthy }));
     });
     server.on('error', (error) => {
-      if (!this.#toldTaken) log.info('another program answers health checks of the service proxy', { port, error });
+      if (!this.#toldTaken)
+        log.info('another program answers health checks of the service proxy', { port, error: error.message });
       this.#toldTaken = true;
       this.#timer = setTimeout(() => this.start(), retryMs).unref();
     });

@@ -13,7 +13,9 @@ const withoutElection = { extraArgs: [{ name: 'leader-elect', value: 'false' }] 
 function staticPodPatch(name: string): object {
   const probe = { failureThreshold: 100 };
   const cpu = name === 'kube-apiserver' ? '150m' : name === 'etcd' ? '50m' : '25m';
-  const container = { name, resources: { requests: { cpu } }, livenessProbe: probe, startupProbe: probe };
+  // kubeadm has these asked every second.
+  const rarer = name === 'kube-controller-manager' ? {} : { readinessProbe: { periodSeconds: 10 } };
+  const container = { name, resources: { requests: { cpu } }, livenessProbe: probe, startupProbe: probe, ...rarer };
   return { spec: { containers: [container] } };
 }
 
