@@ -1,6 +1,7 @@
 /** The workloads of the bundled OVN on every node: Open vSwitch, ovn-controller, and what removes them. */
 
 import { chassisAccount, trustSecret } from '../ovn/identities.ts';
+import { switchStopSeconds } from '../ovn/timers.ts';
 import { timerEnvironment } from './ovn-tuning.ts';
 import {
   folderVolume,
@@ -58,6 +59,7 @@ export function openVSwitch(settings: BundledOvnSettings): NodeProgram {
       automountServiceAccountToken: true,
       // The guard of the node's NICs must outlive its container.
       hostPID: true,
+      terminationGracePeriodSeconds: switchStopSeconds,
       containers: [
         part('ovsdb-server', 'switch-database.sh', apiServerEnvironment),
         { ...part('ovs-vswitchd', 'switch.sh', [podUid]), ...readyBy('switch-ready.sh') },

@@ -35,3 +35,6 @@ export function clientProbeOf(present: string, { clientProbeMs, isChosen }: Time
   const presentMs = Number.parseInt(present.replaceAll('"', ''), 10);
   return !isChosen && (presentMs === 0 || presentMs > clientProbeMs) ? presentMs : clientProbeMs;
 }
+
+/** The grace period of the pod of Open vSwitch. It saves its flows in this time, which takes long on a busy or large node. */
+export const switchStopSeconds = 60;

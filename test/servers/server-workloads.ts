@@ -34,7 +34,9 @@ export function statefulSets({ images }: ServerCluster, count: number = pods.len
         spec: {
           nodeSelector: { 'kubernetes.io/hostname': node },
           terminationGracePeriodSeconds: 1,
-          containers: [{ ...testServer(images.agnhost), readinessProbe: { httpGet: { path: '/healthz', port: 8080 } } }],
+          containers: [
+            { ...testServer(images.agnhost), readinessProbe: { httpGet: { path: '/healthz', port: 8080 } } },
+          ],
         },
       },
     },

@@ -1146,7 +1146,7 @@ spec:
 {{- end }}
       hostNetwork: true
       dnsPolicy: Default
-      terminationGracePeriodSeconds: 15
+      terminationGracePeriodSeconds: 60
       priorityClassName: system-node-critical
       nodeSelector:
         kubernetes.io/os: linux
@@ -2662,7 +2662,7 @@ spec:
 {{- end }}
       hostNetwork: true
       dnsPolicy: Default
-      terminationGracePeriodSeconds: 15
+      terminationGracePeriodSeconds: 60
       priorityClassName: system-node-critical
       nodeSelector:
         kubernetes.io/os: linux

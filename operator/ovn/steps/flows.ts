@@ -10,7 +10,9 @@ import {
   appctl,
   bootFolder,
   controls,
+  isConfigured,
   kernelForwards,
+  outlast,
   run,
   setting,
   succeeds,
@@ -80,9 +82,16 @@ async function restoreBridge(bridge: string): Promise<void> {
   await ofctl(['bundle', bridge, '-'], bundle);
 }
 
+/** On a Gateway's node, ovn-controller 26.03 keeps flow-restore-wait set, with this mark. While the mark is there, it and the agent may remove that setting. */
+const unmark = ['--', 'remove', 'Open_vSwitch', '.', 'external_ids', 'ovn-managed-flow-restore-wait'] as const;
+
 /** Makes the next ovs-vswitchd leave the datapath alone. */
 export const holdDatapath = (): Promise<string> =>
-  vsctl('--no-wait', 'set', 'Open_vSwitch', '.', 'other_config:flow-restore-wait=true');
+  vsctl('--no-wait', 'set', 'Open_vSwitch', '.', 'other_config:flow-restore-wait=true', ...unmark);
+
+/** Makes the next ovs-vswitchd forward from its start. The node may reach OVN's databases only through it. */
+export const releaseDatapath = (): Promise<string> =>
+  vsctl('--no-wait', 'remove', 'Open_vSwitch', '.', 'other_config', 'flow-restore-wait', ...unmark);
 
 export const hasFlows = async (): Promise<boolean> =>
   (await ofctl(['dump-flows', 'br-int', 'table=0']).catch(() => '')).includes('cookie');
@@ -91,6 +100,12 @@ export const hasFlows = async (): Promise<boolean> =>
 export const isBeingReplaced = async (): Promise<boolean> =>
   kernelForwards() &&
   (!(await answers(controls.switch)) || (await setting('Open_vSwitch', '.', 'other_config:flow-restore-wait')) !== '');
+
+/** An empty br-int forwards nothing, so the kernel's old flows are better. But another bridge may carry the node's own traffic, and can't wait. */
+async function reasonToHold(): Promise<string | undefined> {
+  if ((await hasFlows()) || !(await isConfigured()) || (await vsctl('list-br')) !== 'br-int') return undefined;
+  return 'br-int has no flows, so only known connections pass: see the log of ovn-controller on this node';
+}
 
 /** Fills the tables of the new ovs-vswitchd, and then gives it the datapath. */
 export async function takeOver(): Promise<void> {
@@ -103,7 +118,7 @@ export async function takeOver(): Promise<void> {
       (error: Error) => console.error(`the flows of ${bridge} could not be restored: ${error.message}`),
     );
   // The last ovs-vswitchd crashed, or was of a release that saved nothing. ovn-controller connects again within 8 s, and a new one waits 8 s more.
-  await until(hasFlows, 25);
+  if (!(await until(hasFlows, 25))) await outlast(reasonToHold);
   await vsctl(
     ...['remove', 'Open_vSwitch', '.', 'other_config', 'flow-restore-wait'],
     ...['--', 'remove', 'Open_vSwitch', '.', 'external_ids', 'subnetes-takeover'],

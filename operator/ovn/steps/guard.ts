@@ -5,10 +5,9 @@
  */
 import { spawn } from 'node:child_process';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
-import { connect } from 'node:net';
 import { join, relative } from 'node:path';
 import { returnNic, takenNic } from './nic.ts';
-import { bootFolder, controls, run, succeeds, until } from './programs.ts';
+import { bootFolder, isSwitchListening, run, succeeds, until } from './programs.ts';
 import { rescueProviderNics } from './provider-nics.ts';
 
 const script = '/usr/lib/subnetes/guard.sh';
@@ -65,14 +64,6 @@ export async function awaitLastGuard(): Promise<void> {
   const pid = Number(await readFile(pidFile, 'utf8').catch(() => '0'));
   await until(async () => !(await readFile(`/proc/${pid}/cmdline`, 'utf8').catch(() => '')).includes(script), 20);
 }
-
-const isSwitchListening = (): Promise<boolean> =>
-  new Promise((resolve) => {
-    const socket = connect(controls.switch, () => {
-      socket.destroy();
-      resolve(true);
-    }).on('error', () => resolve(false));
-  });
 
 /** Makes the node's own traffic independent of an ovs-vswitchd that is ending. It leaves one alone that goes on running. */
 export async function rescueNode(): Promise<void> {

@@ -1,6 +1,7 @@
 /** What the steps share: the tools of the image, the sockets of the daemons, and waiting. */
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
+import { connect } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
 
 /** Control sockets of the daemons, as the start scripts name them. */
@@ -49,6 +50,15 @@ export const appctl = (control: string, ...args: readonly string[]): Promise<str
 
 /** Whether a daemon runs behind a control socket. */
 export const answers = (control: string): Promise<boolean> => succeeds(appctl(control, 'version'));
+
+/** Whether ovs-vswitchd runs, even if it is too busy to answer. This starts no process. */
+export const isSwitchListening = (): Promise<boolean> =>
+  new Promise((resolve) => {
+    const socket = connect(controls.switch, () => {
+      socket.destroy();
+      resolve(true);
+    }).on('error', () => resolve(false));
+  });
 
 /** Waits until something holds. @returns false if the time is over first */
 export async function until(holds: () => boolean | Promise<boolean>, seconds = Number.POSITIVE_INFINITY) {

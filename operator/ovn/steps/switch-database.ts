@@ -4,15 +4,16 @@ import { existsSync } from 'node:fs';
 import { rm, writeFile } from 'node:fs/promises';
 import { dpdkKeys } from '../../../src/model/dpdk.ts';
 import { MISSING_MODULE, StepError } from './exit-codes.ts';
+import { switchStopSeconds } from '../timers.ts';
 import { isNicTaken, returnNic } from './nic.ts';
 import {
-  answers,
   appctl,
   appears,
   booted,
   controls,
   databaseSocket,
   datapathType,
+  isSwitchListening,
   refuseForeignSwitch,
   run,
   setting,
@@ -96,5 +97,5 @@ export async function outliveSwitch(): Promise<void> {
     await returnNic();
     await succeeds(appctl(controls.switch, 'exit'));
   }
-  await until(async () => !(await answers(controls.switch)), 20);
+  await until(async () => !(await isSwitchListening()), switchStopSeconds - 10);
 }

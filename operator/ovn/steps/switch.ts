@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { rm, writeFile } from 'node:fs/promises';
 import { awaitTurn } from './dpdk-handover.ts';
-import { hasFlows, holdDatapath, saveFlows, takeOver } from './flows.ts';
+import { hasFlows, holdDatapath, releaseDatapath, saveFlows, takeOver } from './flows.ts';
 import { awaitLastGuard, rescueNode } from './guard.ts';
 import { returnNic, takeNic } from './nic.ts';
 import {
@@ -47,7 +47,7 @@ export async function readySwitch(): Promise<void> {
   if (datapathType() === 'system' && kernelForwards()) {
     await holdDatapath();
     await writeFile(held, '');
-  }
+  } else await releaseDatapath();
   await rm(controls.switch, { force: true });
 }
 

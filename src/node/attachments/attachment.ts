@@ -44,6 +44,6 @@ export function translateAttachments(world: World<AgentInputs>, node: string): T
 
 /**
  * `mcast_resolicit` of interfaces in OVN: for so many more seconds the kernel goes on using a neighbour that does not answer. The kernel's
- * datapath forwards known connections while ovs-vswitchd is replaced, but nothing answers ARP then.
+ * datapath forwards known connections while ovs-vswitchd is replaced, but nothing answers ARP then. That includes the time to pull its image.
  */
-export const neighbourProbes = 30;
+export const neighbourProbes = 120;

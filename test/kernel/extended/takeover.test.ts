@@ -82,13 +82,14 @@ describe('replacing the bundled Open vSwitch', function () {
   after(() => node?.manifest.remove());
 
   /** Replaces the pod, and returns what ovs-vswitchd's containers printed meanwhile. */
-  async function replaceUnderTraffic(meanwhile: () => Promise<void>): Promise<string> {
+  async function replaceUnderTraffic(meanwhile: () => Promise<void>, afterStart = async () => {}): Promise<string> {
     const stream = await Stream.start(pods[1]!, '10.0.0.100', 7000);
     const { logFile } = pod[1]!;
     await writeFile(logFile, '');
     await endPod();
     await meanwhile();
     await startPod();
+    await afterStart();
     await pod[1]!.waitForLine(/took the datapath over/, AbortSignal.timeout(patient(60_000)));
     // Until ovn-controller has replaced the flows.
     await words('ovn-nbctl --wait=hv sync');
@@ -105,6 +106,23 @@ describe('replacing the bundled Open vSwitch', function () {
   it('loses none either when the last pod saved no flows, as in earlier releases', async () => {
     const forget = () => rm(join(node.root, 'run/subnetes-openvswitch/flows'), { recursive: true });
     assert.match(await replaceUnderTraffic(forget), /restored the flows of: no bridge$/m);
+  });
+
+  it("loses none when no flows were saved and ovn-controller is late, on a Gateway's node too", async () => {
+    const mark = 'external_ids:ovn-managed-flow-restore-wait';
+    controller.signal('SIGTERM');
+    await eventually('ovn-controller has exited', 30, async () => !controller.running);
+    await words(`ovs-vsctl set Open_vSwitch . other_config:flow-restore-wait=true ${mark}=true`);
+    await replaceUnderTraffic(
+      async () => {
+        await rm(join(node.root, 'run/subnetes-openvswitch/flows'), { recursive: true });
+      },
+      async () => {
+        await pod[1]!.waitForLine(/only known connections pass/, AbortSignal.timeout(patient(90_000)));
+        assert.equal(await words(`ovs-vsctl --if-exists get Open_vSwitch . ${mark}`), '');
+        controller = await node.script('controller');
+      },
+    );
   });
 
   it('gets Ready again when ovn-controller is replaced at the same time, and nothing changes in the databases', async () => {

@@ -92,7 +92,7 @@ describe('the link of a pod', () => {
   it("keeps its neighbours while ovs-vswitchd is replaced, on the kernel's datapath", async () => {
     await createPodLink(link, 'System');
     const names = ['ipv4', 'ipv6'].map((family) => `net.${family}.neigh.eth0.mcast_resolicit`);
-    assert.equal(netns.exec('sysctl', '-n', ...names), '30\n30\n');
+    assert.equal(netns.exec('sysctl', '-n', ...names), '120\n120\n');
   });
 
   it('has its loopback up', async () => {

@@ -34,7 +34,18 @@ describe('the end of the bundled Open vSwitch on the userspace datapath', functi
     await assertNicIsBack();
   });
 
-  it('does the same when the containers are killed, also for the NIC of a ProviderNetwork', async () => {
+  it('forwards for the node without an agent, although ovn-controller has left flow-restore-wait', async () => {
+    await pod.start();
+    await pod.ready();
+    await pod.node.exec('ovs-vsctl', 'set', 'Open_vSwitch', '.', 'other_config:flow-restore-wait=true');
+    await pod.stop();
+    await pod.start();
+    await pod.ready();
+    await assertReaches(inNamespace(pod.neighbour), nodeAddress);
+    await pod.stop();
+  });
+
+  it('gives them back when the containers are killed, also for the NIC of a ProviderNetwork', async () => {
     const { database } = await pod.start();
     await pod.ready();
     await pod.addProviderBridge('netdev');
