@@ -20,10 +20,10 @@ import { type FinishedJob, nameOf, summary, totals } from './summary.ts';
 import { isEndToEnd, isInGate, runsOnEveryOvn, tierOf, tiers } from './tiers.ts';
 
 /** Longer than the longest time-out of a single test, and than a process takes on a machine that is three times as busy. */
-const deadlines = (factor: number): Deadlines => ({
+const deadlines = (factor: number, { files }: Job): Deadlines => ({
   patience: factor,
   silence: factor * 12 * 60_000,
-  total: factor * 35 * 60_000,
+  total: factor * (files.some((path) => tierOf(path) === 'servers') ? 70 : 35) * 60_000,
 });
 
 /** Milliseconds between two lines that say what is running. */
@@ -162,7 +162,8 @@ async function run(job: Job): Promise<void> {
     else lines.push(line);
   };
   const stalledBefore = (time: number): boolean => stalls.explain(time);
-  const result = await runJob(job, events, { ...deadlines(patience(job)), stalledBefore }, print, interrupted.signal);
+  const limits = { ...deadlines(patience(job), job), stalledBefore };
+  const result = await runJob(job, events, limits, print, interrupted.signal);
   running.delete(job);
   finished.push({ job, result });
   const { passed, failures, seconds, cpuSeconds } = result;
