@@ -95,17 +95,18 @@ spec:
               properties:
                 type:
                   type: string
-                  description: "Overlay: a network of a Vpc; External: a physical network for Gateways, floating addresses and Services, and with a vpc also for pods."
+                  description: "Overlay: a network of a Vpc; External: a physical network for Gateways, floating addresses and Services, and with a vpc also for pods; Unmanaged: a switch for additional interfaces, without addresses, router or policies."
                   default: Overlay
                   enum:
                     - Overlay
                     - External
+                    - Unmanaged
                   x-kubernetes-validations:
                     - rule: self == oldSelf
                       message: "can't be changed: create another Subnet of the other type"
                 vpc:
                   type: string
-                  description: The Vpc that this Subnet belongs to; optional for type External, which has no pods without one.
+                  description: The Vpc that this Subnet belongs to; optional for type External, which has no pods without one, and absent for type Unmanaged.
                   maxLength: 63
                   x-kubernetes-validations:
                     - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -113,7 +114,7 @@ spec:
                       messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                 physical:
                   type: object
-                  description: Where the physical network of an External Subnet is.
+                  description: Where the physical network of an External Subnet is; optional for type Unmanaged.
                   properties:
                     providerNetwork:
                       type: string
@@ -153,8 +154,8 @@ spec:
                     - providerNetwork
                 cidrs:
                   type: array
-                  description: The ranges of the Subnet, at most one of each family; each can be replaced by a wider one that contains it while pods run.
-                  minItems: 1
+                  description: The ranges of the Subnet, at most one of each family, and none only for type Unmanaged; each can be replaced by a wider one that contains it while pods run.
+                  default: []
                   maxItems: 2
                   items:
                     type: string
@@ -982,14 +983,21 @@ spec:
                   x-kubernetes-validations:
                     - rule: "!has(self.minIntervalSeconds) || (has(self.maxIntervalSeconds) ? self.minIntervalSeconds * 4 <= self.maxIntervalSeconds * 3 : self.minIntervalSeconds <= 450)"
                       message: "minIntervalSeconds is more than three quarters of maxIntervalSeconds (600 when absent), which RFC 4861 forbids: lower the one or raise the other"
-              required:
-                - cidrs
               x-kubernetes-validations:
-                - rule: has(self.vpc) || self.type == 'External'
+                - rule: self.cidrs.size() > 0 || self.type == 'Unmanaged'
+                  fieldPath: .cidrs
+                  message: "is required: write a range, for example [10.1.0.0/24], or write type: Unmanaged for a network whose addresses others choose"
+                - rule: self.type != 'Unmanaged' || (self.cidrs.size() == 0 && !has(self.gateways) && !has(self.excludes) && !has(self.pools) && !has(self.virtualIPs) && self.dhcp.mode == 'Disabled')
+                  message: "an Unmanaged Subnet gives no addresses: remove cidrs, gateways, excludes, pools, virtualIPs and dhcp"
+                - rule: self.type != 'Unmanaged' || (!has(self.vpc) && !has(self.evpn) && self.isolation.mode == 'Open' && self.egress.mode == 'Auto' && !(has(self.physical) && has(self.physical.routerAddresses)))
+                  message: "an Unmanaged Subnet is in no Vpc and has no router: remove vpc, isolation, egress, evpn and physical.routerAddresses"
+                - rule: self.type != 'Unmanaged' || (!has(self.default) && !has(self.namespaceSelector) && self.allowedNamespaces.from != 'Served')
+                  message: "an Unmanaged Subnet is only for NetworkAttachments, because eth0 needs an address: write allowedNamespaces with from: Selector, All or None, and neither default nor namespaceSelector"
+                - rule: has(self.vpc) || self.type != 'Overlay'
                   message: "has no vpc: add vpc with the name of the Vpc that this Subnet belongs to"
                 - rule: has(self.physical) || self.type != 'External'
                   message: "type: External needs physical: add physical with the providerNetwork, or write type: Overlay"
-                - rule: "!has(self.physical) || self.type == 'External'"
+                - rule: "!has(self.physical) || self.type != 'Overlay'"
                   message: "physical needs type: External: write type: External, or remove physical"
                 - rule: self.type != 'External' || (has(self.gateways) && self.gateways.size() == self.cidrs.size())
                   message: "an External Subnet needs gateways, the physical router's address in each of its cidrs: add them"

@@ -19,6 +19,8 @@ export interface PodProps {
   readonly labels?: Labels;
   /** Whether the kubelet asks it whether it is ready; it can only where nodes reach the Vpc. */
   readonly probed?: boolean;
+  /** A shell command that configures the pod's interfaces before it starts. */
+  readonly setup?: string;
 }
 
 /** What a Deployment of the examples is made of. */
@@ -33,7 +35,11 @@ export function namespace(scope: Construct, id: string): ApiObject {
 }
 
 /** A Pod named by its id that answers HTTP at port 8080: `/hostname` says who it is, its namespace included. */
-export function pod(scope: Construct, id: string, { namespace, node, labels, probed = false }: PodProps): ApiObject {
+export function pod(
+  scope: Construct,
+  id: string,
+  { namespace, node, labels, probed = false, setup }: PodProps,
+): ApiObject {
   return new ApiObject(scope, `pod-${namespace}-${id}`, {
     apiVersion: 'v1',
     kind: 'Pod',
@@ -42,6 +48,16 @@ export function pod(scope: Construct, id: string, { namespace, node, labels, pro
       nodeName: node,
       hostname: `${namespace}-${id}`,
       terminationGracePeriodSeconds: 1,
+      ...(setup !== undefined && {
+        initContainers: [
+          {
+            name: 'setup',
+            image: workloadImage,
+            command: ['sh', '-c', setup],
+            securityContext: { capabilities: { add: ['NET_ADMIN'] } },
+          },
+        ],
+      }),
       containers: [container(probed)],
     },
   });

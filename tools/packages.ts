@@ -32,7 +32,7 @@ export const demoPackages: readonly string[] = [
 export const packages: readonly string[] = [
   ...demoPackages,
   ...['openvswitch-switch', 'openvswitch-common', 'openvswitch-pki', 'ovn-central', 'ovn-host', 'ovn-common'],
-  ...['etcd-server', 'wget', 'bind9-host', 'mawk', 'nfdump-sflow'],
+  ...['etcd-server', 'wget', 'bind9-host', 'mawk', 'nfdump-sflow', 'dnsmasq-base'],
   // The topology page is tested in a browser.
   'chromium-headless-shell',
   // Guests load their modules with the programs of this machine.

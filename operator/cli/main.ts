@@ -299,6 +299,10 @@ command('why', 'explain why a resource is not Ready, or how a pod is connected; 
 
 command('ipam', 'show address usage, owners, duplicates and leaks; exits with 1 if an address is allocated twice')
   .argument('[search]', 'an address, a Subnet or a pod')
+  .option(
+    '-n, --namespace <name>',
+    'namespace to show, if you may not read all addresses (default: that of the context)',
+  )
   .action(async (search: string | undefined, flags: IpamFlags) =>
     run<IpamFlags>(async (all) => (await import('./commands/ipam.ts')).ipam(search, all))(flags),
   );

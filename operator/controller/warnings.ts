@@ -1,4 +1,4 @@
-/** Events about objects of Kubernetes that have no conditions of ours. */
+/** Events about what no condition of ours can say. */
 
 import type { News } from '../../src/kinds/kind.ts';
 import type { EventRecorder } from '../../src/kube/events.ts';
@@ -10,10 +10,10 @@ import { sources } from '../../src/model/sources.ts';
 import type { StageContext } from './stage.ts';
 import { Stage } from './stage.ts';
 
-/** Records a warning about a pod or a NetworkPolicy. */
+/** Records a warning about an object. */
 export function warnAbout(
   events: EventRecorder,
-  kind: 'Pod' | 'NetworkPolicy',
+  kind: 'Pod' | 'NetworkPolicy' | 'VpcClaim',
   { name, namespace, uid }: Meta,
   news: News,
 ): void {

@@ -154,6 +154,21 @@ function claimPolicies(): readonly Manifest[] {
         },
       ],
     }),
+    ...policy('subnetes-admin-networks', {
+      api: { ...ours, operations: ['UPDATE'] },
+      resources: partKinds.map((kind) => kinds[kind].plural),
+      matchConditions: [
+        { name: 'is-controller', expression: `request.userInfo.username == '${userName(serviceAccounts.controller)}'` },
+      ],
+      variables: { isPart: `${labelIn('oldObject', labels.claim)} != ''` },
+      // A label would make the object a part, and a missing owner would have the garbage collector delete it.
+      validations: ['metadata.?labels', 'metadata.?ownerReferences', '?spec'].map((field) => ({
+        expression: `variables.isPart || dyn(object).${field} == dyn(oldObject).${field}`,
+        message:
+          "the Subnetes controller leaves the labels, owners and spec of the network admin's objects as they are",
+        reason: 'Forbidden',
+      })),
+    }),
     ...policy('subnetes-claim-needs-class', {
       api: { ...ours, operations: ['CREATE'] },
       resources: [kinds.VpcClaim.plural],

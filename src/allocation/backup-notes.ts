@@ -1,15 +1,21 @@
 /** What the controller notes on objects for a restore without status, and how allocation uses these notes afterwards. */
 
 import type { IPFacts } from '../model/addressing/ip-facts.ts';
-import type { BackupFacts, BackupNote } from '../model/backup-note.ts';
-import { formerAddresses, requestOf } from '../model/backup-note.ts';
+import { isUnmanaged } from '../model/addressing/unmanaged.ts';
+import type { BackupFacts, BackupNote, Noted } from '../model/backup-note.ts';
+import { formerAddresses, requestOf, requestOfIP } from '../model/backup-note.ts';
 import type { Inputs } from '../model/facts.ts';
 import { balancedServices, gatewaysOfSubnet, restoredIPs } from '../model/indexes.ts';
+import { keyOf } from '../model/meta.ts';
 import type { Address } from '../net/address.ts';
 import { equal } from '../store/equal.ts';
 import type { Derivation, World } from '../store/store.ts';
+import { ipFinding } from '../topology/addressing/ip-findings.ts';
 import { subnetFinding } from '../topology/addressing/subnets.ts';
+import { isEstablished } from '../topology/addressing/winner.ts';
 import { holdsRanges } from '../topology/claims/held.ts';
+import { gatewayFinding } from '../topology/egress/gateways.ts';
+import { poolDecision } from '../topology/services/load-balancer-pools.ts';
 
 /** The kinds that get a note. */
 export const notedKinds = ['IP', 'Gateway', 'Service', 'Subnet'] as const;
@@ -26,6 +32,17 @@ function addressNote(
   return addresses.every((address) => named.includes(address)) ? {} : { addresses };
 }
 
+/** The reasons for which the order of creation decides between two objects. */
+const conflicts: readonly string[] = ['AddressTaken', 'MACTaken', 'TargetTaken', 'QuotaExceeded'];
+
+/** The note for an object that has lost a conflict. */
+const loserNote = (
+  { backup, meta }: Noted,
+  finding: { readonly reason: string } | undefined,
+  refused: readonly string[],
+): BackupNote | undefined =>
+  finding && conflicts.includes(finding.reason) ? { ...backup, refused, uid: meta.uid } : undefined;
+
 function subnetNote(world: World<Inputs>, subnet: Inputs['Subnet']): BackupNote {
   const { meta, spec, router = [], earlierCidrs, backup = {} } = subnet;
   const finding = world.derive(subnetFinding, meta.name);
@@ -40,12 +57,32 @@ function subnetNote(world: World<Inputs>, subnet: Inputs['Subnet']): BackupNote 
 
 const notes: { readonly [K in NotedKind]: (world: World<Inputs>, facts: Inputs[K]) => BackupNote } = {
   // The IPs that the controller created for one pod, Gateway or Service are not restored.
-  IP: (_, ip) => (ip.made ? {} : addressNote(ip, [ip.held.ipv4 ?? [], ip.held.ipv6 ?? []].flat(), ip.spec.addresses)),
-  Gateway: (_, gateway) => addressNote(gateway, gateway.held, gateway.spec.external.addresses),
-  Service: (_, service) =>
-    service.type === 'LoadBalancer'
-      ? addressNote(service, service.pooled ? service.ingress : [], [service.loadBalancerIP ?? ''])
-      : {},
+  IP(world, ip) {
+    if (ip.made) return {};
+    const key = keyOf(ip.meta);
+    // It has won, and has no address that would replace the note.
+    if (ip.programmed && isUnmanaged(world.get('Subnet', ip.spec.subnet))) return {};
+    return (
+      loserNote(ip, isEstablished(world, key) ? undefined : ipFinding(world, key), requestOfIP(ip.spec)) ??
+      addressNote(ip, [ip.held.ipv4 ?? [], ip.held.ipv6 ?? []].flat(), ip.spec.addresses)
+    );
+  },
+  Gateway(world, gateway) {
+    const { addresses = [] } = gateway.spec.external;
+    return (
+      loserNote(gateway, world.derive(gatewayFinding, gateway.meta.name), addresses) ??
+      addressNote(gateway, gateway.held, addresses)
+    );
+  },
+  Service(world, service) {
+    if (service.type !== 'LoadBalancer') return {};
+    const request = [service.loadBalancerIP ?? ''];
+    const finding =
+      service.loadBalancerIP && service.ingress.length === 0
+        ? poolDecision(world, keyOf(service.meta))?.finding
+        : undefined;
+    return loserNote(service, finding, request) ?? addressNote(service, service.pooled ? service.ingress : [], request);
+  },
   Subnet: subnetNote,
 };
 

@@ -1,11 +1,12 @@
 /** What has to happen to a VpcClaim and to its parts, so that they match its expansion. Pure functions of the world. */
 
 import { withDefaults } from '../api/defaults.ts';
-import type { VpcClaimAllocated, VpcClaimGrant, VpcPeeringSpec } from '../api/generated/types.ts';
-import { backupAnnotation, labels } from '../api/group.ts';
+import type { GatewaySpec, VpcClaimAllocated, VpcClaimGrant, VpcPeeringSpec } from '../api/generated/types.ts';
+import { backupAnnotation, inUseFinalizer, labels } from '../api/group.ts';
 import type { Inputs } from '../model/facts.ts';
 import type { PartKind } from '../model/vpc-claims.ts';
 import { isUndecided, partKinds, partName, partsOfKind } from '../model/vpc-claims.ts';
+import { isInRanges, parseEitherWay } from '../net/cidr.ts';
 import { equal } from '../store/equal.ts';
 import type { World } from '../store/store.ts';
 import { boundPeers } from '../topology/self-service/consent.ts';
@@ -16,6 +17,7 @@ import { isClaimUsed, isSubnetUsed, remainingParts } from '../topology/self-serv
 
 /** What has to happen to a claim. */
 export type ClaimStep =
+  /** Create these in order, and stop at one that exists: a Vpc of that name may be an admin's. */
   | { readonly step: 'create'; readonly parts: readonly NewPart[] }
   /** Write `spec.allocated` and the finalizer. */
   | { readonly step: 'record'; readonly allocated: VpcClaimAllocated }
@@ -28,6 +30,7 @@ export interface NewPart {
   readonly metadata: {
     readonly name: string;
     readonly labels: Readonly<Record<string, string>>;
+    readonly finalizers?: readonly string[];
     readonly annotations?: Readonly<Record<string, string>>;
   };
   readonly spec: object;
@@ -43,7 +46,7 @@ export function claimStep(world: World<Inputs>, key: string): ClaimStep | undefi
   const parts = world
     .derive(expansionOf, key)
     .filter((part) => part.claim === key && !world.get(part.kind, part.name) && hasOwnVpcs(world, claim, part));
-  if (parts.length > 0) return { step: 'create', parts: parts.map((part) => newPart(claim, part)) };
+  if (parts.length > 0) return { step: 'create', parts: parts.map((part) => newPart(world, claim, part)) };
   const gateway = world.get('Gateway', partName(meta));
   const peers = boundPeers(world, claim);
   const { peers: _, ...before } = spec.allocated ?? {};
@@ -57,25 +60,43 @@ export function claimStep(world: World<Inputs>, key: string): ClaimStep | undefi
   return meta.inUse && equal(allocated, spec.allocated ?? {}) ? undefined : { step: 'record', allocated };
 }
 
-/** Whether the Vpcs that a part names exist and are parts too. An admin's Vpc may have taken the name since the grant. */
-function hasOwnVpcs(world: World<Inputs>, { granted }: Inputs['VpcClaim'], { spec }: ClaimPart): boolean {
+/** Whether the Vpcs that a part names exist and are parts too, or are created in the same step. An admin's Vpc may have taken the name since the grant. */
+function hasOwnVpcs(world: World<Inputs>, { meta, granted }: Inputs['VpcClaim'], { spec }: ClaimPart): boolean {
   const { vpc, peer } = spec as Partial<VpcPeeringSpec>;
-  const shared = world.get('VpcClass', granted!.class)?.spec.sharedVpc;
+  const offer = world.get('VpcClass', granted!.class)?.spec;
+  const shared = offer?.sharedVpc;
   return [vpc, peer].every((name) => {
     if (name === undefined || name === shared) return true;
     const own = world.get('Vpc', name);
-    return own?.part !== undefined && !own.meta.deleting;
+    if (!own) return offer !== undefined && shared === undefined && name === partName(meta);
+    return own.part !== undefined && !own.meta.deleting;
   });
 }
 
-function newPart({ meta, spec: { allocated } }: Inputs['VpcClaim'], { kind, name, spec }: ClaimPart): NewPart {
+/** A team can write any address into `spec.allocated`. Those of pools are for the pods that the pools select. */
+function isUnpooled(world: World<Inputs>, { external }: GatewaySpec, text: string): boolean {
+  const ranges = world.get('Subnet', external.subnet)?.spec.pools?.flatMap((pool) => pool.ranges) ?? [];
+  return !isInRanges(
+    ranges.flatMap((range) => parseEitherWay(range) ?? []),
+    text,
+  );
+}
+
+function newPart(
+  world: World<Inputs>,
+  { meta, spec: { allocated } }: Inputs['VpcClaim'],
+  { kind, name, spec }: ClaimPart,
+): NewPart {
   const own = { [labels.managedBy]: 'controller', [labels.claim]: meta.name, [labels.claimNamespace]: meta.namespace };
-  const addresses = kind === 'Gateway' && allocated?.addresses;
+  const addresses =
+    kind === 'Gateway' && allocated?.addresses?.filter((text) => isUnpooled(world, spec as GatewaySpec, text));
   return {
     kind,
     metadata: {
       name,
       labels: own,
+      // Both are in use at once, so this saves a write.
+      ...((kind === 'Vpc' || kind === 'Gateway') && { finalizers: [inUseFinalizer] }),
       ...(addresses && { annotations: { [backupAnnotation]: JSON.stringify({ addresses }) } }),
     },
     spec,

@@ -22,6 +22,7 @@ import { awaitedAddresses, formerAddressesOfIP } from './backup-notes.ts';
 import { Claims } from './claims.ts';
 import type { GatewayAddressNeed } from './need.ts';
 import type { Place } from './new-ip.ts';
+import { placeIn } from './new-ip.ts';
 import { NodeAddresses } from './node-addresses.ts';
 import { Pools } from './pools.ts';
 import { type Refusal, usedTwice } from './refusals.ts';
@@ -105,7 +106,7 @@ export class Decisions {
       if (!network || !subnet) continue;
       const result =
         this.#uplinkRefusal(name, pod.node) ?? this.#reserveForPod(key, pod, network, subnet, networkInterface);
-      if (!('reason' in result)) return { network, addresses: result };
+      if (!('reason' in result)) return placeIn(world, network, result, `${pod.meta.uid} ${key}`);
       first ??= { network, addresses: [], refusal: result };
     }
     return first;
@@ -127,7 +128,9 @@ export class Decisions {
             former: formerAddressesOfIP(world, ip),
             avoids: this.#isAwaited(network),
           }));
-    return 'reason' in result ? { network, addresses: [], refusal: result } : { network, addresses: result };
+    return 'reason' in result
+      ? { network, addresses: [], refusal: result }
+      : placeIn(world, network, result, ip.meta.uid);
   }
 
   /** Whether a pod's IP that got no address should be deleted, because another Subnet that serves the pod has free ones. */

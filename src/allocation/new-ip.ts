@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { apiVersion, inUseFinalizer, labels, systemNamespace } from '../api/index.ts';
 import type { KubeObject } from '../kube/index.ts';
 import { mainInterface } from '../model/addressing/pod-ip.ts';
+import { hasNoRanges } from '../model/addressing/unmanaged.ts';
 import type { Inputs, IPFacts } from '../model/facts.ts';
 import { ipsByMac } from '../model/indexes.ts';
 import { type Keeper, ownerReferenceOf } from '../model/kubernetes/stateful-sets.ts';
@@ -26,6 +27,32 @@ export interface Place {
   readonly mac?: string;
 }
 
+/**
+ * The place for addresses that were granted. An Unmanaged Subnet grants a free MAC instead.
+ * @param seed contains a uid, so that two clusters on one physical network choose different MACs
+ */
+export function placeIn(
+  world: World<Inputs>,
+  network: SubnetNetwork,
+  addresses: readonly Address[],
+  seed: string,
+): Place {
+  if (!hasNoRanges(network)) return { network, addresses };
+  for (let attempt = 0; ; attempt++) {
+    const mac = hashedMac(['0e'], `${seed} ${attempt}`);
+    if (world.count(ipsByMac, network.name, mac) === 0) return { network, addresses, mac };
+  }
+}
+
+/** A MAC that begins with these octets. */
+function hashedMac(prefix: readonly string[], seed: string): string {
+  const digest = createHash('sha256')
+    .update(seed)
+    .digest()
+    .subarray(0, 6 - prefix.length);
+  return [...prefix, ...[...digest].map((byte) => byte.toString(16).padStart(2, '0'))].join(':');
+}
+
 /** The IP of an interface of a pod, as it is created. */
 export function newIP(
   world: World<Inputs>,
@@ -35,7 +62,7 @@ export function newIP(
   { interface: networkInterface = mainInterface, attachment }: InterfaceNeed = {},
 ): KubeObject {
   const { namespace, uid } = pod.meta;
-  const keeper = keptFor(world, pod, network.name, addresses);
+  const keeper = addresses.length > 0 || mac !== undefined ? keptFor(world, pod, network.name) : undefined;
   // Which network of a machine an additional interface belongs to is known only to Multus.
   const ofGuest = networkInterface === mainInterface ? guestMacs(world, pod, mainInterface)?.[0] : undefined;
   const spec = {
@@ -43,7 +70,7 @@ export function newIP(
     interface: networkInterface,
     ...(addresses.length > 0
       ? { addresses: addresses.map(formatAddress), mac: mac ?? freeMac(world, network, addresses, uid, ofGuest) }
-      : {}),
+      : mac !== undefined && { mac }),
     target:
       keeper && keeper.kind !== 'StatefulSet'
         ? { kind: 'VirtualMachine', name: keeper.name }
@@ -64,16 +91,11 @@ export function newIP(
 }
 
 /** The StatefulSet or virtual machine that keeps the addresses. They are not kept if the namespace may not name the Subnet, because it could not bind them again. */
-function keptFor(
-  world: World<Inputs>,
-  pod: Inputs['Pod'],
-  subnetName: string,
-  addresses: readonly Address[],
-): Keeper | undefined {
+function keptFor(world: World<Inputs>, pod: Inputs['Pod'], subnetName: string): Keeper | undefined {
   const { name, namespace } = pod.meta;
   const subnet = world.get('Subnet', subnetName);
   const set = pod.statefulSet;
-  if (!subnet || addresses.length === 0 || permission(world, subnet, namespace)) return undefined;
+  if (!subnet || permission(world, subnet, namespace)) return undefined;
   if (!set) return machineOf(world, pod);
   return keepsAddress(world, { namespace, pod: name, set, subnet: subnetName })
     ? { kind: 'StatefulSet', ...set }
@@ -92,8 +114,7 @@ function freeMac(
     const isOfRouter = 'routerMac' in network && mac === network.routerMac;
     if (!isOfRouter && world.count(ipsByMac, network.name, mac) === 0) return mac;
   }
-  const digest = createHash('sha256').update(uid).digest();
-  return ['0a', '5a', ...[...digest.subarray(0, 4)].map((byte) => byte.toString(16).padStart(2, '0'))].join(':');
+  return hashedMac(['0a', '5a'], uid);
 }
 
 /** The IP of an address of a Gateway, as it is created. */
@@ -127,8 +148,9 @@ export function newGatewayIP(
 export function completion(
   world: World<Inputs>,
   ip: IPFacts,
-  { network, addresses }: Place,
+  { network, addresses, mac }: Place,
 ): { readonly spec: object } | { readonly status: object } {
+  if (addresses.length === 0) return { spec: { mac } };
   if (ip.made && (ip.spec.addresses ?? []).length === 0)
     return { spec: { addresses: addresses.map(formatAddress), mac: freeMac(world, network, addresses, ip.meta.uid) } };
   const text = (family: Family) => addresses.filter((address) => address.family === family).map(formatAddress)[0];

@@ -27,10 +27,12 @@ export function usedTwice(
 export function portsExhausted({ name, vpc, ports }: SubnetNetwork, namespace: string): Refusal {
   const why =
     ports === portLimits.VXLAN ? ` because a node uses VXLAN tunnels (with Geneve: ${portLimits.Geneve})` : '';
+  const more =
+    vpc === undefined ? 'Use another Subnet' : `Add a Subnet in Vpc ${vpc} that serves namespace ${namespace}`;
   return {
     reason: 'SubnetExhausted',
     refs: [`Subnet/${name}`],
-    message: `Subnet ${name} has ${ports} pods. OVN can't connect more${why}. Add a Subnet in Vpc ${vpc} that serves namespace ${namespace}, or delete pods: kubectl -n ${namespace} get ips --field-selector spec.subnet=${name}`,
+    message: `Subnet ${name} has ${ports} pods. OVN can't connect more${why}. ${more}, or delete pods: kubectl -n ${namespace} get ips --field-selector spec.subnet=${name}`,
   };
 }
 
@@ -76,3 +78,10 @@ export function roomExhausted({ name }: SubnetNetwork, namespace: string, { node
     : `Subnet ${name} has free IPv4 addresses only in ranges of other nodes of the hybrid overlay. Widen its spec.cidrs, or ${release}`;
   return { reason: 'SubnetExhausted', refs: [`Subnet/${name}`], message };
 }
+
+/** A Subnet of a claim is full, which its team can cure. */
+export const claimExhausted = ({ name }: SubnetNetwork, claim: string): Refusal => ({
+  reason: 'SubnetExhausted',
+  refs: [`Subnet/${name}`],
+  message: `Subnet ${name} has no free address. In VpcClaim ${claim}, widen it with prefixLength or cidrs, or add a Subnet with the same podSelector.`,
+});

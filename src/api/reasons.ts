@@ -267,9 +267,9 @@ export const reasonEntries = [
     reason: 'RefusedInBackup',
     type: 'Accepted',
     status: 'False',
-    kinds: ['Subnet'],
+    kinds: ['Subnet', 'IP', 'Gateway'],
     endedBy: 'person',
-    meaning: 'It was restored from a backup in which another object had its ranges.',
+    meaning: 'It was restored from a backup in which another object had what it asks for.',
     cure: 'Restore that object too, or remove the annotation subnetes.io/backup.',
   },
   {

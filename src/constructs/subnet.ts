@@ -13,21 +13,21 @@ import type { Vpc } from './vpc.ts';
  */
 export interface SubnetSpecProps {
   /**
-   * Overlay: a network of a Vpc; External: a physical network for Gateways, floating addresses and Services, and with a vpc also for pods. Default: "Overlay".
+   * Overlay: a network of a Vpc; External: a physical network for Gateways, floating addresses and Services, and with a vpc also for pods; Unmanaged: a switch for additional interfaces, without addresses, router or policies. Default: "Overlay".
    */
-  readonly type?: 'Overlay' | 'External';
+  readonly type?: 'Overlay' | 'External' | 'Unmanaged';
   /**
-   * The Vpc that this Subnet belongs to; optional for type External, which has no pods without one.
+   * The Vpc that this Subnet belongs to; optional for type External, which has no pods without one, and absent for type Unmanaged.
    */
   readonly vpc?: Vpc | string;
   /**
-   * Where the physical network of an External Subnet is.
+   * Where the physical network of an External Subnet is; optional for type Unmanaged.
    */
   readonly physical?: SubnetPhysicalProps;
   /**
-   * The ranges of the Subnet, at most one of each family; each can be replaced by a wider one that contains it while pods run.
+   * The ranges of the Subnet, at most one of each family, and none only for type Unmanaged; each can be replaced by a wider one that contains it while pods run. Default: [].
    */
-  readonly cidrs: readonly string[];
+  readonly cidrs?: readonly string[];
   /**
    * The router's addresses in this Subnet, at most one of each family: absent means the first address of the range, which stays when the range grows; of an External Subnet they are the physical router's, one of each family.
    */
@@ -103,7 +103,7 @@ export interface SubnetSpecProps {
 }
 
 /**
- * Where the physical network of an External Subnet is.
+ * Where the physical network of an External Subnet is; optional for type Unmanaged.
  */
 export interface SubnetPhysicalProps {
   /**

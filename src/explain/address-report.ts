@@ -5,9 +5,11 @@ import { formatAddress } from '../net/address.ts';
 import { isIPv6Text } from '../net/text.ts';
 import type { World } from '../store/store.ts';
 import { addressesOf } from '../topology/addressing/ip.ts';
+import { isSound } from '../topology/addressing/ip-findings.ts';
 import { poolOf } from '../topology/addressing/subnet-pools.ts';
 import { capacity, type SubnetFamily, unpooled } from '../topology/addressing/subnet-ranges.ts';
 import { subnetNetwork } from '../topology/addressing/subnets.ts';
+import { isEstablished } from '../topology/addressing/winner.ts';
 
 /** One address in use. */
 export interface Holder {
@@ -52,7 +54,8 @@ export function addressReport(world: World<Inputs>): AddressReport {
   for (const key of world.all('IP')) {
     const ip = world.get('IP', key);
     const network = ip && world.derive(subnetNetwork, ip.spec.subnet);
-    if (!network) continue;
+    // An IP that was refused names an address and does not have it.
+    if (!network || !(isEstablished(world, key) || isSound(world, key))) continue;
     for (const address of addressesOf(ip, network)) {
       const holder = { ...holderOf(key, ip, formatAddress(address)), ...poolOf(network, address) };
       holders.push(holder);
@@ -87,7 +90,8 @@ function rangesOf(world: World<Inputs>, subnet: string, pool: string, { text }: 
   return ranges.filter((range) => isIPv6Text(range) === isIPv6Text(text)).join(', ');
 }
 
-function holderOf(key: string, { meta, spec }: IPFacts, address: string): Holder {
+/** One address of an IP. */
+export function holderOf(key: string, { meta, spec }: IPFacts, address: string): Holder {
   const { target } = spec;
   const name = target && `${target.kind} ${target.kind === 'Pod' ? `${meta.namespace}/` : ''}${target.name}`;
   return { subnet: spec.subnet, address, ip: key, ...(name ? { target: name } : {}), since: meta.created };

@@ -1,11 +1,12 @@
 /** The annotation that keeps an object's addresses through a restore without status. It is a storage format. Users can edit it, so it grants nothing. */
 
-import type { SubnetSpec, SubnetStatus } from '../api/generated/types.ts';
+import type { IPSpec, SubnetSpec, SubnetStatus } from '../api/generated/types.ts';
 import { backupAnnotation } from '../api/group.ts';
 import type { Address } from '../net/address.ts';
 import { parseAddress } from '../net/address.ts';
 import { isWithin } from '../net/cidr.ts';
 import { equal } from '../store/equal.ts';
+import type { Meta } from './meta.ts';
 import type { ResourceFacts } from './resource-facts.ts';
 
 /** The content of the annotation. */
@@ -15,7 +16,7 @@ export interface BackupNote {
   /** The status fields of a Subnet that has grown. */
   readonly gateways?: readonly string[] | undefined;
   readonly earlierCidrs?: readonly string[] | undefined;
-  /** The Vpc and the ranges with which a Subnet lost a conflict, and its uid at that time. */
+  /** What an object asked for when it lost a conflict, and its uid at that time. */
   readonly refused?: readonly string[] | undefined;
   readonly uid?: string | undefined;
 }
@@ -62,8 +63,31 @@ export const formerAddresses = (facts: BackupFacts | undefined): readonly Addres
 export const requestOf = ({ vpc = '', cidrs }: SubnetSpec): readonly string[] => [vpc, ...cidrs];
 
 /** Whether a Subnet is the restored copy of one that had lost its ranges to another object. */
-export const isRestoredLoser = ({ backup, meta, spec }: ResourceFacts<SubnetSpec> & BackupFacts): boolean =>
-  backup?.refused !== undefined && backup.uid !== meta.uid && equal(backup.refused, requestOf(spec));
+export const isRestoredLoser = (subnet: ResourceFacts<SubnetSpec> & BackupFacts): boolean =>
+  lostBefore(subnet, requestOf(subnet.spec));
+
+/** An object that can have a note. */
+export type Noted = BackupFacts & { readonly meta: Meta };
+
+const lostBefore = ({ backup, meta }: Noted, request: readonly string[]): boolean =>
+  backup?.refused !== undefined && backup.uid !== meta.uid && equal(backup.refused, request);
+
+/** What an IP asks for, as {@link BackupNote.refused} lists it. */
+export const requestOfIP = ({ subnet, addresses = [], mac = '', target }: IPSpec): readonly string[] => [
+  subnet,
+  mac,
+  target?.name ?? '',
+  ...addresses,
+];
+
+/** Refuses the restored copy of an IP, a Gateway or a Service that had lost with this request. The winner may be restored later. */
+export function lostInBackup(facts: Noted, request: readonly string[]) {
+  if (!lostBefore(facts, request)) return undefined;
+  return {
+    reason: 'RefusedInBackup',
+    message: `This is a copy of an object that was refused in favour of another one. When the restore is complete, remove its annotation ${backupAnnotation}.`,
+  } as const;
+}
 
 /** The status that a restored Subnet needs if it had grown: its router need not be at the start of the wider range. */
 export function grownStatus({ backup }: BackupFacts, { cidrs }: SubnetSpec): SubnetStatus | undefined {

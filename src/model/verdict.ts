@@ -58,6 +58,13 @@ export const noNetworkConfig: Finding = {
     'There is no NetworkConfig "default", which holds the settings of this installation. Create it: kubectl apply -f - <<< \'{"apiVersion":"subnetes.io/v1alpha1","kind":"NetworkConfig","metadata":{"name":"default"}}\'',
 };
 
+/** The same for a tenant, who may not create it. */
+export const notInstalled: Finding = {
+  reason: 'NoNetworkConfig',
+  message:
+    'There is no NetworkConfig "default", which holds the settings of this installation. Ask the network admin to create it.',
+};
+
 /** The first three names of a list, for a message. */
 export const firstNames = (names: readonly string[]): string =>
   `${names.slice(0, 3).join(', ')}${names.length > 3 ? ', …' : ''}`;

@@ -9,14 +9,16 @@ import { endpointSlices, service } from '../support/expect/objects.ts';
 import { object } from '../support/operator/controller/controller-bed.ts';
 import { announce, changeAddresses } from '../support/packets/announce.ts';
 import { assertBlocked, type Probe, tcp, untilBlocked } from '../support/packets/blocked.ts';
+import { Conversation, serveEcho } from '../support/packets/conversation.ts';
 import { near } from '../support/packets/rates.ts';
 import { eventually, iperf, type Runner } from '../support/packets/traffic.ts';
 import { seenAs, serveWhoAsks } from '../support/packets/who-asks.ts';
 
 const port = 7046;
+const echoPort = 7048;
 const patience = 45;
 const teams = ['shop', 'bank'] as const;
-const standard = (gateway: object = {}) =>
+const standard = (gateway: object = {}, more: object = {}) =>
   object('VpcClass', 'standard', {
     ranges: [
       { cidr: '10.64.0.0/12', prefixLength: 24 },
@@ -24,6 +26,7 @@ const standard = (gateway: object = {}) =>
     ],
     limits: { claims: 1, subnets: 2, ipv4Addresses: 1024, peerings: 1 },
     gateway: { external: { subnet: 'campus' }, ...gateway },
+    ...more,
   });
 
 describe('self-service networks', function () {
@@ -98,6 +101,7 @@ describe('self-service networks', function () {
       cluster.runPod('teller', { node: 'n2', namespace: 'bank' }),
     ]);
     await Promise.all([web, db].map(({ netns }) => serveWhoAsks(cluster.bed.manifest, netns, port)));
+    await serveEcho(cluster.bed.manifest, web.netns, echoPort);
   });
 
   after(returnCluster);
@@ -116,6 +120,10 @@ describe('self-service networks', function () {
       return metadata.annotations[backupAnnotation] === JSON.stringify({ addresses: [given] }) && given;
     });
     await seen(host.from, address, '192.0.2.1', 80);
+    assert.match(
+      String((await cluster.controller.get('/metrics'))?.body),
+      /^subnetes_namespace_rows\{tenant="bank".* 1$/m,
+    );
   });
 
   it('a peering needs both teams, and ends when one withdraws', async () => {
@@ -131,8 +139,64 @@ describe('self-service networks', function () {
     await assertBlocked('one side has agreed', ...probes);
     await teamApplies('VpcClaim', 'shop/main', { peers: [{ namespace: 'bank', name: 'main' }] });
     await seen(teller.from, web.ipv4, teller.ipv4);
-    await teamApplies('VpcClaim', 'shop/main');
-    await untilBlocked('one side has withdrawn', patience, ...probes);
+    await seen(
+      teller.from,
+      await cluster.kubectl('-n', 'shop', 'get', 'service/web', '-o', 'jsonpath={.spec.clusterIP}'),
+      teller.ipv4,
+      80,
+    );
+    const open = await Conversation.start('across the peering', teller.netns, web.ipv4!, echoPort);
+    try {
+      await teamApplies('VpcClaim', 'shop/main');
+      await untilBlocked('one side has withdrawn', patience, ...probes);
+      await assert.rejects(open.goesOn(1));
+    } finally {
+      await open.stop();
+    }
+  });
+
+  it('a range grows and the class sets a rate, under an open connection', async () => {
+    const open = await Conversation.start('across nodes', db.netns, web.ipv4!, echoPort);
+    const wider = { subnets: [{ name: 'pods', podSelector: {}, prefixLength: 23, egress: 'Gateway' }] };
+    try {
+      await teamApplies('VpcClaim', 'shop/main', wider);
+      await cluster.apply(standard({}, { subnet: { qos: { egress: { rate: '77M' } } } }));
+      await eventually(
+        'both are in force',
+        patience,
+        async () =>
+          (await claimStatus()).subnets?.[0]?.ipv4?.total === '508' &&
+          (await cluster.bed.nbctl('list', 'QoS')).includes('rate=77000'),
+      );
+      await cluster.bed.flowsInForce();
+      await open.goesOn();
+    } finally {
+      await open.stop();
+    }
+    const { generation } = (await read('vpcclaims', 'main')).metadata;
+    await teamApplies('VpcClaim', 'shop/main', wider);
+    await cluster.apply(object('VpcClaim', 'shop/main', wider));
+    assert.equal((await read('vpcclaims', 'main')).metadata.generation, generation, 'a second apply changes nothing');
+  });
+
+  it('in a shared Vpc, pods leave by their node and admit only allowFrom', async () => {
+    await cluster.namespaces(...['east', 'west'].map((name) => ({ name, labels: { [classLabel]: 'shared' } })));
+    await cluster.apply(
+      object('VpcClass', 'shared', {
+        sharedVpc: 'default',
+        allowFrom: [{ subnet: 'default' }],
+        ranges: [{ cidr: '10.80.0.0/16', prefixLength: 24 }],
+        limits: { claims: 1, subnets: 1, ipv4Addresses: 256 },
+      }),
+      ...['east', 'west'].map((team) => object('VpcClaim', `${team}/main`)),
+    );
+    for (const team of ['east', 'west']) await cluster.wait('vpcclaim/main', undefined, 60, '-n', team);
+    const run = (namespace: string) => cluster.runPod('web', { node: 'n1', namespace });
+    const [east, west, ingress] = await Promise.all([run('east'), run('west'), run('default')]);
+    const outside = cluster.bed.external.underlayHost;
+    for (const { netns } of [east, outside]) await serveWhoAsks(cluster.bed.manifest, netns, port);
+    await seen(west.from, outside.addresses[0], cluster.bed.node('n1').address.ipv4);
+    await assertBlocked('another team', tcp(west.from, east.ipv4, port), tcp(ingress.from, east.ipv4, port));
   });
 
   it('a floating address follows a virtual IP', async () => {

@@ -10,6 +10,7 @@ import { addMetrics, sandboxMetrics } from '../../operator/agent/pods/metrics.ts
 import { probeMetrics } from '../../operator/agent/tasks/tunnel-metrics.ts';
 import { encryptionMetrics } from '../../operator/controller/encryption/encryption-metrics.ts';
 import { lineMetrics } from '../../operator/controller/line-metrics.ts';
+import { namespaceRowMetrics } from '../../operator/controller/namespace-rows.ts';
 import { OvnMetrics } from '../../operator/controller/ovn-metrics.ts';
 import { createMetrics } from '../../operator/process/metrics.ts';
 import { code, plain, table } from './markdown.ts';
@@ -20,6 +21,7 @@ type Register = (registry: Registry, source: never) => unknown;
 const ofController: readonly Register[] = [
   lineMetrics,
   encryptionMetrics,
+  namespaceRowMetrics,
   (registry, source) => new OvnMetrics(registry, source),
 ];
 

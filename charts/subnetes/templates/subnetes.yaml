@@ -754,6 +754,55 @@ spec:
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
+  name: subnetes-admin-networks
+  labels:
+    app.kubernetes.io/part-of: subnetes
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - apiGroups:
+          - subnetes.io
+        apiVersions:
+          - v1alpha1
+        operations:
+          - UPDATE
+        resources:
+          - vpcpeerings
+          - subnets
+          - gateways
+          - vpcs
+  matchConditions:
+    - name: is-controller
+      expression: request.userInfo.username == 'system:serviceaccount:subnetes-system:controller'
+  variables:
+    - name: isPart
+      expression: "(oldObject != null && has(oldObject.metadata.labels) && 'subnetes.io/claim' in oldObject.metadata.labels ? oldObject.metadata.labels['subnetes.io/claim'] : '') != ''"
+  validations:
+    - expression: variables.isPart || dyn(object).metadata.?labels == dyn(oldObject).metadata.?labels
+      message: the Subnetes controller leaves the labels, owners and spec of the network admin's objects as they are
+      reason: Forbidden
+    - expression: variables.isPart || dyn(object).metadata.?ownerReferences == dyn(oldObject).metadata.?ownerReferences
+      message: the Subnetes controller leaves the labels, owners and spec of the network admin's objects as they are
+      reason: Forbidden
+    - expression: variables.isPart || dyn(object).?spec == dyn(oldObject).?spec
+      message: the Subnetes controller leaves the labels, owners and spec of the network admin's objects as they are
+      reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: subnetes-admin-networks
+  labels:
+    app.kubernetes.io/part-of: subnetes
+spec:
+  policyName: subnetes-admin-networks
+  validationActions:
+    - Deny
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
   name: subnetes-claim-needs-class
   labels:
     app.kubernetes.io/part-of: subnetes

@@ -1,26 +1,37 @@
 /** `subnetes ipam`: use of the Subnets' ranges and pools, who has an address, duplicates and leaks. */
 
 import { type AddressReport, addressReport, type Holder, type RangeUse } from '../../../src/explain/address-report.ts';
+import { ownAddresses } from '../../../src/explain/own-addresses.ts';
 import { canonicalAddress } from '../../../src/net/loose.ts';
 import { observe } from '../../../src/preview/simulation.ts';
 import { Api } from '../cluster/api.ts';
-import { clusterObjects } from '../cluster/cluster-objects.ts';
-import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
+import { type ClusterFlags, connectionOf, namespaceOf } from '../cluster/kubeconfig.ts';
+import { readableObjects, tell } from '../cluster/readable-objects.ts';
 import { UsageError } from '../errors.ts';
-import { type Format, marked, result } from '../report.ts';
+import { type Format, marked, progress, result } from '../report.ts';
 
 /** Flags of the command. */
 export interface IpamFlags extends ClusterFlags {
   readonly output: Format;
+  readonly namespace?: string | undefined;
 }
 
 /** Runs the command. Returns 1 when an address is allocated twice. */
 export async function ipam(search: string | undefined, flags: IpamFlags): Promise<number> {
   const api = new Api(await connectionOf(flags));
   try {
-    const report = addressReport(observe(await clusterObjects(api)).world);
+    const namespace = namespaceOf(flags);
+    const { objects, hidden } = await readableObjects(api, namespace);
+    const isTenant = hidden.has('Subnet') || hidden.has('IP');
+    if (isTenant)
+      progress(
+        'warning',
+        `you may not list all subnets and ips: this shows what you may read of namespace ${namespace}`,
+      );
+    else tell(hidden);
+    const report = isTenant ? ownAddresses(observe(objects)) : addressReport(observe(objects).world);
     if (search === undefined) {
-      result(flags.output, report, overview(report));
+      result(flags.output, report, isTenant ? ownOverview(report) : overview(report));
       return report.duplicates.length > 0 ? 1 : 0;
     }
     const address = canonicalAddress(search.trim());
@@ -45,7 +56,10 @@ const isFor = ({ target = '' }: Holder, search: string): boolean =>
 const line = ({ subnet, pool, address, ip, target, since }: Holder): string =>
   `${address}  ${target ?? 'reserved'}  Subnet ${subnet}${pool === undefined ? '' : `, pool ${pool}`}, IP ${ip}, since ${since}`;
 
-function overview({ ranges, duplicates, orphans }: AddressReport): string {
+const ownOverview = ({ ranges, holders }: AddressReport): string =>
+  [...(ranges.length > 0 ? rangeTable(ranges) : []), ...holders.map(line)].join('\n') || 'no addresses';
+
+function rangeTable(ranges: readonly RangeUse[]): readonly string[] {
   const nameOf = ({ subnet, pool }: RangeUse): string => (pool === undefined ? subnet : `  pool ${pool}`);
   const width = Math.max(6, ...ranges.map((each) => nameOf(each).length));
   const rangeWidth = Math.max(5, ...ranges.map(({ range }) => range.length));
@@ -54,6 +68,12 @@ function overview({ ranges, duplicates, orphans }: AddressReport): string {
     ...ranges.map(
       (each) => `${nameOf(each).padEnd(width)}  ${each.range.padEnd(rangeWidth)}  ${bar(each.used, each.total)}`,
     ),
+  ];
+}
+
+function overview({ ranges, duplicates, orphans }: AddressReport): string {
+  return [
+    ...rangeTable(ranges),
     duplicates.length === 0 ? marked('ok', 'no address is allocated twice') : '',
     ...duplicates.map((holders) =>
       marked('error', `${holders[0]!.address} is allocated twice:\n${holders.map(line).join('\n')}`),

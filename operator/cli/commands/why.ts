@@ -71,8 +71,12 @@ const isMissing = async (api: Api, namespace: string): Promise<boolean> =>
 
 const titleOf = (id: string): string => id.replace('/', ' ');
 
-const missing = (id: string): UsageError =>
-  new UsageError(`there is no ${titleOf(id)}: kubectl get ${id.slice(0, id.indexOf('/')).toLowerCase()} -A`);
+function missing(id: string): UsageError {
+  const [kind = '', ...path] = id.split('/');
+  return new UsageError(
+    `there is no ${titleOf(id)}: kubectl get ${kind.toLowerCase()}${path.length === 2 ? ` -n ${path[0]}` : ''}`,
+  );
+}
 
 /** The answer for people. */
 export function whyText(id: string, explanation: Explanation): string {

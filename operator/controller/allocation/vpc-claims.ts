@@ -1,10 +1,13 @@
 /** Stores the grants of VpcClaims, and creates, corrects and deletes their parts. */
 
-import type { ClaimStep, PartStep } from '../../../src/allocation/claim-steps.ts';
+import type { ClaimStep, NewPart, PartStep } from '../../../src/allocation/claim-steps.ts';
 import { claimStep, partStep, withReleased } from '../../../src/allocation/claim-steps.ts';
 import type { Vpc, VpcClaim, VpcClass } from '../../../src/api/generated/types.ts';
+import { KubeError } from '../../../src/kube/errors.ts';
+import type { EventRecorder } from '../../../src/kube/events.ts';
 import type { KubeObject } from '../../../src/kube/resource.ts';
 import type { Inputs } from '../../../src/model/facts.ts';
+import type { Meta } from '../../../src/model/meta.ts';
 import { keyOf } from '../../../src/model/meta.ts';
 import type { PartKind } from '../../../src/model/vpc-claims.ts';
 import { partKinds } from '../../../src/model/vpc-claims.ts';
@@ -13,6 +16,7 @@ import { newGrants } from '../../../src/topology/self-service/grants.ts';
 import { withFinalizer } from '../finalizers.ts';
 import type { StageContext } from '../stage.ts';
 import { createIn, deleteAt, patchAt, replacing, Stage } from '../stage.ts';
+import { warnAbout } from '../warnings.ts';
 
 /** The least milliseconds between two grants for one namespace. Each new Subnet makes ovn-northd compute all flows. */
 const GRANT_INTERVAL_MS = 5000;
@@ -23,11 +27,13 @@ const RETRY_MS = 1000;
 /** The claims of one installation. */
 export class VpcClaims {
   readonly #context: StageContext;
+  readonly #events: EventRecorder;
   readonly #stage: Stage;
   /** When each namespace may get its next grant. */
   readonly #notBefore = new Map<string, number>();
 
-  constructor(context: StageContext) {
+  constructor(context: StageContext, events: EventRecorder) {
+    this.#events = events;
     this.#context = context;
     this.#stage = new Stage('claims', context)
       // All grants have one key in the queue, so each batch is decided when the one before it is in the store.
@@ -96,11 +102,24 @@ export class VpcClaims {
     this.#notBefore.set(claim.namespace, performance.now() + GRANT_INTERVAL_MS);
   }
 
+  async #create(claim: Meta, parts: readonly NewPart[]): Promise<void> {
+    try {
+      for (const part of parts) if (!(await createIn(this.#context, part.kind, part))) return;
+    } catch (error) {
+      if (error instanceof KubeError && [400, 403, 422].includes(error.status))
+        warnAbout(this.#events, 'VpcClaim', claim, {
+          reason: 'PartRefused',
+          note: `The claim waits. Ask the network admin why the API server refuses its part: ${error.message}`,
+        });
+      throw error;
+    }
+  }
+
   async #advance(key: string, next: ClaimStep): Promise<void> {
     const context = this.#context;
     const { meta, granted } = context.store.world.get('VpcClaim', key)!;
     if (next.step === 'create') {
-      for (const part of next.parts) await createIn(context, part.kind, part);
+      await this.#create(meta, next.parts);
     } else if (next.step === 'record') {
       await patchAt(context, 'VpcClaim', key, (present) =>
         present.metadata.generation === meta.generation

@@ -13,6 +13,7 @@ import type { Flow } from '../../../src/model/flows/flow.ts';
 import { isSighting, unpack } from '../../../src/model/flows/sightings.ts';
 import { podsOfNamespace } from '../../../src/model/indexes.ts';
 import type { Finding } from '../../../src/model/verdict.ts';
+import { notInstalled } from '../../../src/model/verdict.ts';
 import { configOf } from '../../../src/topology/addressing/join-network.ts';
 import { historyMinutes, reporting, watchedNamespace } from '../../../src/topology/flows/observation.ts';
 import type { Databases } from '../inspections/inspections.ts';
@@ -182,10 +183,15 @@ export class Flows {
       return { reason: 'RefNotFound', message: `Namespace ${flows.namespace} not found: kubectl get namespaces` };
     if (flows?.selector !== undefined && !readSelector(flows.selector))
       return unsupported(`The selector can't be read: ${selectorAdvice}.`);
-    if (!configOf(world)) return unsupported('NetworkConfig default is missing: create it, or run subnetes install.');
+    if (!configOf(world))
+      return unsupported(
+        isAdmin ? 'NetworkConfig default is missing: create it, or run subnetes install.' : notInstalled.message,
+      );
     if (flows?.sinceSeconds !== undefined && historyMinutes(world) === 0)
       return unsupported(
-        `This cluster keeps no history of flows. An admin turns it on with: kubectl patch networkconfigs.subnetes.io default --type merge -p '{"spec":{"flowHistoryMinutes":15}}'`,
+        isAdmin
+          ? `This cluster keeps no history of flows. An admin turns it on with: kubectl patch networkconfigs.subnetes.io default --type merge -p '{"spec":{"flowHistoryMinutes":15}}'`
+          : 'This cluster keeps no history of flows. Ask the network admin to set flowHistoryMinutes in the NetworkConfig.',
       );
     const others = [...this.#readers.values()].flatMap((each) =>
       each.refusal ? [] : [each.question.metadata.namespace],

@@ -254,6 +254,7 @@ export const specDefaults: { readonly [K in KindName]: DefaultsTree } = {
   Subnet: {
     fields: {
       type: { value: 'Overlay' },
+      cidrs: { value: [] },
       priority: { value: 500 },
       allowedNamespaces: { value: { from: 'Served' }, fields: { from: { value: 'Served' } } },
       retain: { value: 'Never' },

@@ -540,7 +540,27 @@ const tree61: RuleTree = {
 const tree62: RuleTree = {
   rules: [
     {
-      rule: "has(self.vpc) || self.type == 'External'",
+      rule: "self.cidrs.size() > 0 || self.type == 'Unmanaged'",
+      fieldPath: '.cidrs',
+      message:
+        'is required: write a range, for example [10.1.0.0/24], or write type: Unmanaged for a network whose addresses others choose',
+    },
+    {
+      rule: "self.type != 'Unmanaged' || (self.cidrs.size() == 0 && !has(self.gateways) && !has(self.excludes) && !has(self.pools) && !has(self.virtualIPs) && self.dhcp.mode == 'Disabled')",
+      message: 'an Unmanaged Subnet gives no addresses: remove cidrs, gateways, excludes, pools, virtualIPs and dhcp',
+    },
+    {
+      rule: "self.type != 'Unmanaged' || (!has(self.vpc) && !has(self.evpn) && self.isolation.mode == 'Open' && self.egress.mode == 'Auto' && !(has(self.physical) && has(self.physical.routerAddresses)))",
+      message:
+        'an Unmanaged Subnet is in no Vpc and has no router: remove vpc, isolation, egress, evpn and physical.routerAddresses',
+    },
+    {
+      rule: "self.type != 'Unmanaged' || (!has(self.default) && !has(self.namespaceSelector) && self.allowedNamespaces.from != 'Served')",
+      message:
+        'an Unmanaged Subnet is only for NetworkAttachments, because eth0 needs an address: write allowedNamespaces with from: Selector, All or None, and neither default nor namespaceSelector',
+    },
+    {
+      rule: "has(self.vpc) || self.type != 'Overlay'",
       message: 'has no vpc: add vpc with the name of the Vpc that this Subnet belongs to',
     },
     {
@@ -548,7 +568,7 @@ const tree62: RuleTree = {
       message: 'type: External needs physical: add physical with the providerNetwork, or write type: Overlay',
     },
     {
-      rule: "!has(self.physical) || self.type == 'External'",
+      rule: "!has(self.physical) || self.type != 'Overlay'",
       message: 'physical needs type: External: write type: External, or remove physical',
     },
     {

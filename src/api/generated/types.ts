@@ -618,19 +618,19 @@ export interface ClusterOfferPeering {
  */
 export interface SubnetSpec {
   /**
-   * Overlay: a network of a Vpc; External: a physical network for Gateways, floating addresses and Services, and with a vpc also for pods. Default: "Overlay".
+   * Overlay: a network of a Vpc; External: a physical network for Gateways, floating addresses and Services, and with a vpc also for pods; Unmanaged: a switch for additional interfaces, without addresses, router or policies. Default: "Overlay".
    */
-  readonly type: 'Overlay' | 'External';
+  readonly type: 'Overlay' | 'External' | 'Unmanaged';
   /**
-   * The Vpc that this Subnet belongs to; optional for type External, which has no pods without one.
+   * The Vpc that this Subnet belongs to; optional for type External, which has no pods without one, and absent for type Unmanaged.
    */
   readonly vpc?: string;
   /**
-   * Where the physical network of an External Subnet is.
+   * Where the physical network of an External Subnet is; optional for type Unmanaged.
    */
   readonly physical?: SubnetPhysical;
   /**
-   * The ranges of the Subnet, at most one of each family; each can be replaced by a wider one that contains it while pods run.
+   * The ranges of the Subnet, at most one of each family, and none only for type Unmanaged; each can be replaced by a wider one that contains it while pods run. Default: [].
    */
   readonly cidrs: readonly string[];
   /**
@@ -708,7 +708,7 @@ export interface SubnetSpec {
 }
 
 /**
- * Where the physical network of an External Subnet is.
+ * Where the physical network of an External Subnet is; optional for type Unmanaged.
  */
 export interface SubnetPhysical {
   /**

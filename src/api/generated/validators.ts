@@ -3576,7 +3576,7 @@ const schema14 = {
     spec: {
       type: 'object',
       properties: {
-        type: { type: 'string', enum: ['Overlay', 'External'] },
+        type: { type: 'string', enum: ['Overlay', 'External', 'Unmanaged'] },
         vpc: { type: 'string', maxLength: 63 },
         physical: {
           type: 'object',
@@ -3588,7 +3588,7 @@ const schema14 = {
           required: ['providerNetwork'],
           additionalProperties: false,
         },
-        cidrs: { type: 'array', minItems: 1, maxItems: 2, items: { type: 'string', maxLength: 64 } },
+        cidrs: { type: 'array', maxItems: 2, items: { type: 'string', maxLength: 64 } },
         gateways: { type: 'array', minItems: 1, maxItems: 2, items: { type: 'string', maxLength: 64 } },
         excludes: { type: 'array', maxItems: 64, uniqueItems: true, items: { type: 'string', maxLength: 96 } },
         pools: {
@@ -3872,8 +3872,8 @@ const schema14 = {
         },
       },
       required: [
-        'cidrs',
         'type',
+        'cidrs',
         'priority',
         'allowedNamespaces',
         'retain',
@@ -3983,13 +3983,13 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
     if (data.spec !== undefined) {
       const data3 = data.spec;
       if (data3 && typeof data3 == 'object' && !Array.isArray(data3)) {
-        if (data3.cidrs === undefined) {
+        if (data3.type === undefined) {
           const err5 = {
             instancePath: instancePath + '/spec',
             schemaPath: '#/properties/spec/required',
             keyword: 'required',
-            params: { missingProperty: 'cidrs' },
-            message: "must have required property '" + 'cidrs' + "'",
+            params: { missingProperty: 'type' },
+            message: "must have required property '" + 'type' + "'",
           };
           if (vErrors === null) {
             vErrors = [err5];
@@ -3998,13 +3998,13 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
           }
           errors++;
         }
-        if (data3.type === undefined) {
+        if (data3.cidrs === undefined) {
           const err6 = {
             instancePath: instancePath + '/spec',
             schemaPath: '#/properties/spec/required',
             keyword: 'required',
-            params: { missingProperty: 'type' },
-            message: "must have required property '" + 'type' + "'",
+            params: { missingProperty: 'cidrs' },
+            message: "must have required property '" + 'cidrs' + "'",
           };
           if (vErrors === null) {
             vErrors = [err6];
@@ -4167,7 +4167,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
             }
             errors++;
           }
-          if (!(data4 === 'Overlay' || data4 === 'External')) {
+          if (!(data4 === 'Overlay' || data4 === 'External' || data4 === 'Unmanaged')) {
             const err17 = {
               instancePath: instancePath + '/spec/type',
               schemaPath: '#/properties/spec/properties/type/enum',
@@ -4454,27 +4454,12 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data11.length < 1) {
-              const err34 = {
-                instancePath: instancePath + '/spec/cidrs',
-                schemaPath: '#/properties/spec/properties/cidrs/minItems',
-                keyword: 'minItems',
-                params: { limit: 1 },
-                message: 'must NOT have fewer than 1 items',
-              };
-              if (vErrors === null) {
-                vErrors = [err34];
-              } else {
-                vErrors.push(err34);
-              }
-              errors++;
-            }
             const len1 = data11.length;
             for (let i1 = 0; i1 < len1; i1++) {
               const data12 = data11[i1];
               if (typeof data12 === 'string') {
                 if (data12.length > 64) {
-                  const err35 = {
+                  const err34 = {
                     instancePath: instancePath + '/spec/cidrs/' + i1,
                     schemaPath: '#/properties/spec/properties/cidrs/items/maxLength',
                     keyword: 'maxLength',
@@ -4482,14 +4467,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 64 characters',
                   };
                   if (vErrors === null) {
-                    vErrors = [err35];
+                    vErrors = [err34];
                   } else {
-                    vErrors.push(err35);
+                    vErrors.push(err34);
                   }
                   errors++;
                 }
               } else {
-                const err36 = {
+                const err35 = {
                   instancePath: instancePath + '/spec/cidrs/' + i1,
                   schemaPath: '#/properties/spec/properties/cidrs/items/type',
                   keyword: 'type',
@@ -4497,15 +4482,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err36];
+                  vErrors = [err35];
                 } else {
-                  vErrors.push(err36);
+                  vErrors.push(err35);
                 }
                 errors++;
               }
             }
           } else {
-            const err37 = {
+            const err36 = {
               instancePath: instancePath + '/spec/cidrs',
               schemaPath: '#/properties/spec/properties/cidrs/type',
               keyword: 'type',
@@ -4513,9 +4498,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err37];
+              vErrors = [err36];
             } else {
-              vErrors.push(err37);
+              vErrors.push(err36);
             }
             errors++;
           }
@@ -4524,12 +4509,27 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
           const data13 = data3.gateways;
           if (Array.isArray(data13)) {
             if (data13.length > 2) {
-              const err38 = {
+              const err37 = {
                 instancePath: instancePath + '/spec/gateways',
                 schemaPath: '#/properties/spec/properties/gateways/maxItems',
                 keyword: 'maxItems',
                 params: { limit: 2 },
                 message: 'must NOT have more than 2 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err37];
+              } else {
+                vErrors.push(err37);
+              }
+              errors++;
+            }
+            if (data13.length < 1) {
+              const err38 = {
+                instancePath: instancePath + '/spec/gateways',
+                schemaPath: '#/properties/spec/properties/gateways/minItems',
+                keyword: 'minItems',
+                params: { limit: 1 },
+                message: 'must NOT have fewer than 1 items',
               };
               if (vErrors === null) {
                 vErrors = [err38];
@@ -4538,27 +4538,12 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data13.length < 1) {
-              const err39 = {
-                instancePath: instancePath + '/spec/gateways',
-                schemaPath: '#/properties/spec/properties/gateways/minItems',
-                keyword: 'minItems',
-                params: { limit: 1 },
-                message: 'must NOT have fewer than 1 items',
-              };
-              if (vErrors === null) {
-                vErrors = [err39];
-              } else {
-                vErrors.push(err39);
-              }
-              errors++;
-            }
             const len2 = data13.length;
             for (let i2 = 0; i2 < len2; i2++) {
               const data14 = data13[i2];
               if (typeof data14 === 'string') {
                 if (data14.length > 64) {
-                  const err40 = {
+                  const err39 = {
                     instancePath: instancePath + '/spec/gateways/' + i2,
                     schemaPath: '#/properties/spec/properties/gateways/items/maxLength',
                     keyword: 'maxLength',
@@ -4566,14 +4551,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 64 characters',
                   };
                   if (vErrors === null) {
-                    vErrors = [err40];
+                    vErrors = [err39];
                   } else {
-                    vErrors.push(err40);
+                    vErrors.push(err39);
                   }
                   errors++;
                 }
               } else {
-                const err41 = {
+                const err40 = {
                   instancePath: instancePath + '/spec/gateways/' + i2,
                   schemaPath: '#/properties/spec/properties/gateways/items/type',
                   keyword: 'type',
@@ -4581,15 +4566,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err41];
+                  vErrors = [err40];
                 } else {
-                  vErrors.push(err41);
+                  vErrors.push(err40);
                 }
                 errors++;
               }
             }
           } else {
-            const err42 = {
+            const err41 = {
               instancePath: instancePath + '/spec/gateways',
               schemaPath: '#/properties/spec/properties/gateways/type',
               keyword: 'type',
@@ -4597,9 +4582,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err42];
+              vErrors = [err41];
             } else {
-              vErrors.push(err42);
+              vErrors.push(err41);
             }
             errors++;
           }
@@ -4608,7 +4593,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
           const data15 = data3.excludes;
           if (Array.isArray(data15)) {
             if (data15.length > 64) {
-              const err43 = {
+              const err42 = {
                 instancePath: instancePath + '/spec/excludes',
                 schemaPath: '#/properties/spec/properties/excludes/maxItems',
                 keyword: 'maxItems',
@@ -4616,9 +4601,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have more than 64 items',
               };
               if (vErrors === null) {
-                vErrors = [err43];
+                vErrors = [err42];
               } else {
-                vErrors.push(err43);
+                vErrors.push(err42);
               }
               errors++;
             }
@@ -4627,7 +4612,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               const data16 = data15[i3];
               if (typeof data16 === 'string') {
                 if (data16.length > 96) {
-                  const err44 = {
+                  const err43 = {
                     instancePath: instancePath + '/spec/excludes/' + i3,
                     schemaPath: '#/properties/spec/properties/excludes/items/maxLength',
                     keyword: 'maxLength',
@@ -4635,14 +4620,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 96 characters',
                   };
                   if (vErrors === null) {
-                    vErrors = [err44];
+                    vErrors = [err43];
                   } else {
-                    vErrors.push(err44);
+                    vErrors.push(err43);
                   }
                   errors++;
                 }
               } else {
-                const err45 = {
+                const err44 = {
                   instancePath: instancePath + '/spec/excludes/' + i3,
                   schemaPath: '#/properties/spec/properties/excludes/items/type',
                   keyword: 'type',
@@ -4650,9 +4635,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err45];
+                  vErrors = [err44];
                 } else {
-                  vErrors.push(err45);
+                  vErrors.push(err44);
                 }
                 errors++;
               }
@@ -4668,7 +4653,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 }
                 if (typeof indices0[item0] == 'number') {
                   j0 = indices0[item0];
-                  const err46 = {
+                  const err45 = {
                     instancePath: instancePath + '/spec/excludes',
                     schemaPath: '#/properties/spec/properties/excludes/uniqueItems',
                     keyword: 'uniqueItems',
@@ -4676,9 +4661,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have duplicate items (items ## ' + j0 + ' and ' + i4 + ' are identical)',
                   };
                   if (vErrors === null) {
-                    vErrors = [err46];
+                    vErrors = [err45];
                   } else {
-                    vErrors.push(err46);
+                    vErrors.push(err45);
                   }
                   errors++;
                   break;
@@ -4687,7 +4672,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               }
             }
           } else {
-            const err47 = {
+            const err46 = {
               instancePath: instancePath + '/spec/excludes',
               schemaPath: '#/properties/spec/properties/excludes/type',
               keyword: 'type',
@@ -4695,9 +4680,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err47];
+              vErrors = [err46];
             } else {
-              vErrors.push(err47);
+              vErrors.push(err46);
             }
             errors++;
           }
@@ -4706,7 +4691,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
           const data17 = data3.pools;
           if (Array.isArray(data17)) {
             if (data17.length > 16) {
-              const err48 = {
+              const err47 = {
                 instancePath: instancePath + '/spec/pools',
                 schemaPath: '#/properties/spec/properties/pools/maxItems',
                 keyword: 'maxItems',
@@ -4714,9 +4699,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have more than 16 items',
               };
               if (vErrors === null) {
-                vErrors = [err48];
+                vErrors = [err47];
               } else {
-                vErrors.push(err48);
+                vErrors.push(err47);
               }
               errors++;
             }
@@ -4725,12 +4710,27 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               const data18 = data17[i5];
               if (data18 && typeof data18 == 'object' && !Array.isArray(data18)) {
                 if (data18.name === undefined) {
-                  const err49 = {
+                  const err48 = {
                     instancePath: instancePath + '/spec/pools/' + i5,
                     schemaPath: '#/properties/spec/properties/pools/items/required',
                     keyword: 'required',
                     params: { missingProperty: 'name' },
                     message: "must have required property '" + 'name' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err48];
+                  } else {
+                    vErrors.push(err48);
+                  }
+                  errors++;
+                }
+                if (data18.ranges === undefined) {
+                  const err49 = {
+                    instancePath: instancePath + '/spec/pools/' + i5,
+                    schemaPath: '#/properties/spec/properties/pools/items/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'ranges' },
+                    message: "must have required property '" + 'ranges' + "'",
                   };
                   if (vErrors === null) {
                     vErrors = [err49];
@@ -4739,26 +4739,11 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data18.ranges === undefined) {
-                  const err50 = {
-                    instancePath: instancePath + '/spec/pools/' + i5,
-                    schemaPath: '#/properties/spec/properties/pools/items/required',
-                    keyword: 'required',
-                    params: { missingProperty: 'ranges' },
-                    message: "must have required property '" + 'ranges' + "'",
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err50];
-                  } else {
-                    vErrors.push(err50);
-                  }
-                  errors++;
-                }
                 for (const key3 in data18) {
                   if (
                     !(key3 === 'name' || key3 === 'ranges' || key3 === 'namespaceSelector' || key3 === 'podSelector')
                   ) {
-                    const err51 = {
+                    const err50 = {
                       instancePath: instancePath + '/spec/pools/' + i5,
                       schemaPath: '#/properties/spec/properties/pools/items/additionalProperties',
                       keyword: 'additionalProperties',
@@ -4766,9 +4751,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
-                      vErrors = [err51];
+                      vErrors = [err50];
                     } else {
-                      vErrors.push(err51);
+                      vErrors.push(err50);
                     }
                     errors++;
                   }
@@ -4777,7 +4762,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   const data19 = data18.name;
                   if (typeof data19 === 'string') {
                     if (data19.length > 63) {
-                      const err52 = {
+                      const err51 = {
                         instancePath: instancePath + '/spec/pools/' + i5 + '/name',
                         schemaPath: '#/properties/spec/properties/pools/items/properties/name/maxLength',
                         keyword: 'maxLength',
@@ -4785,14 +4770,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 63 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err52];
+                        vErrors = [err51];
                       } else {
-                        vErrors.push(err52);
+                        vErrors.push(err51);
                       }
                       errors++;
                     }
                   } else {
-                    const err53 = {
+                    const err52 = {
                       instancePath: instancePath + '/spec/pools/' + i5 + '/name',
                       schemaPath: '#/properties/spec/properties/pools/items/properties/name/type',
                       keyword: 'type',
@@ -4800,9 +4785,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err53];
+                      vErrors = [err52];
                     } else {
-                      vErrors.push(err53);
+                      vErrors.push(err52);
                     }
                     errors++;
                   }
@@ -4811,12 +4796,27 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   const data20 = data18.ranges;
                   if (Array.isArray(data20)) {
                     if (data20.length > 16) {
-                      const err54 = {
+                      const err53 = {
                         instancePath: instancePath + '/spec/pools/' + i5 + '/ranges',
                         schemaPath: '#/properties/spec/properties/pools/items/properties/ranges/maxItems',
                         keyword: 'maxItems',
                         params: { limit: 16 },
                         message: 'must NOT have more than 16 items',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err53];
+                      } else {
+                        vErrors.push(err53);
+                      }
+                      errors++;
+                    }
+                    if (data20.length < 1) {
+                      const err54 = {
+                        instancePath: instancePath + '/spec/pools/' + i5 + '/ranges',
+                        schemaPath: '#/properties/spec/properties/pools/items/properties/ranges/minItems',
+                        keyword: 'minItems',
+                        params: { limit: 1 },
+                        message: 'must NOT have fewer than 1 items',
                       };
                       if (vErrors === null) {
                         vErrors = [err54];
@@ -4825,27 +4825,12 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       }
                       errors++;
                     }
-                    if (data20.length < 1) {
-                      const err55 = {
-                        instancePath: instancePath + '/spec/pools/' + i5 + '/ranges',
-                        schemaPath: '#/properties/spec/properties/pools/items/properties/ranges/minItems',
-                        keyword: 'minItems',
-                        params: { limit: 1 },
-                        message: 'must NOT have fewer than 1 items',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err55];
-                      } else {
-                        vErrors.push(err55);
-                      }
-                      errors++;
-                    }
                     const len5 = data20.length;
                     for (let i6 = 0; i6 < len5; i6++) {
                       const data21 = data20[i6];
                       if (typeof data21 === 'string') {
                         if (data21.length > 96) {
-                          const err56 = {
+                          const err55 = {
                             instancePath: instancePath + '/spec/pools/' + i5 + '/ranges/' + i6,
                             schemaPath: '#/properties/spec/properties/pools/items/properties/ranges/items/maxLength',
                             keyword: 'maxLength',
@@ -4853,14 +4838,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 96 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err56];
+                            vErrors = [err55];
                           } else {
-                            vErrors.push(err56);
+                            vErrors.push(err55);
                           }
                           errors++;
                         }
                       } else {
-                        const err57 = {
+                        const err56 = {
                           instancePath: instancePath + '/spec/pools/' + i5 + '/ranges/' + i6,
                           schemaPath: '#/properties/spec/properties/pools/items/properties/ranges/items/type',
                           keyword: 'type',
@@ -4868,15 +4853,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be string',
                         };
                         if (vErrors === null) {
-                          vErrors = [err57];
+                          vErrors = [err56];
                         } else {
-                          vErrors.push(err57);
+                          vErrors.push(err56);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err58 = {
+                    const err57 = {
                       instancePath: instancePath + '/spec/pools/' + i5 + '/ranges',
                       schemaPath: '#/properties/spec/properties/pools/items/properties/ranges/type',
                       keyword: 'type',
@@ -4884,9 +4869,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be array',
                     };
                     if (vErrors === null) {
-                      vErrors = [err58];
+                      vErrors = [err57];
                     } else {
-                      vErrors.push(err58);
+                      vErrors.push(err57);
                     }
                     errors++;
                   }
@@ -4896,7 +4881,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   if (data22 && typeof data22 == 'object' && !Array.isArray(data22)) {
                     for (const key4 in data22) {
                       if (!(key4 === 'matchLabels' || key4 === 'matchExpressions')) {
-                        const err59 = {
+                        const err58 = {
                           instancePath: instancePath + '/spec/pools/' + i5 + '/namespaceSelector',
                           schemaPath:
                             '#/properties/spec/properties/pools/items/properties/namespaceSelector/additionalProperties',
@@ -4905,9 +4890,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must NOT have additional properties',
                         };
                         if (vErrors === null) {
-                          vErrors = [err59];
+                          vErrors = [err58];
                         } else {
-                          vErrors.push(err59);
+                          vErrors.push(err58);
                         }
                         errors++;
                       }
@@ -4916,7 +4901,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       const data23 = data22.matchLabels;
                       if (data23 && typeof data23 == 'object' && !Array.isArray(data23)) {
                         if (Object.keys(data23).length > 32) {
-                          const err60 = {
+                          const err59 = {
                             instancePath: instancePath + '/spec/pools/' + i5 + '/namespaceSelector/matchLabels',
                             schemaPath:
                               '#/properties/spec/properties/pools/items/properties/namespaceSelector/properties/matchLabels/maxProperties',
@@ -4925,9 +4910,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 32 properties',
                           };
                           if (vErrors === null) {
-                            vErrors = [err60];
+                            vErrors = [err59];
                           } else {
-                            vErrors.push(err60);
+                            vErrors.push(err59);
                           }
                           errors++;
                         }
@@ -4935,7 +4920,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                           const data24 = data23[key5];
                           if (typeof data24 === 'string') {
                             if (data24.length > 63) {
-                              const err61 = {
+                              const err60 = {
                                 instancePath:
                                   instancePath +
                                   '/spec/pools/' +
@@ -4949,14 +4934,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 63 characters',
                               };
                               if (vErrors === null) {
-                                vErrors = [err61];
+                                vErrors = [err60];
                               } else {
-                                vErrors.push(err61);
+                                vErrors.push(err60);
                               }
                               errors++;
                             }
                           } else {
-                            const err62 = {
+                            const err61 = {
                               instancePath:
                                 instancePath +
                                 '/spec/pools/' +
@@ -4970,15 +4955,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err62];
+                              vErrors = [err61];
                             } else {
-                              vErrors.push(err62);
+                              vErrors.push(err61);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err63 = {
+                        const err62 = {
                           instancePath: instancePath + '/spec/pools/' + i5 + '/namespaceSelector/matchLabels',
                           schemaPath:
                             '#/properties/spec/properties/pools/items/properties/namespaceSelector/properties/matchLabels/type',
@@ -4987,9 +4972,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be object',
                         };
                         if (vErrors === null) {
-                          vErrors = [err63];
+                          vErrors = [err62];
                         } else {
-                          vErrors.push(err63);
+                          vErrors.push(err62);
                         }
                         errors++;
                       }
@@ -4998,7 +4983,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       const data25 = data22.matchExpressions;
                       if (Array.isArray(data25)) {
                         if (data25.length > 16) {
-                          const err64 = {
+                          const err63 = {
                             instancePath: instancePath + '/spec/pools/' + i5 + '/namespaceSelector/matchExpressions',
                             schemaPath:
                               '#/properties/spec/properties/pools/items/properties/namespaceSelector/properties/matchExpressions/maxItems',
@@ -5007,9 +4992,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 16 items',
                           };
                           if (vErrors === null) {
-                            vErrors = [err64];
+                            vErrors = [err63];
                           } else {
-                            vErrors.push(err64);
+                            vErrors.push(err63);
                           }
                           errors++;
                         }
@@ -5018,7 +5003,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                           const data26 = data25[i7];
                           if (data26 && typeof data26 == 'object' && !Array.isArray(data26)) {
                             if (data26.key === undefined) {
-                              const err65 = {
+                              const err64 = {
                                 instancePath:
                                   instancePath + '/spec/pools/' + i5 + '/namespaceSelector/matchExpressions/' + i7,
                                 schemaPath:
@@ -5028,14 +5013,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: "must have required property '" + 'key' + "'",
                               };
                               if (vErrors === null) {
-                                vErrors = [err65];
+                                vErrors = [err64];
                               } else {
-                                vErrors.push(err65);
+                                vErrors.push(err64);
                               }
                               errors++;
                             }
                             if (data26.operator === undefined) {
-                              const err66 = {
+                              const err65 = {
                                 instancePath:
                                   instancePath + '/spec/pools/' + i5 + '/namespaceSelector/matchExpressions/' + i7,
                                 schemaPath:
@@ -5045,15 +5030,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: "must have required property '" + 'operator' + "'",
                               };
                               if (vErrors === null) {
-                                vErrors = [err66];
+                                vErrors = [err65];
                               } else {
-                                vErrors.push(err66);
+                                vErrors.push(err65);
                               }
                               errors++;
                             }
                             for (const key6 in data26) {
                               if (!(key6 === 'key' || key6 === 'operator' || key6 === 'values')) {
-                                const err67 = {
+                                const err66 = {
                                   instancePath:
                                     instancePath + '/spec/pools/' + i5 + '/namespaceSelector/matchExpressions/' + i7,
                                   schemaPath:
@@ -5063,9 +5048,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must NOT have additional properties',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err67];
+                                  vErrors = [err66];
                                 } else {
-                                  vErrors.push(err67);
+                                  vErrors.push(err66);
                                 }
                                 errors++;
                               }
@@ -5074,7 +5059,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                               const data27 = data26.key;
                               if (typeof data27 === 'string') {
                                 if (data27.length > 317) {
-                                  const err68 = {
+                                  const err67 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/pools/' +
@@ -5089,14 +5074,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 317 characters',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err68];
+                                    vErrors = [err67];
                                   } else {
-                                    vErrors.push(err68);
+                                    vErrors.push(err67);
                                   }
                                   errors++;
                                 }
                               } else {
-                                const err69 = {
+                                const err68 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/pools/' +
@@ -5111,9 +5096,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err69];
+                                  vErrors = [err68];
                                 } else {
-                                  vErrors.push(err69);
+                                  vErrors.push(err68);
                                 }
                                 errors++;
                               }
@@ -5121,7 +5106,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                             if (data26.operator !== undefined) {
                               const data28 = data26.operator;
                               if (typeof data28 !== 'string') {
-                                const err70 = {
+                                const err69 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/pools/' +
@@ -5136,9 +5121,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err70];
+                                  vErrors = [err69];
                                 } else {
-                                  vErrors.push(err70);
+                                  vErrors.push(err69);
                                 }
                                 errors++;
                               }
@@ -5150,7 +5135,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                   data28 === 'DoesNotExist'
                                 )
                               ) {
-                                const err71 = {
+                                const err70 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/pools/' +
@@ -5169,9 +5154,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be equal to one of the allowed values',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err71];
+                                  vErrors = [err70];
                                 } else {
-                                  vErrors.push(err71);
+                                  vErrors.push(err70);
                                 }
                                 errors++;
                               }
@@ -5180,7 +5165,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                               const data29 = data26.values;
                               if (Array.isArray(data29)) {
                                 if (data29.length > 32) {
-                                  const err72 = {
+                                  const err71 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/pools/' +
@@ -5195,9 +5180,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 32 items',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err72];
+                                    vErrors = [err71];
                                   } else {
-                                    vErrors.push(err72);
+                                    vErrors.push(err71);
                                   }
                                   errors++;
                                 }
@@ -5206,7 +5191,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                   const data30 = data29[i8];
                                   if (typeof data30 === 'string') {
                                     if (data30.length > 63) {
-                                      const err73 = {
+                                      const err72 = {
                                         instancePath:
                                           instancePath +
                                           '/spec/pools/' +
@@ -5222,14 +5207,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                         message: 'must NOT have more than 63 characters',
                                       };
                                       if (vErrors === null) {
-                                        vErrors = [err73];
+                                        vErrors = [err72];
                                       } else {
-                                        vErrors.push(err73);
+                                        vErrors.push(err72);
                                       }
                                       errors++;
                                     }
                                   } else {
-                                    const err74 = {
+                                    const err73 = {
                                       instancePath:
                                         instancePath +
                                         '/spec/pools/' +
@@ -5245,15 +5230,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                       message: 'must be string',
                                     };
                                     if (vErrors === null) {
-                                      vErrors = [err74];
+                                      vErrors = [err73];
                                     } else {
-                                      vErrors.push(err74);
+                                      vErrors.push(err73);
                                     }
                                     errors++;
                                   }
                                 }
                               } else {
-                                const err75 = {
+                                const err74 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/pools/' +
@@ -5268,15 +5253,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be array',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err75];
+                                  vErrors = [err74];
                                 } else {
-                                  vErrors.push(err75);
+                                  vErrors.push(err74);
                                 }
                                 errors++;
                               }
                             }
                           } else {
-                            const err76 = {
+                            const err75 = {
                               instancePath:
                                 instancePath + '/spec/pools/' + i5 + '/namespaceSelector/matchExpressions/' + i7,
                               schemaPath:
@@ -5286,15 +5271,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be object',
                             };
                             if (vErrors === null) {
-                              vErrors = [err76];
+                              vErrors = [err75];
                             } else {
-                              vErrors.push(err76);
+                              vErrors.push(err75);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err77 = {
+                        const err76 = {
                           instancePath: instancePath + '/spec/pools/' + i5 + '/namespaceSelector/matchExpressions',
                           schemaPath:
                             '#/properties/spec/properties/pools/items/properties/namespaceSelector/properties/matchExpressions/type',
@@ -5303,15 +5288,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be array',
                         };
                         if (vErrors === null) {
-                          vErrors = [err77];
+                          vErrors = [err76];
                         } else {
-                          vErrors.push(err77);
+                          vErrors.push(err76);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err78 = {
+                    const err77 = {
                       instancePath: instancePath + '/spec/pools/' + i5 + '/namespaceSelector',
                       schemaPath: '#/properties/spec/properties/pools/items/properties/namespaceSelector/type',
                       keyword: 'type',
@@ -5319,9 +5304,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err78];
+                      vErrors = [err77];
                     } else {
-                      vErrors.push(err78);
+                      vErrors.push(err77);
                     }
                     errors++;
                   }
@@ -5331,7 +5316,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   if (data31 && typeof data31 == 'object' && !Array.isArray(data31)) {
                     for (const key7 in data31) {
                       if (!(key7 === 'matchLabels' || key7 === 'matchExpressions')) {
-                        const err79 = {
+                        const err78 = {
                           instancePath: instancePath + '/spec/pools/' + i5 + '/podSelector',
                           schemaPath:
                             '#/properties/spec/properties/pools/items/properties/podSelector/additionalProperties',
@@ -5340,9 +5325,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must NOT have additional properties',
                         };
                         if (vErrors === null) {
-                          vErrors = [err79];
+                          vErrors = [err78];
                         } else {
-                          vErrors.push(err79);
+                          vErrors.push(err78);
                         }
                         errors++;
                       }
@@ -5351,7 +5336,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       const data32 = data31.matchLabels;
                       if (data32 && typeof data32 == 'object' && !Array.isArray(data32)) {
                         if (Object.keys(data32).length > 32) {
-                          const err80 = {
+                          const err79 = {
                             instancePath: instancePath + '/spec/pools/' + i5 + '/podSelector/matchLabels',
                             schemaPath:
                               '#/properties/spec/properties/pools/items/properties/podSelector/properties/matchLabels/maxProperties',
@@ -5360,9 +5345,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 32 properties',
                           };
                           if (vErrors === null) {
-                            vErrors = [err80];
+                            vErrors = [err79];
                           } else {
-                            vErrors.push(err80);
+                            vErrors.push(err79);
                           }
                           errors++;
                         }
@@ -5370,7 +5355,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                           const data33 = data32[key8];
                           if (typeof data33 === 'string') {
                             if (data33.length > 63) {
-                              const err81 = {
+                              const err80 = {
                                 instancePath:
                                   instancePath +
                                   '/spec/pools/' +
@@ -5384,14 +5369,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 63 characters',
                               };
                               if (vErrors === null) {
-                                vErrors = [err81];
+                                vErrors = [err80];
                               } else {
-                                vErrors.push(err81);
+                                vErrors.push(err80);
                               }
                               errors++;
                             }
                           } else {
-                            const err82 = {
+                            const err81 = {
                               instancePath:
                                 instancePath +
                                 '/spec/pools/' +
@@ -5405,15 +5390,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err82];
+                              vErrors = [err81];
                             } else {
-                              vErrors.push(err82);
+                              vErrors.push(err81);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err83 = {
+                        const err82 = {
                           instancePath: instancePath + '/spec/pools/' + i5 + '/podSelector/matchLabels',
                           schemaPath:
                             '#/properties/spec/properties/pools/items/properties/podSelector/properties/matchLabels/type',
@@ -5422,9 +5407,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be object',
                         };
                         if (vErrors === null) {
-                          vErrors = [err83];
+                          vErrors = [err82];
                         } else {
-                          vErrors.push(err83);
+                          vErrors.push(err82);
                         }
                         errors++;
                       }
@@ -5433,7 +5418,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       const data34 = data31.matchExpressions;
                       if (Array.isArray(data34)) {
                         if (data34.length > 16) {
-                          const err84 = {
+                          const err83 = {
                             instancePath: instancePath + '/spec/pools/' + i5 + '/podSelector/matchExpressions',
                             schemaPath:
                               '#/properties/spec/properties/pools/items/properties/podSelector/properties/matchExpressions/maxItems',
@@ -5442,9 +5427,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 16 items',
                           };
                           if (vErrors === null) {
-                            vErrors = [err84];
+                            vErrors = [err83];
                           } else {
-                            vErrors.push(err84);
+                            vErrors.push(err83);
                           }
                           errors++;
                         }
@@ -5453,7 +5438,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                           const data35 = data34[i9];
                           if (data35 && typeof data35 == 'object' && !Array.isArray(data35)) {
                             if (data35.key === undefined) {
-                              const err85 = {
+                              const err84 = {
                                 instancePath:
                                   instancePath + '/spec/pools/' + i5 + '/podSelector/matchExpressions/' + i9,
                                 schemaPath:
@@ -5463,14 +5448,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: "must have required property '" + 'key' + "'",
                               };
                               if (vErrors === null) {
-                                vErrors = [err85];
+                                vErrors = [err84];
                               } else {
-                                vErrors.push(err85);
+                                vErrors.push(err84);
                               }
                               errors++;
                             }
                             if (data35.operator === undefined) {
-                              const err86 = {
+                              const err85 = {
                                 instancePath:
                                   instancePath + '/spec/pools/' + i5 + '/podSelector/matchExpressions/' + i9,
                                 schemaPath:
@@ -5480,15 +5465,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: "must have required property '" + 'operator' + "'",
                               };
                               if (vErrors === null) {
-                                vErrors = [err86];
+                                vErrors = [err85];
                               } else {
-                                vErrors.push(err86);
+                                vErrors.push(err85);
                               }
                               errors++;
                             }
                             for (const key9 in data35) {
                               if (!(key9 === 'key' || key9 === 'operator' || key9 === 'values')) {
-                                const err87 = {
+                                const err86 = {
                                   instancePath:
                                     instancePath + '/spec/pools/' + i5 + '/podSelector/matchExpressions/' + i9,
                                   schemaPath:
@@ -5498,9 +5483,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must NOT have additional properties',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err87];
+                                  vErrors = [err86];
                                 } else {
-                                  vErrors.push(err87);
+                                  vErrors.push(err86);
                                 }
                                 errors++;
                               }
@@ -5509,7 +5494,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                               const data36 = data35.key;
                               if (typeof data36 === 'string') {
                                 if (data36.length > 317) {
-                                  const err88 = {
+                                  const err87 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/pools/' +
@@ -5524,14 +5509,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 317 characters',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err88];
+                                    vErrors = [err87];
                                   } else {
-                                    vErrors.push(err88);
+                                    vErrors.push(err87);
                                   }
                                   errors++;
                                 }
                               } else {
-                                const err89 = {
+                                const err88 = {
                                   instancePath:
                                     instancePath + '/spec/pools/' + i5 + '/podSelector/matchExpressions/' + i9 + '/key',
                                   schemaPath:
@@ -5541,9 +5526,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err89];
+                                  vErrors = [err88];
                                 } else {
-                                  vErrors.push(err89);
+                                  vErrors.push(err88);
                                 }
                                 errors++;
                               }
@@ -5551,7 +5536,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                             if (data35.operator !== undefined) {
                               const data37 = data35.operator;
                               if (typeof data37 !== 'string') {
-                                const err90 = {
+                                const err89 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/pools/' +
@@ -5566,9 +5551,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err90];
+                                  vErrors = [err89];
                                 } else {
-                                  vErrors.push(err90);
+                                  vErrors.push(err89);
                                 }
                                 errors++;
                               }
@@ -5580,7 +5565,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                   data37 === 'DoesNotExist'
                                 )
                               ) {
-                                const err91 = {
+                                const err90 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/pools/' +
@@ -5599,9 +5584,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be equal to one of the allowed values',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err91];
+                                  vErrors = [err90];
                                 } else {
-                                  vErrors.push(err91);
+                                  vErrors.push(err90);
                                 }
                                 errors++;
                               }
@@ -5610,7 +5595,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                               const data38 = data35.values;
                               if (Array.isArray(data38)) {
                                 if (data38.length > 32) {
-                                  const err92 = {
+                                  const err91 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/pools/' +
@@ -5625,9 +5610,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 32 items',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err92];
+                                    vErrors = [err91];
                                   } else {
-                                    vErrors.push(err92);
+                                    vErrors.push(err91);
                                   }
                                   errors++;
                                 }
@@ -5636,7 +5621,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                   const data39 = data38[i10];
                                   if (typeof data39 === 'string') {
                                     if (data39.length > 63) {
-                                      const err93 = {
+                                      const err92 = {
                                         instancePath:
                                           instancePath +
                                           '/spec/pools/' +
@@ -5652,14 +5637,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                         message: 'must NOT have more than 63 characters',
                                       };
                                       if (vErrors === null) {
-                                        vErrors = [err93];
+                                        vErrors = [err92];
                                       } else {
-                                        vErrors.push(err93);
+                                        vErrors.push(err92);
                                       }
                                       errors++;
                                     }
                                   } else {
-                                    const err94 = {
+                                    const err93 = {
                                       instancePath:
                                         instancePath +
                                         '/spec/pools/' +
@@ -5675,15 +5660,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                       message: 'must be string',
                                     };
                                     if (vErrors === null) {
-                                      vErrors = [err94];
+                                      vErrors = [err93];
                                     } else {
-                                      vErrors.push(err94);
+                                      vErrors.push(err93);
                                     }
                                     errors++;
                                   }
                                 }
                               } else {
-                                const err95 = {
+                                const err94 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/pools/' +
@@ -5698,15 +5683,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be array',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err95];
+                                  vErrors = [err94];
                                 } else {
-                                  vErrors.push(err95);
+                                  vErrors.push(err94);
                                 }
                                 errors++;
                               }
                             }
                           } else {
-                            const err96 = {
+                            const err95 = {
                               instancePath: instancePath + '/spec/pools/' + i5 + '/podSelector/matchExpressions/' + i9,
                               schemaPath:
                                 '#/properties/spec/properties/pools/items/properties/podSelector/properties/matchExpressions/items/type',
@@ -5715,15 +5700,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be object',
                             };
                             if (vErrors === null) {
-                              vErrors = [err96];
+                              vErrors = [err95];
                             } else {
-                              vErrors.push(err96);
+                              vErrors.push(err95);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err97 = {
+                        const err96 = {
                           instancePath: instancePath + '/spec/pools/' + i5 + '/podSelector/matchExpressions',
                           schemaPath:
                             '#/properties/spec/properties/pools/items/properties/podSelector/properties/matchExpressions/type',
@@ -5732,15 +5717,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be array',
                         };
                         if (vErrors === null) {
-                          vErrors = [err97];
+                          vErrors = [err96];
                         } else {
-                          vErrors.push(err97);
+                          vErrors.push(err96);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err98 = {
+                    const err97 = {
                       instancePath: instancePath + '/spec/pools/' + i5 + '/podSelector',
                       schemaPath: '#/properties/spec/properties/pools/items/properties/podSelector/type',
                       keyword: 'type',
@@ -5748,15 +5733,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err98];
+                      vErrors = [err97];
                     } else {
-                      vErrors.push(err98);
+                      vErrors.push(err97);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err99 = {
+                const err98 = {
                   instancePath: instancePath + '/spec/pools/' + i5,
                   schemaPath: '#/properties/spec/properties/pools/items/type',
                   keyword: 'type',
@@ -5764,20 +5749,38 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err99];
+                  vErrors = [err98];
                 } else {
-                  vErrors.push(err99);
+                  vErrors.push(err98);
                 }
                 errors++;
               }
             }
           } else {
-            const err100 = {
+            const err99 = {
               instancePath: instancePath + '/spec/pools',
               schemaPath: '#/properties/spec/properties/pools/type',
               keyword: 'type',
               params: { type: 'array' },
               message: 'must be array',
+            };
+            if (vErrors === null) {
+              vErrors = [err99];
+            } else {
+              vErrors.push(err99);
+            }
+            errors++;
+          }
+        }
+        if (data3.mtu !== undefined) {
+          const data40 = data3.mtu;
+          if (!(typeof data40 == 'number' && !(data40 % 1) && !isNaN(data40) && isFinite(data40))) {
+            const err100 = {
+              instancePath: instancePath + '/spec/mtu',
+              schemaPath: '#/properties/spec/properties/mtu/type',
+              keyword: 'type',
+              params: { type: 'integer' },
+              message: 'must be integer',
             };
             if (vErrors === null) {
               vErrors = [err100];
@@ -5786,32 +5789,29 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
             }
             errors++;
           }
-        }
-        if (data3.mtu !== undefined) {
-          const data40 = data3.mtu;
-          if (!(typeof data40 == 'number' && !(data40 % 1) && !isNaN(data40) && isFinite(data40))) {
-            const err101 = {
-              instancePath: instancePath + '/spec/mtu',
-              schemaPath: '#/properties/spec/properties/mtu/type',
-              keyword: 'type',
-              params: { type: 'integer' },
-              message: 'must be integer',
-            };
-            if (vErrors === null) {
-              vErrors = [err101];
-            } else {
-              vErrors.push(err101);
-            }
-            errors++;
-          }
           if (typeof data40 == 'number' && isFinite(data40)) {
             if (data40 > 9216 || isNaN(data40)) {
-              const err102 = {
+              const err101 = {
                 instancePath: instancePath + '/spec/mtu',
                 schemaPath: '#/properties/spec/properties/mtu/maximum',
                 keyword: 'maximum',
                 params: { comparison: '<=', limit: 9216 },
                 message: 'must be <= 9216',
+              };
+              if (vErrors === null) {
+                vErrors = [err101];
+              } else {
+                vErrors.push(err101);
+              }
+              errors++;
+            }
+            if (data40 < 1280 || isNaN(data40)) {
+              const err102 = {
+                instancePath: instancePath + '/spec/mtu',
+                schemaPath: '#/properties/spec/properties/mtu/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 1280 },
+                message: 'must be >= 1280',
               };
               if (vErrors === null) {
                 vErrors = [err102];
@@ -5820,26 +5820,11 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data40 < 1280 || isNaN(data40)) {
-              const err103 = {
-                instancePath: instancePath + '/spec/mtu',
-                schemaPath: '#/properties/spec/properties/mtu/minimum',
-                keyword: 'minimum',
-                params: { comparison: '>=', limit: 1280 },
-                message: 'must be >= 1280',
-              };
-              if (vErrors === null) {
-                vErrors = [err103];
-              } else {
-                vErrors.push(err103);
-              }
-              errors++;
-            }
           }
         }
         if (data3.default !== undefined) {
           if (typeof data3.default !== 'boolean') {
-            const err104 = {
+            const err103 = {
               instancePath: instancePath + '/spec/default',
               schemaPath: '#/properties/spec/properties/default/type',
               keyword: 'type',
@@ -5847,9 +5832,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be boolean',
             };
             if (vErrors === null) {
-              vErrors = [err104];
+              vErrors = [err103];
             } else {
-              vErrors.push(err104);
+              vErrors.push(err103);
             }
             errors++;
           }
@@ -5859,7 +5844,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
           if (data42 && typeof data42 == 'object' && !Array.isArray(data42)) {
             for (const key10 in data42) {
               if (!(key10 === 'matchLabels' || key10 === 'matchExpressions')) {
-                const err105 = {
+                const err104 = {
                   instancePath: instancePath + '/spec/namespaceSelector',
                   schemaPath: '#/properties/spec/properties/namespaceSelector/additionalProperties',
                   keyword: 'additionalProperties',
@@ -5867,9 +5852,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err105];
+                  vErrors = [err104];
                 } else {
-                  vErrors.push(err105);
+                  vErrors.push(err104);
                 }
                 errors++;
               }
@@ -5878,7 +5863,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               const data43 = data42.matchLabels;
               if (data43 && typeof data43 == 'object' && !Array.isArray(data43)) {
                 if (Object.keys(data43).length > 32) {
-                  const err106 = {
+                  const err105 = {
                     instancePath: instancePath + '/spec/namespaceSelector/matchLabels',
                     schemaPath: '#/properties/spec/properties/namespaceSelector/properties/matchLabels/maxProperties',
                     keyword: 'maxProperties',
@@ -5886,9 +5871,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 32 properties',
                   };
                   if (vErrors === null) {
-                    vErrors = [err106];
+                    vErrors = [err105];
                   } else {
-                    vErrors.push(err106);
+                    vErrors.push(err105);
                   }
                   errors++;
                 }
@@ -5896,7 +5881,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   const data44 = data43[key11];
                   if (typeof data44 === 'string') {
                     if (data44.length > 63) {
-                      const err107 = {
+                      const err106 = {
                         instancePath:
                           instancePath +
                           '/spec/namespaceSelector/matchLabels/' +
@@ -5908,14 +5893,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 63 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err107];
+                        vErrors = [err106];
                       } else {
-                        vErrors.push(err107);
+                        vErrors.push(err106);
                       }
                       errors++;
                     }
                   } else {
-                    const err108 = {
+                    const err107 = {
                       instancePath:
                         instancePath +
                         '/spec/namespaceSelector/matchLabels/' +
@@ -5927,15 +5912,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err108];
+                      vErrors = [err107];
                     } else {
-                      vErrors.push(err108);
+                      vErrors.push(err107);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err109 = {
+                const err108 = {
                   instancePath: instancePath + '/spec/namespaceSelector/matchLabels',
                   schemaPath: '#/properties/spec/properties/namespaceSelector/properties/matchLabels/type',
                   keyword: 'type',
@@ -5943,9 +5928,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err109];
+                  vErrors = [err108];
                 } else {
-                  vErrors.push(err109);
+                  vErrors.push(err108);
                 }
                 errors++;
               }
@@ -5954,7 +5939,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               const data45 = data42.matchExpressions;
               if (Array.isArray(data45)) {
                 if (data45.length > 16) {
-                  const err110 = {
+                  const err109 = {
                     instancePath: instancePath + '/spec/namespaceSelector/matchExpressions',
                     schemaPath: '#/properties/spec/properties/namespaceSelector/properties/matchExpressions/maxItems',
                     keyword: 'maxItems',
@@ -5962,9 +5947,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 16 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err110];
+                    vErrors = [err109];
                   } else {
-                    vErrors.push(err110);
+                    vErrors.push(err109);
                   }
                   errors++;
                 }
@@ -5973,7 +5958,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   const data46 = data45[i11];
                   if (data46 && typeof data46 == 'object' && !Array.isArray(data46)) {
                     if (data46.key === undefined) {
-                      const err111 = {
+                      const err110 = {
                         instancePath: instancePath + '/spec/namespaceSelector/matchExpressions/' + i11,
                         schemaPath:
                           '#/properties/spec/properties/namespaceSelector/properties/matchExpressions/items/required',
@@ -5982,14 +5967,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                         message: "must have required property '" + 'key' + "'",
                       };
                       if (vErrors === null) {
-                        vErrors = [err111];
+                        vErrors = [err110];
                       } else {
-                        vErrors.push(err111);
+                        vErrors.push(err110);
                       }
                       errors++;
                     }
                     if (data46.operator === undefined) {
-                      const err112 = {
+                      const err111 = {
                         instancePath: instancePath + '/spec/namespaceSelector/matchExpressions/' + i11,
                         schemaPath:
                           '#/properties/spec/properties/namespaceSelector/properties/matchExpressions/items/required',
@@ -5998,15 +5983,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                         message: "must have required property '" + 'operator' + "'",
                       };
                       if (vErrors === null) {
-                        vErrors = [err112];
+                        vErrors = [err111];
                       } else {
-                        vErrors.push(err112);
+                        vErrors.push(err111);
                       }
                       errors++;
                     }
                     for (const key12 in data46) {
                       if (!(key12 === 'key' || key12 === 'operator' || key12 === 'values')) {
-                        const err113 = {
+                        const err112 = {
                           instancePath: instancePath + '/spec/namespaceSelector/matchExpressions/' + i11,
                           schemaPath:
                             '#/properties/spec/properties/namespaceSelector/properties/matchExpressions/items/additionalProperties',
@@ -6015,9 +6000,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must NOT have additional properties',
                         };
                         if (vErrors === null) {
-                          vErrors = [err113];
+                          vErrors = [err112];
                         } else {
-                          vErrors.push(err113);
+                          vErrors.push(err112);
                         }
                         errors++;
                       }
@@ -6026,7 +6011,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       const data47 = data46.key;
                       if (typeof data47 === 'string') {
                         if (data47.length > 317) {
-                          const err114 = {
+                          const err113 = {
                             instancePath: instancePath + '/spec/namespaceSelector/matchExpressions/' + i11 + '/key',
                             schemaPath:
                               '#/properties/spec/properties/namespaceSelector/properties/matchExpressions/items/properties/key/maxLength',
@@ -6035,17 +6020,36 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 317 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err114];
+                            vErrors = [err113];
                           } else {
-                            vErrors.push(err114);
+                            vErrors.push(err113);
                           }
                           errors++;
                         }
                       } else {
-                        const err115 = {
+                        const err114 = {
                           instancePath: instancePath + '/spec/namespaceSelector/matchExpressions/' + i11 + '/key',
                           schemaPath:
                             '#/properties/spec/properties/namespaceSelector/properties/matchExpressions/items/properties/key/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err114];
+                        } else {
+                          vErrors.push(err114);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data46.operator !== undefined) {
+                      const data48 = data46.operator;
+                      if (typeof data48 !== 'string') {
+                        const err115 = {
+                          instancePath: instancePath + '/spec/namespaceSelector/matchExpressions/' + i11 + '/operator',
+                          schemaPath:
+                            '#/properties/spec/properties/namespaceSelector/properties/matchExpressions/items/properties/operator/type',
                           keyword: 'type',
                           params: { type: 'string' },
                           message: 'must be string',
@@ -6057,29 +6061,10 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                         }
                         errors++;
                       }
-                    }
-                    if (data46.operator !== undefined) {
-                      const data48 = data46.operator;
-                      if (typeof data48 !== 'string') {
-                        const err116 = {
-                          instancePath: instancePath + '/spec/namespaceSelector/matchExpressions/' + i11 + '/operator',
-                          schemaPath:
-                            '#/properties/spec/properties/namespaceSelector/properties/matchExpressions/items/properties/operator/type',
-                          keyword: 'type',
-                          params: { type: 'string' },
-                          message: 'must be string',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err116];
-                        } else {
-                          vErrors.push(err116);
-                        }
-                        errors++;
-                      }
                       if (
                         !(data48 === 'In' || data48 === 'NotIn' || data48 === 'Exists' || data48 === 'DoesNotExist')
                       ) {
-                        const err117 = {
+                        const err116 = {
                           instancePath: instancePath + '/spec/namespaceSelector/matchExpressions/' + i11 + '/operator',
                           schemaPath:
                             '#/properties/spec/properties/namespaceSelector/properties/matchExpressions/items/properties/operator/enum',
@@ -6092,9 +6077,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be equal to one of the allowed values',
                         };
                         if (vErrors === null) {
-                          vErrors = [err117];
+                          vErrors = [err116];
                         } else {
-                          vErrors.push(err117);
+                          vErrors.push(err116);
                         }
                         errors++;
                       }
@@ -6103,7 +6088,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       const data49 = data46.values;
                       if (Array.isArray(data49)) {
                         if (data49.length > 32) {
-                          const err118 = {
+                          const err117 = {
                             instancePath: instancePath + '/spec/namespaceSelector/matchExpressions/' + i11 + '/values',
                             schemaPath:
                               '#/properties/spec/properties/namespaceSelector/properties/matchExpressions/items/properties/values/maxItems',
@@ -6112,9 +6097,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 32 items',
                           };
                           if (vErrors === null) {
-                            vErrors = [err118];
+                            vErrors = [err117];
                           } else {
-                            vErrors.push(err118);
+                            vErrors.push(err117);
                           }
                           errors++;
                         }
@@ -6123,7 +6108,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                           const data50 = data49[i12];
                           if (typeof data50 === 'string') {
                             if (data50.length > 63) {
-                              const err119 = {
+                              const err118 = {
                                 instancePath:
                                   instancePath + '/spec/namespaceSelector/matchExpressions/' + i11 + '/values/' + i12,
                                 schemaPath:
@@ -6133,14 +6118,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 63 characters',
                               };
                               if (vErrors === null) {
-                                vErrors = [err119];
+                                vErrors = [err118];
                               } else {
-                                vErrors.push(err119);
+                                vErrors.push(err118);
                               }
                               errors++;
                             }
                           } else {
-                            const err120 = {
+                            const err119 = {
                               instancePath:
                                 instancePath + '/spec/namespaceSelector/matchExpressions/' + i11 + '/values/' + i12,
                               schemaPath:
@@ -6150,15 +6135,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err120];
+                              vErrors = [err119];
                             } else {
-                              vErrors.push(err120);
+                              vErrors.push(err119);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err121 = {
+                        const err120 = {
                           instancePath: instancePath + '/spec/namespaceSelector/matchExpressions/' + i11 + '/values',
                           schemaPath:
                             '#/properties/spec/properties/namespaceSelector/properties/matchExpressions/items/properties/values/type',
@@ -6167,15 +6152,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be array',
                         };
                         if (vErrors === null) {
-                          vErrors = [err121];
+                          vErrors = [err120];
                         } else {
-                          vErrors.push(err121);
+                          vErrors.push(err120);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err122 = {
+                    const err121 = {
                       instancePath: instancePath + '/spec/namespaceSelector/matchExpressions/' + i11,
                       schemaPath:
                         '#/properties/spec/properties/namespaceSelector/properties/matchExpressions/items/type',
@@ -6184,15 +6169,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err122];
+                      vErrors = [err121];
                     } else {
-                      vErrors.push(err122);
+                      vErrors.push(err121);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err123 = {
+                const err122 = {
                   instancePath: instancePath + '/spec/namespaceSelector/matchExpressions',
                   schemaPath: '#/properties/spec/properties/namespaceSelector/properties/matchExpressions/type',
                   keyword: 'type',
@@ -6200,15 +6185,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err123];
+                  vErrors = [err122];
                 } else {
-                  vErrors.push(err123);
+                  vErrors.push(err122);
                 }
                 errors++;
               }
             }
           } else {
-            const err124 = {
+            const err123 = {
               instancePath: instancePath + '/spec/namespaceSelector',
               schemaPath: '#/properties/spec/properties/namespaceSelector/type',
               keyword: 'type',
@@ -6216,9 +6201,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err124];
+              vErrors = [err123];
             } else {
-              vErrors.push(err124);
+              vErrors.push(err123);
             }
             errors++;
           }
@@ -6228,7 +6213,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
           if (data51 && typeof data51 == 'object' && !Array.isArray(data51)) {
             for (const key13 in data51) {
               if (!(key13 === 'matchLabels' || key13 === 'matchExpressions')) {
-                const err125 = {
+                const err124 = {
                   instancePath: instancePath + '/spec/podSelector',
                   schemaPath: '#/properties/spec/properties/podSelector/additionalProperties',
                   keyword: 'additionalProperties',
@@ -6236,9 +6221,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err125];
+                  vErrors = [err124];
                 } else {
-                  vErrors.push(err125);
+                  vErrors.push(err124);
                 }
                 errors++;
               }
@@ -6247,7 +6232,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               const data52 = data51.matchLabels;
               if (data52 && typeof data52 == 'object' && !Array.isArray(data52)) {
                 if (Object.keys(data52).length > 32) {
-                  const err126 = {
+                  const err125 = {
                     instancePath: instancePath + '/spec/podSelector/matchLabels',
                     schemaPath: '#/properties/spec/properties/podSelector/properties/matchLabels/maxProperties',
                     keyword: 'maxProperties',
@@ -6255,9 +6240,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 32 properties',
                   };
                   if (vErrors === null) {
-                    vErrors = [err126];
+                    vErrors = [err125];
                   } else {
-                    vErrors.push(err126);
+                    vErrors.push(err125);
                   }
                   errors++;
                 }
@@ -6265,7 +6250,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   const data53 = data52[key14];
                   if (typeof data53 === 'string') {
                     if (data53.length > 63) {
-                      const err127 = {
+                      const err126 = {
                         instancePath:
                           instancePath +
                           '/spec/podSelector/matchLabels/' +
@@ -6277,14 +6262,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 63 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err127];
+                        vErrors = [err126];
                       } else {
-                        vErrors.push(err127);
+                        vErrors.push(err126);
                       }
                       errors++;
                     }
                   } else {
-                    const err128 = {
+                    const err127 = {
                       instancePath:
                         instancePath +
                         '/spec/podSelector/matchLabels/' +
@@ -6296,15 +6281,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err128];
+                      vErrors = [err127];
                     } else {
-                      vErrors.push(err128);
+                      vErrors.push(err127);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err129 = {
+                const err128 = {
                   instancePath: instancePath + '/spec/podSelector/matchLabels',
                   schemaPath: '#/properties/spec/properties/podSelector/properties/matchLabels/type',
                   keyword: 'type',
@@ -6312,9 +6297,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err129];
+                  vErrors = [err128];
                 } else {
-                  vErrors.push(err129);
+                  vErrors.push(err128);
                 }
                 errors++;
               }
@@ -6323,7 +6308,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               const data54 = data51.matchExpressions;
               if (Array.isArray(data54)) {
                 if (data54.length > 16) {
-                  const err130 = {
+                  const err129 = {
                     instancePath: instancePath + '/spec/podSelector/matchExpressions',
                     schemaPath: '#/properties/spec/properties/podSelector/properties/matchExpressions/maxItems',
                     keyword: 'maxItems',
@@ -6331,9 +6316,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 16 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err130];
+                    vErrors = [err129];
                   } else {
-                    vErrors.push(err130);
+                    vErrors.push(err129);
                   }
                   errors++;
                 }
@@ -6342,7 +6327,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   const data55 = data54[i13];
                   if (data55 && typeof data55 == 'object' && !Array.isArray(data55)) {
                     if (data55.key === undefined) {
-                      const err131 = {
+                      const err130 = {
                         instancePath: instancePath + '/spec/podSelector/matchExpressions/' + i13,
                         schemaPath:
                           '#/properties/spec/properties/podSelector/properties/matchExpressions/items/required',
@@ -6351,14 +6336,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                         message: "must have required property '" + 'key' + "'",
                       };
                       if (vErrors === null) {
-                        vErrors = [err131];
+                        vErrors = [err130];
                       } else {
-                        vErrors.push(err131);
+                        vErrors.push(err130);
                       }
                       errors++;
                     }
                     if (data55.operator === undefined) {
-                      const err132 = {
+                      const err131 = {
                         instancePath: instancePath + '/spec/podSelector/matchExpressions/' + i13,
                         schemaPath:
                           '#/properties/spec/properties/podSelector/properties/matchExpressions/items/required',
@@ -6367,15 +6352,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                         message: "must have required property '" + 'operator' + "'",
                       };
                       if (vErrors === null) {
-                        vErrors = [err132];
+                        vErrors = [err131];
                       } else {
-                        vErrors.push(err132);
+                        vErrors.push(err131);
                       }
                       errors++;
                     }
                     for (const key15 in data55) {
                       if (!(key15 === 'key' || key15 === 'operator' || key15 === 'values')) {
-                        const err133 = {
+                        const err132 = {
                           instancePath: instancePath + '/spec/podSelector/matchExpressions/' + i13,
                           schemaPath:
                             '#/properties/spec/properties/podSelector/properties/matchExpressions/items/additionalProperties',
@@ -6384,9 +6369,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must NOT have additional properties',
                         };
                         if (vErrors === null) {
-                          vErrors = [err133];
+                          vErrors = [err132];
                         } else {
-                          vErrors.push(err133);
+                          vErrors.push(err132);
                         }
                         errors++;
                       }
@@ -6395,7 +6380,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       const data56 = data55.key;
                       if (typeof data56 === 'string') {
                         if (data56.length > 317) {
-                          const err134 = {
+                          const err133 = {
                             instancePath: instancePath + '/spec/podSelector/matchExpressions/' + i13 + '/key',
                             schemaPath:
                               '#/properties/spec/properties/podSelector/properties/matchExpressions/items/properties/key/maxLength',
@@ -6404,17 +6389,36 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 317 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err134];
+                            vErrors = [err133];
                           } else {
-                            vErrors.push(err134);
+                            vErrors.push(err133);
                           }
                           errors++;
                         }
                       } else {
-                        const err135 = {
+                        const err134 = {
                           instancePath: instancePath + '/spec/podSelector/matchExpressions/' + i13 + '/key',
                           schemaPath:
                             '#/properties/spec/properties/podSelector/properties/matchExpressions/items/properties/key/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err134];
+                        } else {
+                          vErrors.push(err134);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data55.operator !== undefined) {
+                      const data57 = data55.operator;
+                      if (typeof data57 !== 'string') {
+                        const err135 = {
+                          instancePath: instancePath + '/spec/podSelector/matchExpressions/' + i13 + '/operator',
+                          schemaPath:
+                            '#/properties/spec/properties/podSelector/properties/matchExpressions/items/properties/operator/type',
                           keyword: 'type',
                           params: { type: 'string' },
                           message: 'must be string',
@@ -6426,29 +6430,10 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                         }
                         errors++;
                       }
-                    }
-                    if (data55.operator !== undefined) {
-                      const data57 = data55.operator;
-                      if (typeof data57 !== 'string') {
-                        const err136 = {
-                          instancePath: instancePath + '/spec/podSelector/matchExpressions/' + i13 + '/operator',
-                          schemaPath:
-                            '#/properties/spec/properties/podSelector/properties/matchExpressions/items/properties/operator/type',
-                          keyword: 'type',
-                          params: { type: 'string' },
-                          message: 'must be string',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err136];
-                        } else {
-                          vErrors.push(err136);
-                        }
-                        errors++;
-                      }
                       if (
                         !(data57 === 'In' || data57 === 'NotIn' || data57 === 'Exists' || data57 === 'DoesNotExist')
                       ) {
-                        const err137 = {
+                        const err136 = {
                           instancePath: instancePath + '/spec/podSelector/matchExpressions/' + i13 + '/operator',
                           schemaPath:
                             '#/properties/spec/properties/podSelector/properties/matchExpressions/items/properties/operator/enum',
@@ -6461,9 +6446,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be equal to one of the allowed values',
                         };
                         if (vErrors === null) {
-                          vErrors = [err137];
+                          vErrors = [err136];
                         } else {
-                          vErrors.push(err137);
+                          vErrors.push(err136);
                         }
                         errors++;
                       }
@@ -6472,7 +6457,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       const data58 = data55.values;
                       if (Array.isArray(data58)) {
                         if (data58.length > 32) {
-                          const err138 = {
+                          const err137 = {
                             instancePath: instancePath + '/spec/podSelector/matchExpressions/' + i13 + '/values',
                             schemaPath:
                               '#/properties/spec/properties/podSelector/properties/matchExpressions/items/properties/values/maxItems',
@@ -6481,9 +6466,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 32 items',
                           };
                           if (vErrors === null) {
-                            vErrors = [err138];
+                            vErrors = [err137];
                           } else {
-                            vErrors.push(err138);
+                            vErrors.push(err137);
                           }
                           errors++;
                         }
@@ -6492,7 +6477,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                           const data59 = data58[i14];
                           if (typeof data59 === 'string') {
                             if (data59.length > 63) {
-                              const err139 = {
+                              const err138 = {
                                 instancePath:
                                   instancePath + '/spec/podSelector/matchExpressions/' + i13 + '/values/' + i14,
                                 schemaPath:
@@ -6502,14 +6487,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 63 characters',
                               };
                               if (vErrors === null) {
-                                vErrors = [err139];
+                                vErrors = [err138];
                               } else {
-                                vErrors.push(err139);
+                                vErrors.push(err138);
                               }
                               errors++;
                             }
                           } else {
-                            const err140 = {
+                            const err139 = {
                               instancePath:
                                 instancePath + '/spec/podSelector/matchExpressions/' + i13 + '/values/' + i14,
                               schemaPath:
@@ -6519,15 +6504,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err140];
+                              vErrors = [err139];
                             } else {
-                              vErrors.push(err140);
+                              vErrors.push(err139);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err141 = {
+                        const err140 = {
                           instancePath: instancePath + '/spec/podSelector/matchExpressions/' + i13 + '/values',
                           schemaPath:
                             '#/properties/spec/properties/podSelector/properties/matchExpressions/items/properties/values/type',
@@ -6536,15 +6521,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be array',
                         };
                         if (vErrors === null) {
-                          vErrors = [err141];
+                          vErrors = [err140];
                         } else {
-                          vErrors.push(err141);
+                          vErrors.push(err140);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err142 = {
+                    const err141 = {
                       instancePath: instancePath + '/spec/podSelector/matchExpressions/' + i13,
                       schemaPath: '#/properties/spec/properties/podSelector/properties/matchExpressions/items/type',
                       keyword: 'type',
@@ -6552,15 +6537,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err142];
+                      vErrors = [err141];
                     } else {
-                      vErrors.push(err142);
+                      vErrors.push(err141);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err143 = {
+                const err142 = {
                   instancePath: instancePath + '/spec/podSelector/matchExpressions',
                   schemaPath: '#/properties/spec/properties/podSelector/properties/matchExpressions/type',
                   keyword: 'type',
@@ -6568,20 +6553,38 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err143];
+                  vErrors = [err142];
                 } else {
-                  vErrors.push(err143);
+                  vErrors.push(err142);
                 }
                 errors++;
               }
             }
           } else {
-            const err144 = {
+            const err143 = {
               instancePath: instancePath + '/spec/podSelector',
               schemaPath: '#/properties/spec/properties/podSelector/type',
               keyword: 'type',
               params: { type: 'object' },
               message: 'must be object',
+            };
+            if (vErrors === null) {
+              vErrors = [err143];
+            } else {
+              vErrors.push(err143);
+            }
+            errors++;
+          }
+        }
+        if (data3.priority !== undefined) {
+          const data60 = data3.priority;
+          if (!(typeof data60 == 'number' && !(data60 % 1) && !isNaN(data60) && isFinite(data60))) {
+            const err144 = {
+              instancePath: instancePath + '/spec/priority',
+              schemaPath: '#/properties/spec/properties/priority/type',
+              keyword: 'type',
+              params: { type: 'integer' },
+              message: 'must be integer',
             };
             if (vErrors === null) {
               vErrors = [err144];
@@ -6590,27 +6593,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
             }
             errors++;
           }
-        }
-        if (data3.priority !== undefined) {
-          const data60 = data3.priority;
-          if (!(typeof data60 == 'number' && !(data60 % 1) && !isNaN(data60) && isFinite(data60))) {
-            const err145 = {
-              instancePath: instancePath + '/spec/priority',
-              schemaPath: '#/properties/spec/properties/priority/type',
-              keyword: 'type',
-              params: { type: 'integer' },
-              message: 'must be integer',
-            };
-            if (vErrors === null) {
-              vErrors = [err145];
-            } else {
-              vErrors.push(err145);
-            }
-            errors++;
-          }
           if (typeof data60 == 'number' && isFinite(data60)) {
             if (data60 > 1000 || isNaN(data60)) {
-              const err146 = {
+              const err145 = {
                 instancePath: instancePath + '/spec/priority',
                 schemaPath: '#/properties/spec/properties/priority/maximum',
                 keyword: 'maximum',
@@ -6618,14 +6603,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must be <= 1000',
               };
               if (vErrors === null) {
-                vErrors = [err146];
+                vErrors = [err145];
               } else {
-                vErrors.push(err146);
+                vErrors.push(err145);
               }
               errors++;
             }
             if (data60 < 0 || isNaN(data60)) {
-              const err147 = {
+              const err146 = {
                 instancePath: instancePath + '/spec/priority',
                 schemaPath: '#/properties/spec/properties/priority/minimum',
                 keyword: 'minimum',
@@ -6633,9 +6618,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must be >= 0',
               };
               if (vErrors === null) {
-                vErrors = [err147];
+                vErrors = [err146];
               } else {
-                vErrors.push(err147);
+                vErrors.push(err146);
               }
               errors++;
             }
@@ -6645,7 +6630,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
           const data61 = data3.allowedNamespaces;
           if (data61 && typeof data61 == 'object' && !Array.isArray(data61)) {
             if (data61.from === undefined) {
-              const err148 = {
+              const err147 = {
                 instancePath: instancePath + '/spec/allowedNamespaces',
                 schemaPath: '#/properties/spec/properties/allowedNamespaces/required',
                 keyword: 'required',
@@ -6653,20 +6638,38 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'from' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err148];
+                vErrors = [err147];
               } else {
-                vErrors.push(err148);
+                vErrors.push(err147);
               }
               errors++;
             }
             for (const key16 in data61) {
               if (!(key16 === 'from' || key16 === 'selector')) {
-                const err149 = {
+                const err148 = {
                   instancePath: instancePath + '/spec/allowedNamespaces',
                   schemaPath: '#/properties/spec/properties/allowedNamespaces/additionalProperties',
                   keyword: 'additionalProperties',
                   params: { additionalProperty: key16 },
                   message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err148];
+                } else {
+                  vErrors.push(err148);
+                }
+                errors++;
+              }
+            }
+            if (data61.from !== undefined) {
+              const data62 = data61.from;
+              if (typeof data62 !== 'string') {
+                const err149 = {
+                  instancePath: instancePath + '/spec/allowedNamespaces/from',
+                  schemaPath: '#/properties/spec/properties/allowedNamespaces/properties/from/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
                 };
                 if (vErrors === null) {
                   vErrors = [err149];
@@ -6675,26 +6678,8 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 }
                 errors++;
               }
-            }
-            if (data61.from !== undefined) {
-              const data62 = data61.from;
-              if (typeof data62 !== 'string') {
-                const err150 = {
-                  instancePath: instancePath + '/spec/allowedNamespaces/from',
-                  schemaPath: '#/properties/spec/properties/allowedNamespaces/properties/from/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
-                };
-                if (vErrors === null) {
-                  vErrors = [err150];
-                } else {
-                  vErrors.push(err150);
-                }
-                errors++;
-              }
               if (!(data62 === 'Served' || data62 === 'Selector' || data62 === 'All' || data62 === 'None')) {
-                const err151 = {
+                const err150 = {
                   instancePath: instancePath + '/spec/allowedNamespaces/from',
                   schemaPath: '#/properties/spec/properties/allowedNamespaces/properties/from/enum',
                   keyword: 'enum',
@@ -6702,9 +6687,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
-                  vErrors = [err151];
+                  vErrors = [err150];
                 } else {
-                  vErrors.push(err151);
+                  vErrors.push(err150);
                 }
                 errors++;
               }
@@ -6714,7 +6699,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               if (data63 && typeof data63 == 'object' && !Array.isArray(data63)) {
                 for (const key17 in data63) {
                   if (!(key17 === 'matchLabels' || key17 === 'matchExpressions')) {
-                    const err152 = {
+                    const err151 = {
                       instancePath: instancePath + '/spec/allowedNamespaces/selector',
                       schemaPath:
                         '#/properties/spec/properties/allowedNamespaces/properties/selector/additionalProperties',
@@ -6723,9 +6708,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
-                      vErrors = [err152];
+                      vErrors = [err151];
                     } else {
-                      vErrors.push(err152);
+                      vErrors.push(err151);
                     }
                     errors++;
                   }
@@ -6734,7 +6719,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   const data64 = data63.matchLabels;
                   if (data64 && typeof data64 == 'object' && !Array.isArray(data64)) {
                     if (Object.keys(data64).length > 32) {
-                      const err153 = {
+                      const err152 = {
                         instancePath: instancePath + '/spec/allowedNamespaces/selector/matchLabels',
                         schemaPath:
                           '#/properties/spec/properties/allowedNamespaces/properties/selector/properties/matchLabels/maxProperties',
@@ -6743,9 +6728,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 32 properties',
                       };
                       if (vErrors === null) {
-                        vErrors = [err153];
+                        vErrors = [err152];
                       } else {
-                        vErrors.push(err153);
+                        vErrors.push(err152);
                       }
                       errors++;
                     }
@@ -6753,7 +6738,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       const data65 = data64[key18];
                       if (typeof data65 === 'string') {
                         if (data65.length > 63) {
-                          const err154 = {
+                          const err153 = {
                             instancePath:
                               instancePath +
                               '/spec/allowedNamespaces/selector/matchLabels/' +
@@ -6765,14 +6750,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 63 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err154];
+                            vErrors = [err153];
                           } else {
-                            vErrors.push(err154);
+                            vErrors.push(err153);
                           }
                           errors++;
                         }
                       } else {
-                        const err155 = {
+                        const err154 = {
                           instancePath:
                             instancePath +
                             '/spec/allowedNamespaces/selector/matchLabels/' +
@@ -6784,15 +6769,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be string',
                         };
                         if (vErrors === null) {
-                          vErrors = [err155];
+                          vErrors = [err154];
                         } else {
-                          vErrors.push(err155);
+                          vErrors.push(err154);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err156 = {
+                    const err155 = {
                       instancePath: instancePath + '/spec/allowedNamespaces/selector/matchLabels',
                       schemaPath:
                         '#/properties/spec/properties/allowedNamespaces/properties/selector/properties/matchLabels/type',
@@ -6801,9 +6786,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err156];
+                      vErrors = [err155];
                     } else {
-                      vErrors.push(err156);
+                      vErrors.push(err155);
                     }
                     errors++;
                   }
@@ -6812,7 +6797,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   const data66 = data63.matchExpressions;
                   if (Array.isArray(data66)) {
                     if (data66.length > 16) {
-                      const err157 = {
+                      const err156 = {
                         instancePath: instancePath + '/spec/allowedNamespaces/selector/matchExpressions',
                         schemaPath:
                           '#/properties/spec/properties/allowedNamespaces/properties/selector/properties/matchExpressions/maxItems',
@@ -6821,9 +6806,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 16 items',
                       };
                       if (vErrors === null) {
-                        vErrors = [err157];
+                        vErrors = [err156];
                       } else {
-                        vErrors.push(err157);
+                        vErrors.push(err156);
                       }
                       errors++;
                     }
@@ -6832,7 +6817,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       const data67 = data66[i15];
                       if (data67 && typeof data67 == 'object' && !Array.isArray(data67)) {
                         if (data67.key === undefined) {
-                          const err158 = {
+                          const err157 = {
                             instancePath: instancePath + '/spec/allowedNamespaces/selector/matchExpressions/' + i15,
                             schemaPath:
                               '#/properties/spec/properties/allowedNamespaces/properties/selector/properties/matchExpressions/items/required',
@@ -6841,14 +6826,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                             message: "must have required property '" + 'key' + "'",
                           };
                           if (vErrors === null) {
-                            vErrors = [err158];
+                            vErrors = [err157];
                           } else {
-                            vErrors.push(err158);
+                            vErrors.push(err157);
                           }
                           errors++;
                         }
                         if (data67.operator === undefined) {
-                          const err159 = {
+                          const err158 = {
                             instancePath: instancePath + '/spec/allowedNamespaces/selector/matchExpressions/' + i15,
                             schemaPath:
                               '#/properties/spec/properties/allowedNamespaces/properties/selector/properties/matchExpressions/items/required',
@@ -6857,15 +6842,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                             message: "must have required property '" + 'operator' + "'",
                           };
                           if (vErrors === null) {
-                            vErrors = [err159];
+                            vErrors = [err158];
                           } else {
-                            vErrors.push(err159);
+                            vErrors.push(err158);
                           }
                           errors++;
                         }
                         for (const key19 in data67) {
                           if (!(key19 === 'key' || key19 === 'operator' || key19 === 'values')) {
-                            const err160 = {
+                            const err159 = {
                               instancePath: instancePath + '/spec/allowedNamespaces/selector/matchExpressions/' + i15,
                               schemaPath:
                                 '#/properties/spec/properties/allowedNamespaces/properties/selector/properties/matchExpressions/items/additionalProperties',
@@ -6874,9 +6859,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must NOT have additional properties',
                             };
                             if (vErrors === null) {
-                              vErrors = [err160];
+                              vErrors = [err159];
                             } else {
-                              vErrors.push(err160);
+                              vErrors.push(err159);
                             }
                             errors++;
                           }
@@ -6885,7 +6870,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                           const data68 = data67.key;
                           if (typeof data68 === 'string') {
                             if (data68.length > 317) {
-                              const err161 = {
+                              const err160 = {
                                 instancePath:
                                   instancePath + '/spec/allowedNamespaces/selector/matchExpressions/' + i15 + '/key',
                                 schemaPath:
@@ -6895,18 +6880,38 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 317 characters',
                               };
                               if (vErrors === null) {
-                                vErrors = [err161];
+                                vErrors = [err160];
                               } else {
-                                vErrors.push(err161);
+                                vErrors.push(err160);
                               }
                               errors++;
                             }
                           } else {
-                            const err162 = {
+                            const err161 = {
                               instancePath:
                                 instancePath + '/spec/allowedNamespaces/selector/matchExpressions/' + i15 + '/key',
                               schemaPath:
                                 '#/properties/spec/properties/allowedNamespaces/properties/selector/properties/matchExpressions/items/properties/key/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err161];
+                            } else {
+                              vErrors.push(err161);
+                            }
+                            errors++;
+                          }
+                        }
+                        if (data67.operator !== undefined) {
+                          const data69 = data67.operator;
+                          if (typeof data69 !== 'string') {
+                            const err162 = {
+                              instancePath:
+                                instancePath + '/spec/allowedNamespaces/selector/matchExpressions/' + i15 + '/operator',
+                              schemaPath:
+                                '#/properties/spec/properties/allowedNamespaces/properties/selector/properties/matchExpressions/items/properties/operator/type',
                               keyword: 'type',
                               params: { type: 'string' },
                               message: 'must be string',
@@ -6918,30 +6923,10 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                             }
                             errors++;
                           }
-                        }
-                        if (data67.operator !== undefined) {
-                          const data69 = data67.operator;
-                          if (typeof data69 !== 'string') {
-                            const err163 = {
-                              instancePath:
-                                instancePath + '/spec/allowedNamespaces/selector/matchExpressions/' + i15 + '/operator',
-                              schemaPath:
-                                '#/properties/spec/properties/allowedNamespaces/properties/selector/properties/matchExpressions/items/properties/operator/type',
-                              keyword: 'type',
-                              params: { type: 'string' },
-                              message: 'must be string',
-                            };
-                            if (vErrors === null) {
-                              vErrors = [err163];
-                            } else {
-                              vErrors.push(err163);
-                            }
-                            errors++;
-                          }
                           if (
                             !(data69 === 'In' || data69 === 'NotIn' || data69 === 'Exists' || data69 === 'DoesNotExist')
                           ) {
-                            const err164 = {
+                            const err163 = {
                               instancePath:
                                 instancePath + '/spec/allowedNamespaces/selector/matchExpressions/' + i15 + '/operator',
                               schemaPath:
@@ -6955,9 +6940,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be equal to one of the allowed values',
                             };
                             if (vErrors === null) {
-                              vErrors = [err164];
+                              vErrors = [err163];
                             } else {
-                              vErrors.push(err164);
+                              vErrors.push(err163);
                             }
                             errors++;
                           }
@@ -6966,7 +6951,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                           const data70 = data67.values;
                           if (Array.isArray(data70)) {
                             if (data70.length > 32) {
-                              const err165 = {
+                              const err164 = {
                                 instancePath:
                                   instancePath + '/spec/allowedNamespaces/selector/matchExpressions/' + i15 + '/values',
                                 schemaPath:
@@ -6976,9 +6961,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 32 items',
                               };
                               if (vErrors === null) {
-                                vErrors = [err165];
+                                vErrors = [err164];
                               } else {
-                                vErrors.push(err165);
+                                vErrors.push(err164);
                               }
                               errors++;
                             }
@@ -6987,7 +6972,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                               const data71 = data70[i16];
                               if (typeof data71 === 'string') {
                                 if (data71.length > 63) {
-                                  const err166 = {
+                                  const err165 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/allowedNamespaces/selector/matchExpressions/' +
@@ -7001,14 +6986,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 63 characters',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err166];
+                                    vErrors = [err165];
                                   } else {
-                                    vErrors.push(err166);
+                                    vErrors.push(err165);
                                   }
                                   errors++;
                                 }
                               } else {
-                                const err167 = {
+                                const err166 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/allowedNamespaces/selector/matchExpressions/' +
@@ -7022,15 +7007,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err167];
+                                  vErrors = [err166];
                                 } else {
-                                  vErrors.push(err167);
+                                  vErrors.push(err166);
                                 }
                                 errors++;
                               }
                             }
                           } else {
-                            const err168 = {
+                            const err167 = {
                               instancePath:
                                 instancePath + '/spec/allowedNamespaces/selector/matchExpressions/' + i15 + '/values',
                               schemaPath:
@@ -7040,15 +7025,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be array',
                             };
                             if (vErrors === null) {
-                              vErrors = [err168];
+                              vErrors = [err167];
                             } else {
-                              vErrors.push(err168);
+                              vErrors.push(err167);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err169 = {
+                        const err168 = {
                           instancePath: instancePath + '/spec/allowedNamespaces/selector/matchExpressions/' + i15,
                           schemaPath:
                             '#/properties/spec/properties/allowedNamespaces/properties/selector/properties/matchExpressions/items/type',
@@ -7057,15 +7042,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be object',
                         };
                         if (vErrors === null) {
-                          vErrors = [err169];
+                          vErrors = [err168];
                         } else {
-                          vErrors.push(err169);
+                          vErrors.push(err168);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err170 = {
+                    const err169 = {
                       instancePath: instancePath + '/spec/allowedNamespaces/selector/matchExpressions',
                       schemaPath:
                         '#/properties/spec/properties/allowedNamespaces/properties/selector/properties/matchExpressions/type',
@@ -7074,15 +7059,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be array',
                     };
                     if (vErrors === null) {
-                      vErrors = [err170];
+                      vErrors = [err169];
                     } else {
-                      vErrors.push(err170);
+                      vErrors.push(err169);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err171 = {
+                const err170 = {
                   instancePath: instancePath + '/spec/allowedNamespaces/selector',
                   schemaPath: '#/properties/spec/properties/allowedNamespaces/properties/selector/type',
                   keyword: 'type',
@@ -7090,15 +7075,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err171];
+                  vErrors = [err170];
                 } else {
-                  vErrors.push(err171);
+                  vErrors.push(err170);
                 }
                 errors++;
               }
             }
           } else {
-            const err172 = {
+            const err171 = {
               instancePath: instancePath + '/spec/allowedNamespaces',
               schemaPath: '#/properties/spec/properties/allowedNamespaces/type',
               keyword: 'type',
@@ -7106,9 +7091,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err172];
+              vErrors = [err171];
             } else {
-              vErrors.push(err172);
+              vErrors.push(err171);
             }
             errors++;
           }
@@ -7116,7 +7101,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
         if (data3.retain !== undefined) {
           const data72 = data3.retain;
           if (typeof data72 !== 'string') {
-            const err173 = {
+            const err172 = {
               instancePath: instancePath + '/spec/retain',
               schemaPath: '#/properties/spec/properties/retain/type',
               keyword: 'type',
@@ -7124,9 +7109,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be string',
             };
             if (vErrors === null) {
-              vErrors = [err173];
+              vErrors = [err172];
             } else {
-              vErrors.push(err173);
+              vErrors.push(err172);
             }
             errors++;
           }
@@ -7138,7 +7123,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               data72 === 'StatefulSetsAndVirtualMachines'
             )
           ) {
-            const err174 = {
+            const err173 = {
               instancePath: instancePath + '/spec/retain',
               schemaPath: '#/properties/spec/properties/retain/enum',
               keyword: 'enum',
@@ -7146,9 +7131,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
-              vErrors = [err174];
+              vErrors = [err173];
             } else {
-              vErrors.push(err174);
+              vErrors.push(err173);
             }
             errors++;
           }
@@ -7157,7 +7142,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
           const data73 = data3.virtualIPs;
           if (data73 && typeof data73 == 'object' && !Array.isArray(data73)) {
             if (data73.namespaceSelector === undefined) {
-              const err175 = {
+              const err174 = {
                 instancePath: instancePath + '/spec/virtualIPs',
                 schemaPath: '#/properties/spec/properties/virtualIPs/required',
                 keyword: 'required',
@@ -7165,15 +7150,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'namespaceSelector' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err175];
+                vErrors = [err174];
               } else {
-                vErrors.push(err175);
+                vErrors.push(err174);
               }
               errors++;
             }
             for (const key20 in data73) {
               if (!(key20 === 'namespaceSelector')) {
-                const err176 = {
+                const err175 = {
                   instancePath: instancePath + '/spec/virtualIPs',
                   schemaPath: '#/properties/spec/properties/virtualIPs/additionalProperties',
                   keyword: 'additionalProperties',
@@ -7181,9 +7166,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err176];
+                  vErrors = [err175];
                 } else {
-                  vErrors.push(err176);
+                  vErrors.push(err175);
                 }
                 errors++;
               }
@@ -7193,7 +7178,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               if (data74 && typeof data74 == 'object' && !Array.isArray(data74)) {
                 for (const key21 in data74) {
                   if (!(key21 === 'matchLabels' || key21 === 'matchExpressions')) {
-                    const err177 = {
+                    const err176 = {
                       instancePath: instancePath + '/spec/virtualIPs/namespaceSelector',
                       schemaPath:
                         '#/properties/spec/properties/virtualIPs/properties/namespaceSelector/additionalProperties',
@@ -7202,9 +7187,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
-                      vErrors = [err177];
+                      vErrors = [err176];
                     } else {
-                      vErrors.push(err177);
+                      vErrors.push(err176);
                     }
                     errors++;
                   }
@@ -7213,7 +7198,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   const data75 = data74.matchLabels;
                   if (data75 && typeof data75 == 'object' && !Array.isArray(data75)) {
                     if (Object.keys(data75).length > 32) {
-                      const err178 = {
+                      const err177 = {
                         instancePath: instancePath + '/spec/virtualIPs/namespaceSelector/matchLabels',
                         schemaPath:
                           '#/properties/spec/properties/virtualIPs/properties/namespaceSelector/properties/matchLabels/maxProperties',
@@ -7222,9 +7207,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 32 properties',
                       };
                       if (vErrors === null) {
-                        vErrors = [err178];
+                        vErrors = [err177];
                       } else {
-                        vErrors.push(err178);
+                        vErrors.push(err177);
                       }
                       errors++;
                     }
@@ -7232,7 +7217,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       const data76 = data75[key22];
                       if (typeof data76 === 'string') {
                         if (data76.length > 63) {
-                          const err179 = {
+                          const err178 = {
                             instancePath:
                               instancePath +
                               '/spec/virtualIPs/namespaceSelector/matchLabels/' +
@@ -7244,14 +7229,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 63 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err179];
+                            vErrors = [err178];
                           } else {
-                            vErrors.push(err179);
+                            vErrors.push(err178);
                           }
                           errors++;
                         }
                       } else {
-                        const err180 = {
+                        const err179 = {
                           instancePath:
                             instancePath +
                             '/spec/virtualIPs/namespaceSelector/matchLabels/' +
@@ -7263,15 +7248,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be string',
                         };
                         if (vErrors === null) {
-                          vErrors = [err180];
+                          vErrors = [err179];
                         } else {
-                          vErrors.push(err180);
+                          vErrors.push(err179);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err181 = {
+                    const err180 = {
                       instancePath: instancePath + '/spec/virtualIPs/namespaceSelector/matchLabels',
                       schemaPath:
                         '#/properties/spec/properties/virtualIPs/properties/namespaceSelector/properties/matchLabels/type',
@@ -7280,9 +7265,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err181];
+                      vErrors = [err180];
                     } else {
-                      vErrors.push(err181);
+                      vErrors.push(err180);
                     }
                     errors++;
                   }
@@ -7291,7 +7276,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   const data77 = data74.matchExpressions;
                   if (Array.isArray(data77)) {
                     if (data77.length > 16) {
-                      const err182 = {
+                      const err181 = {
                         instancePath: instancePath + '/spec/virtualIPs/namespaceSelector/matchExpressions',
                         schemaPath:
                           '#/properties/spec/properties/virtualIPs/properties/namespaceSelector/properties/matchExpressions/maxItems',
@@ -7300,9 +7285,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 16 items',
                       };
                       if (vErrors === null) {
-                        vErrors = [err182];
+                        vErrors = [err181];
                       } else {
-                        vErrors.push(err182);
+                        vErrors.push(err181);
                       }
                       errors++;
                     }
@@ -7311,7 +7296,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       const data78 = data77[i17];
                       if (data78 && typeof data78 == 'object' && !Array.isArray(data78)) {
                         if (data78.key === undefined) {
-                          const err183 = {
+                          const err182 = {
                             instancePath: instancePath + '/spec/virtualIPs/namespaceSelector/matchExpressions/' + i17,
                             schemaPath:
                               '#/properties/spec/properties/virtualIPs/properties/namespaceSelector/properties/matchExpressions/items/required',
@@ -7320,14 +7305,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                             message: "must have required property '" + 'key' + "'",
                           };
                           if (vErrors === null) {
-                            vErrors = [err183];
+                            vErrors = [err182];
                           } else {
-                            vErrors.push(err183);
+                            vErrors.push(err182);
                           }
                           errors++;
                         }
                         if (data78.operator === undefined) {
-                          const err184 = {
+                          const err183 = {
                             instancePath: instancePath + '/spec/virtualIPs/namespaceSelector/matchExpressions/' + i17,
                             schemaPath:
                               '#/properties/spec/properties/virtualIPs/properties/namespaceSelector/properties/matchExpressions/items/required',
@@ -7336,15 +7321,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                             message: "must have required property '" + 'operator' + "'",
                           };
                           if (vErrors === null) {
-                            vErrors = [err184];
+                            vErrors = [err183];
                           } else {
-                            vErrors.push(err184);
+                            vErrors.push(err183);
                           }
                           errors++;
                         }
                         for (const key23 in data78) {
                           if (!(key23 === 'key' || key23 === 'operator' || key23 === 'values')) {
-                            const err185 = {
+                            const err184 = {
                               instancePath: instancePath + '/spec/virtualIPs/namespaceSelector/matchExpressions/' + i17,
                               schemaPath:
                                 '#/properties/spec/properties/virtualIPs/properties/namespaceSelector/properties/matchExpressions/items/additionalProperties',
@@ -7353,9 +7338,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must NOT have additional properties',
                             };
                             if (vErrors === null) {
-                              vErrors = [err185];
+                              vErrors = [err184];
                             } else {
-                              vErrors.push(err185);
+                              vErrors.push(err184);
                             }
                             errors++;
                           }
@@ -7364,7 +7349,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                           const data79 = data78.key;
                           if (typeof data79 === 'string') {
                             if (data79.length > 317) {
-                              const err186 = {
+                              const err185 = {
                                 instancePath:
                                   instancePath + '/spec/virtualIPs/namespaceSelector/matchExpressions/' + i17 + '/key',
                                 schemaPath:
@@ -7374,14 +7359,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 317 characters',
                               };
                               if (vErrors === null) {
-                                vErrors = [err186];
+                                vErrors = [err185];
                               } else {
-                                vErrors.push(err186);
+                                vErrors.push(err185);
                               }
                               errors++;
                             }
                           } else {
-                            const err187 = {
+                            const err186 = {
                               instancePath:
                                 instancePath + '/spec/virtualIPs/namespaceSelector/matchExpressions/' + i17 + '/key',
                               schemaPath:
@@ -7391,9 +7376,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err187];
+                              vErrors = [err186];
                             } else {
-                              vErrors.push(err187);
+                              vErrors.push(err186);
                             }
                             errors++;
                           }
@@ -7401,7 +7386,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                         if (data78.operator !== undefined) {
                           const data80 = data78.operator;
                           if (typeof data80 !== 'string') {
-                            const err188 = {
+                            const err187 = {
                               instancePath:
                                 instancePath +
                                 '/spec/virtualIPs/namespaceSelector/matchExpressions/' +
@@ -7414,16 +7399,16 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err188];
+                              vErrors = [err187];
                             } else {
-                              vErrors.push(err188);
+                              vErrors.push(err187);
                             }
                             errors++;
                           }
                           if (
                             !(data80 === 'In' || data80 === 'NotIn' || data80 === 'Exists' || data80 === 'DoesNotExist')
                           ) {
-                            const err189 = {
+                            const err188 = {
                               instancePath:
                                 instancePath +
                                 '/spec/virtualIPs/namespaceSelector/matchExpressions/' +
@@ -7440,9 +7425,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be equal to one of the allowed values',
                             };
                             if (vErrors === null) {
-                              vErrors = [err189];
+                              vErrors = [err188];
                             } else {
-                              vErrors.push(err189);
+                              vErrors.push(err188);
                             }
                             errors++;
                           }
@@ -7451,7 +7436,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                           const data81 = data78.values;
                           if (Array.isArray(data81)) {
                             if (data81.length > 32) {
-                              const err190 = {
+                              const err189 = {
                                 instancePath:
                                   instancePath +
                                   '/spec/virtualIPs/namespaceSelector/matchExpressions/' +
@@ -7464,9 +7449,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 32 items',
                               };
                               if (vErrors === null) {
-                                vErrors = [err190];
+                                vErrors = [err189];
                               } else {
-                                vErrors.push(err190);
+                                vErrors.push(err189);
                               }
                               errors++;
                             }
@@ -7475,7 +7460,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                               const data82 = data81[i18];
                               if (typeof data82 === 'string') {
                                 if (data82.length > 63) {
-                                  const err191 = {
+                                  const err190 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/virtualIPs/namespaceSelector/matchExpressions/' +
@@ -7489,14 +7474,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 63 characters',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err191];
+                                    vErrors = [err190];
                                   } else {
-                                    vErrors.push(err191);
+                                    vErrors.push(err190);
                                   }
                                   errors++;
                                 }
                               } else {
-                                const err192 = {
+                                const err191 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/virtualIPs/namespaceSelector/matchExpressions/' +
@@ -7510,15 +7495,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err192];
+                                  vErrors = [err191];
                                 } else {
-                                  vErrors.push(err192);
+                                  vErrors.push(err191);
                                 }
                                 errors++;
                               }
                             }
                           } else {
-                            const err193 = {
+                            const err192 = {
                               instancePath:
                                 instancePath + '/spec/virtualIPs/namespaceSelector/matchExpressions/' + i17 + '/values',
                               schemaPath:
@@ -7528,15 +7513,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be array',
                             };
                             if (vErrors === null) {
-                              vErrors = [err193];
+                              vErrors = [err192];
                             } else {
-                              vErrors.push(err193);
+                              vErrors.push(err192);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err194 = {
+                        const err193 = {
                           instancePath: instancePath + '/spec/virtualIPs/namespaceSelector/matchExpressions/' + i17,
                           schemaPath:
                             '#/properties/spec/properties/virtualIPs/properties/namespaceSelector/properties/matchExpressions/items/type',
@@ -7545,15 +7530,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be object',
                         };
                         if (vErrors === null) {
-                          vErrors = [err194];
+                          vErrors = [err193];
                         } else {
-                          vErrors.push(err194);
+                          vErrors.push(err193);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err195 = {
+                    const err194 = {
                       instancePath: instancePath + '/spec/virtualIPs/namespaceSelector/matchExpressions',
                       schemaPath:
                         '#/properties/spec/properties/virtualIPs/properties/namespaceSelector/properties/matchExpressions/type',
@@ -7562,15 +7547,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be array',
                     };
                     if (vErrors === null) {
-                      vErrors = [err195];
+                      vErrors = [err194];
                     } else {
-                      vErrors.push(err195);
+                      vErrors.push(err194);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err196 = {
+                const err195 = {
                   instancePath: instancePath + '/spec/virtualIPs/namespaceSelector',
                   schemaPath: '#/properties/spec/properties/virtualIPs/properties/namespaceSelector/type',
                   keyword: 'type',
@@ -7578,15 +7563,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err196];
+                  vErrors = [err195];
                 } else {
-                  vErrors.push(err196);
+                  vErrors.push(err195);
                 }
                 errors++;
               }
             }
           } else {
-            const err197 = {
+            const err196 = {
               instancePath: instancePath + '/spec/virtualIPs',
               schemaPath: '#/properties/spec/properties/virtualIPs/type',
               keyword: 'type',
@@ -7594,9 +7579,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err197];
+              vErrors = [err196];
             } else {
-              vErrors.push(err197);
+              vErrors.push(err196);
             }
             errors++;
           }
@@ -7606,12 +7591,30 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
           if (data83 && typeof data83 == 'object' && !Array.isArray(data83)) {
             for (const key24 in data83) {
               if (!(key24 === 'addressesPerNamespace')) {
-                const err198 = {
+                const err197 = {
                   instancePath: instancePath + '/spec/limits',
                   schemaPath: '#/properties/spec/properties/limits/additionalProperties',
                   keyword: 'additionalProperties',
                   params: { additionalProperty: key24 },
                   message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err197];
+                } else {
+                  vErrors.push(err197);
+                }
+                errors++;
+              }
+            }
+            if (data83.addressesPerNamespace !== undefined) {
+              const data84 = data83.addressesPerNamespace;
+              if (!(typeof data84 == 'number' && !(data84 % 1) && !isNaN(data84) && isFinite(data84))) {
+                const err198 = {
+                  instancePath: instancePath + '/spec/limits/addressesPerNamespace',
+                  schemaPath: '#/properties/spec/properties/limits/properties/addressesPerNamespace/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
                 };
                 if (vErrors === null) {
                   vErrors = [err198];
@@ -7620,32 +7623,29 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 }
                 errors++;
               }
-            }
-            if (data83.addressesPerNamespace !== undefined) {
-              const data84 = data83.addressesPerNamespace;
-              if (!(typeof data84 == 'number' && !(data84 % 1) && !isNaN(data84) && isFinite(data84))) {
-                const err199 = {
-                  instancePath: instancePath + '/spec/limits/addressesPerNamespace',
-                  schemaPath: '#/properties/spec/properties/limits/properties/addressesPerNamespace/type',
-                  keyword: 'type',
-                  params: { type: 'integer' },
-                  message: 'must be integer',
-                };
-                if (vErrors === null) {
-                  vErrors = [err199];
-                } else {
-                  vErrors.push(err199);
-                }
-                errors++;
-              }
               if (typeof data84 == 'number' && isFinite(data84)) {
                 if (data84 > 1000000 || isNaN(data84)) {
-                  const err200 = {
+                  const err199 = {
                     instancePath: instancePath + '/spec/limits/addressesPerNamespace',
                     schemaPath: '#/properties/spec/properties/limits/properties/addressesPerNamespace/maximum',
                     keyword: 'maximum',
                     params: { comparison: '<=', limit: 1000000 },
                     message: 'must be <= 1000000',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err199];
+                  } else {
+                    vErrors.push(err199);
+                  }
+                  errors++;
+                }
+                if (data84 < 1 || isNaN(data84)) {
+                  const err200 = {
+                    instancePath: instancePath + '/spec/limits/addressesPerNamespace',
+                    schemaPath: '#/properties/spec/properties/limits/properties/addressesPerNamespace/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 1 },
+                    message: 'must be >= 1',
                   };
                   if (vErrors === null) {
                     vErrors = [err200];
@@ -7654,25 +7654,10 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data84 < 1 || isNaN(data84)) {
-                  const err201 = {
-                    instancePath: instancePath + '/spec/limits/addressesPerNamespace',
-                    schemaPath: '#/properties/spec/properties/limits/properties/addressesPerNamespace/minimum',
-                    keyword: 'minimum',
-                    params: { comparison: '>=', limit: 1 },
-                    message: 'must be >= 1',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err201];
-                  } else {
-                    vErrors.push(err201);
-                  }
-                  errors++;
-                }
               }
             }
           } else {
-            const err202 = {
+            const err201 = {
               instancePath: instancePath + '/spec/limits',
               schemaPath: '#/properties/spec/properties/limits/type',
               keyword: 'type',
@@ -7680,9 +7665,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err202];
+              vErrors = [err201];
             } else {
-              vErrors.push(err202);
+              vErrors.push(err201);
             }
             errors++;
           }
@@ -7691,7 +7676,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
           const data85 = data3.qos;
           if (data85 && typeof data85 == 'object' && !Array.isArray(data85)) {
             if (data85.marking === undefined) {
-              const err203 = {
+              const err202 = {
                 instancePath: instancePath + '/spec/qos',
                 schemaPath: '#/properties/spec/properties/qos/required',
                 keyword: 'required',
@@ -7699,15 +7684,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'marking' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err203];
+                vErrors = [err202];
               } else {
-                vErrors.push(err203);
+                vErrors.push(err202);
               }
               errors++;
             }
             for (const key25 in data85) {
               if (!(key25 === 'ingress' || key25 === 'egress' || key25 === 'marking')) {
-                const err204 = {
+                const err203 = {
                   instancePath: instancePath + '/spec/qos',
                   schemaPath: '#/properties/spec/properties/qos/additionalProperties',
                   keyword: 'additionalProperties',
@@ -7715,9 +7700,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err204];
+                  vErrors = [err203];
                 } else {
-                  vErrors.push(err204);
+                  vErrors.push(err203);
                 }
                 errors++;
               }
@@ -7726,7 +7711,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               const data86 = data85.ingress;
               if (data86 && typeof data86 == 'object' && !Array.isArray(data86)) {
                 if (data86.rate === undefined) {
-                  const err205 = {
+                  const err204 = {
                     instancePath: instancePath + '/spec/qos/ingress',
                     schemaPath: '#/properties/spec/properties/qos/properties/ingress/required',
                     keyword: 'required',
@@ -7734,15 +7719,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'rate' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err205];
+                    vErrors = [err204];
                   } else {
-                    vErrors.push(err205);
+                    vErrors.push(err204);
                   }
                   errors++;
                 }
                 for (const key26 in data86) {
                   if (!(key26 === 'rate' || key26 === 'burst')) {
-                    const err206 = {
+                    const err205 = {
                       instancePath: instancePath + '/spec/qos/ingress',
                       schemaPath: '#/properties/spec/properties/qos/properties/ingress/additionalProperties',
                       keyword: 'additionalProperties',
@@ -7750,9 +7735,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
-                      vErrors = [err206];
+                      vErrors = [err205];
                     } else {
-                      vErrors.push(err206);
+                      vErrors.push(err205);
                     }
                     errors++;
                   }
@@ -7761,7 +7746,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   const data87 = data86.rate;
                   if (typeof data87 === 'string') {
                     if (data87.length > 32) {
-                      const err207 = {
+                      const err206 = {
                         instancePath: instancePath + '/spec/qos/ingress/rate',
                         schemaPath: '#/properties/spec/properties/qos/properties/ingress/properties/rate/maxLength',
                         keyword: 'maxLength',
@@ -7769,14 +7754,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 32 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err207];
+                        vErrors = [err206];
                       } else {
-                        vErrors.push(err207);
+                        vErrors.push(err206);
                       }
                       errors++;
                     }
                   } else {
-                    const err208 = {
+                    const err207 = {
                       instancePath: instancePath + '/spec/qos/ingress/rate',
                       schemaPath: '#/properties/spec/properties/qos/properties/ingress/properties/rate/type',
                       keyword: 'type',
@@ -7784,9 +7769,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err208];
+                      vErrors = [err207];
                     } else {
-                      vErrors.push(err208);
+                      vErrors.push(err207);
                     }
                     errors++;
                   }
@@ -7795,7 +7780,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   const data88 = data86.burst;
                   if (typeof data88 === 'string') {
                     if (data88.length > 32) {
-                      const err209 = {
+                      const err208 = {
                         instancePath: instancePath + '/spec/qos/ingress/burst',
                         schemaPath: '#/properties/spec/properties/qos/properties/ingress/properties/burst/maxLength',
                         keyword: 'maxLength',
@@ -7803,14 +7788,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 32 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err209];
+                        vErrors = [err208];
                       } else {
-                        vErrors.push(err209);
+                        vErrors.push(err208);
                       }
                       errors++;
                     }
                   } else {
-                    const err210 = {
+                    const err209 = {
                       instancePath: instancePath + '/spec/qos/ingress/burst',
                       schemaPath: '#/properties/spec/properties/qos/properties/ingress/properties/burst/type',
                       keyword: 'type',
@@ -7818,15 +7803,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err210];
+                      vErrors = [err209];
                     } else {
-                      vErrors.push(err210);
+                      vErrors.push(err209);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err211 = {
+                const err210 = {
                   instancePath: instancePath + '/spec/qos/ingress',
                   schemaPath: '#/properties/spec/properties/qos/properties/ingress/type',
                   keyword: 'type',
@@ -7834,9 +7819,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err211];
+                  vErrors = [err210];
                 } else {
-                  vErrors.push(err211);
+                  vErrors.push(err210);
                 }
                 errors++;
               }
@@ -7845,7 +7830,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               const data89 = data85.egress;
               if (data89 && typeof data89 == 'object' && !Array.isArray(data89)) {
                 if (data89.rate === undefined) {
-                  const err212 = {
+                  const err211 = {
                     instancePath: instancePath + '/spec/qos/egress',
                     schemaPath: '#/properties/spec/properties/qos/properties/egress/required',
                     keyword: 'required',
@@ -7853,15 +7838,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'rate' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err212];
+                    vErrors = [err211];
                   } else {
-                    vErrors.push(err212);
+                    vErrors.push(err211);
                   }
                   errors++;
                 }
                 for (const key27 in data89) {
                   if (!(key27 === 'rate' || key27 === 'burst')) {
-                    const err213 = {
+                    const err212 = {
                       instancePath: instancePath + '/spec/qos/egress',
                       schemaPath: '#/properties/spec/properties/qos/properties/egress/additionalProperties',
                       keyword: 'additionalProperties',
@@ -7869,9 +7854,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
-                      vErrors = [err213];
+                      vErrors = [err212];
                     } else {
-                      vErrors.push(err213);
+                      vErrors.push(err212);
                     }
                     errors++;
                   }
@@ -7880,7 +7865,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   const data90 = data89.rate;
                   if (typeof data90 === 'string') {
                     if (data90.length > 32) {
-                      const err214 = {
+                      const err213 = {
                         instancePath: instancePath + '/spec/qos/egress/rate',
                         schemaPath: '#/properties/spec/properties/qos/properties/egress/properties/rate/maxLength',
                         keyword: 'maxLength',
@@ -7888,14 +7873,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 32 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err214];
+                        vErrors = [err213];
                       } else {
-                        vErrors.push(err214);
+                        vErrors.push(err213);
                       }
                       errors++;
                     }
                   } else {
-                    const err215 = {
+                    const err214 = {
                       instancePath: instancePath + '/spec/qos/egress/rate',
                       schemaPath: '#/properties/spec/properties/qos/properties/egress/properties/rate/type',
                       keyword: 'type',
@@ -7903,9 +7888,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err215];
+                      vErrors = [err214];
                     } else {
-                      vErrors.push(err215);
+                      vErrors.push(err214);
                     }
                     errors++;
                   }
@@ -7914,7 +7899,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   const data91 = data89.burst;
                   if (typeof data91 === 'string') {
                     if (data91.length > 32) {
-                      const err216 = {
+                      const err215 = {
                         instancePath: instancePath + '/spec/qos/egress/burst',
                         schemaPath: '#/properties/spec/properties/qos/properties/egress/properties/burst/maxLength',
                         keyword: 'maxLength',
@@ -7922,14 +7907,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 32 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err216];
+                        vErrors = [err215];
                       } else {
-                        vErrors.push(err216);
+                        vErrors.push(err215);
                       }
                       errors++;
                     }
                   } else {
-                    const err217 = {
+                    const err216 = {
                       instancePath: instancePath + '/spec/qos/egress/burst',
                       schemaPath: '#/properties/spec/properties/qos/properties/egress/properties/burst/type',
                       keyword: 'type',
@@ -7937,20 +7922,38 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err217];
+                      vErrors = [err216];
                     } else {
-                      vErrors.push(err217);
+                      vErrors.push(err216);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err218 = {
+                const err217 = {
                   instancePath: instancePath + '/spec/qos/egress',
                   schemaPath: '#/properties/spec/properties/qos/properties/egress/type',
                   keyword: 'type',
                   params: { type: 'object' },
                   message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err217];
+                } else {
+                  vErrors.push(err217);
+                }
+                errors++;
+              }
+            }
+            if (data85.marking !== undefined) {
+              const data92 = data85.marking;
+              if (typeof data92 !== 'string') {
+                const err218 = {
+                  instancePath: instancePath + '/spec/qos/marking',
+                  schemaPath: '#/properties/spec/properties/qos/properties/marking/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
                 };
                 if (vErrors === null) {
                   vErrors = [err218];
@@ -7959,16 +7962,13 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 }
                 errors++;
               }
-            }
-            if (data85.marking !== undefined) {
-              const data92 = data85.marking;
-              if (typeof data92 !== 'string') {
+              if (!(data92 === 'Allowed' || data92 === 'Denied')) {
                 const err219 = {
                   instancePath: instancePath + '/spec/qos/marking',
-                  schemaPath: '#/properties/spec/properties/qos/properties/marking/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
+                  schemaPath: '#/properties/spec/properties/qos/properties/marking/enum',
+                  keyword: 'enum',
+                  params: { allowedValues: schema14.properties.spec.properties.qos.properties.marking.enum },
+                  message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
                   vErrors = [err219];
@@ -7977,24 +7977,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 }
                 errors++;
               }
-              if (!(data92 === 'Allowed' || data92 === 'Denied')) {
-                const err220 = {
-                  instancePath: instancePath + '/spec/qos/marking',
-                  schemaPath: '#/properties/spec/properties/qos/properties/marking/enum',
-                  keyword: 'enum',
-                  params: { allowedValues: schema14.properties.spec.properties.qos.properties.marking.enum },
-                  message: 'must be equal to one of the allowed values',
-                };
-                if (vErrors === null) {
-                  vErrors = [err220];
-                } else {
-                  vErrors.push(err220);
-                }
-                errors++;
-              }
             }
           } else {
-            const err221 = {
+            const err220 = {
               instancePath: instancePath + '/spec/qos',
               schemaPath: '#/properties/spec/properties/qos/type',
               keyword: 'type',
@@ -8002,9 +7987,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err221];
+              vErrors = [err220];
             } else {
-              vErrors.push(err221);
+              vErrors.push(err220);
             }
             errors++;
           }
@@ -8013,7 +7998,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
           const data93 = data3.egress;
           if (data93 && typeof data93 == 'object' && !Array.isArray(data93)) {
             if (data93.mode === undefined) {
-              const err222 = {
+              const err221 = {
                 instancePath: instancePath + '/spec/egress',
                 schemaPath: '#/properties/spec/properties/egress/required',
                 keyword: 'required',
@@ -8021,14 +8006,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'mode' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err222];
+                vErrors = [err221];
               } else {
-                vErrors.push(err222);
+                vErrors.push(err221);
               }
               errors++;
             }
             if (data93.snat === undefined) {
-              const err223 = {
+              const err222 = {
                 instancePath: instancePath + '/spec/egress',
                 schemaPath: '#/properties/spec/properties/egress/required',
                 keyword: 'required',
@@ -8036,9 +8021,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'snat' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err223];
+                vErrors = [err222];
               } else {
-                vErrors.push(err223);
+                vErrors.push(err222);
               }
               errors++;
             }
@@ -8052,12 +8037,30 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   key28 === 'snatExceptions'
                 )
               ) {
-                const err224 = {
+                const err223 = {
                   instancePath: instancePath + '/spec/egress',
                   schemaPath: '#/properties/spec/properties/egress/additionalProperties',
                   keyword: 'additionalProperties',
                   params: { additionalProperty: key28 },
                   message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err223];
+                } else {
+                  vErrors.push(err223);
+                }
+                errors++;
+              }
+            }
+            if (data93.mode !== undefined) {
+              const data94 = data93.mode;
+              if (typeof data94 !== 'string') {
+                const err224 = {
+                  instancePath: instancePath + '/spec/egress/mode',
+                  schemaPath: '#/properties/spec/properties/egress/properties/mode/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
                 };
                 if (vErrors === null) {
                   vErrors = [err224];
@@ -8066,16 +8069,13 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 }
                 errors++;
               }
-            }
-            if (data93.mode !== undefined) {
-              const data94 = data93.mode;
-              if (typeof data94 !== 'string') {
+              if (!(data94 === 'Auto' || data94 === 'Distributed' || data94 === 'Centralized' || data94 === 'None')) {
                 const err225 = {
                   instancePath: instancePath + '/spec/egress/mode',
-                  schemaPath: '#/properties/spec/properties/egress/properties/mode/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
+                  schemaPath: '#/properties/spec/properties/egress/properties/mode/enum',
+                  keyword: 'enum',
+                  params: { allowedValues: schema14.properties.spec.properties.egress.properties.mode.enum },
+                  message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
                   vErrors = [err225];
@@ -8084,32 +8084,32 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 }
                 errors++;
               }
-              if (!(data94 === 'Auto' || data94 === 'Distributed' || data94 === 'Centralized' || data94 === 'None')) {
-                const err226 = {
-                  instancePath: instancePath + '/spec/egress/mode',
-                  schemaPath: '#/properties/spec/properties/egress/properties/mode/enum',
-                  keyword: 'enum',
-                  params: { allowedValues: schema14.properties.spec.properties.egress.properties.mode.enum },
-                  message: 'must be equal to one of the allowed values',
-                };
-                if (vErrors === null) {
-                  vErrors = [err226];
-                } else {
-                  vErrors.push(err226);
-                }
-                errors++;
-              }
             }
             if (data93.gateways !== undefined) {
               const data95 = data93.gateways;
               if (Array.isArray(data95)) {
                 if (data95.length > 4) {
-                  const err227 = {
+                  const err226 = {
                     instancePath: instancePath + '/spec/egress/gateways',
                     schemaPath: '#/properties/spec/properties/egress/properties/gateways/maxItems',
                     keyword: 'maxItems',
                     params: { limit: 4 },
                     message: 'must NOT have more than 4 items',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err226];
+                  } else {
+                    vErrors.push(err226);
+                  }
+                  errors++;
+                }
+                if (data95.length < 1) {
+                  const err227 = {
+                    instancePath: instancePath + '/spec/egress/gateways',
+                    schemaPath: '#/properties/spec/properties/egress/properties/gateways/minItems',
+                    keyword: 'minItems',
+                    params: { limit: 1 },
+                    message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
                     vErrors = [err227];
@@ -8118,27 +8118,12 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data95.length < 1) {
-                  const err228 = {
-                    instancePath: instancePath + '/spec/egress/gateways',
-                    schemaPath: '#/properties/spec/properties/egress/properties/gateways/minItems',
-                    keyword: 'minItems',
-                    params: { limit: 1 },
-                    message: 'must NOT have fewer than 1 items',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err228];
-                  } else {
-                    vErrors.push(err228);
-                  }
-                  errors++;
-                }
                 const len18 = data95.length;
                 for (let i19 = 0; i19 < len18; i19++) {
                   const data96 = data95[i19];
                   if (typeof data96 === 'string') {
                     if (data96.length > 63) {
-                      const err229 = {
+                      const err228 = {
                         instancePath: instancePath + '/spec/egress/gateways/' + i19,
                         schemaPath: '#/properties/spec/properties/egress/properties/gateways/items/maxLength',
                         keyword: 'maxLength',
@@ -8146,14 +8131,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 63 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err229];
+                        vErrors = [err228];
                       } else {
-                        vErrors.push(err229);
+                        vErrors.push(err228);
                       }
                       errors++;
                     }
                   } else {
-                    const err230 = {
+                    const err229 = {
                       instancePath: instancePath + '/spec/egress/gateways/' + i19,
                       schemaPath: '#/properties/spec/properties/egress/properties/gateways/items/type',
                       keyword: 'type',
@@ -8161,9 +8146,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err230];
+                      vErrors = [err229];
                     } else {
-                      vErrors.push(err230);
+                      vErrors.push(err229);
                     }
                     errors++;
                   }
@@ -8179,7 +8164,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                     }
                     if (typeof indices1[item1] == 'number') {
                       j1 = indices1[item1];
-                      const err231 = {
+                      const err230 = {
                         instancePath: instancePath + '/spec/egress/gateways',
                         schemaPath: '#/properties/spec/properties/egress/properties/gateways/uniqueItems',
                         keyword: 'uniqueItems',
@@ -8187,9 +8172,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have duplicate items (items ## ' + j1 + ' and ' + i20 + ' are identical)',
                       };
                       if (vErrors === null) {
-                        vErrors = [err231];
+                        vErrors = [err230];
                       } else {
-                        vErrors.push(err231);
+                        vErrors.push(err230);
                       }
                       errors++;
                       break;
@@ -8198,12 +8183,30 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                 }
               } else {
-                const err232 = {
+                const err231 = {
                   instancePath: instancePath + '/spec/egress/gateways',
                   schemaPath: '#/properties/spec/properties/egress/properties/gateways/type',
                   keyword: 'type',
                   params: { type: 'array' },
                   message: 'must be array',
+                };
+                if (vErrors === null) {
+                  vErrors = [err231];
+                } else {
+                  vErrors.push(err231);
+                }
+                errors++;
+              }
+            }
+            if (data93.snat !== undefined) {
+              const data97 = data93.snat;
+              if (typeof data97 !== 'string') {
+                const err232 = {
+                  instancePath: instancePath + '/spec/egress/snat',
+                  schemaPath: '#/properties/spec/properties/egress/properties/snat/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
                 };
                 if (vErrors === null) {
                   vErrors = [err232];
@@ -8212,16 +8215,13 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 }
                 errors++;
               }
-            }
-            if (data93.snat !== undefined) {
-              const data97 = data93.snat;
-              if (typeof data97 !== 'string') {
+              if (!(data97 === 'Enabled' || data97 === 'Disabled')) {
                 const err233 = {
                   instancePath: instancePath + '/spec/egress/snat',
-                  schemaPath: '#/properties/spec/properties/egress/properties/snat/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
+                  schemaPath: '#/properties/spec/properties/egress/properties/snat/enum',
+                  keyword: 'enum',
+                  params: { allowedValues: schema14.properties.spec.properties.egress.properties.snat.enum },
+                  message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
                   vErrors = [err233];
@@ -8230,32 +8230,32 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 }
                 errors++;
               }
-              if (!(data97 === 'Enabled' || data97 === 'Disabled')) {
-                const err234 = {
-                  instancePath: instancePath + '/spec/egress/snat',
-                  schemaPath: '#/properties/spec/properties/egress/properties/snat/enum',
-                  keyword: 'enum',
-                  params: { allowedValues: schema14.properties.spec.properties.egress.properties.snat.enum },
-                  message: 'must be equal to one of the allowed values',
-                };
-                if (vErrors === null) {
-                  vErrors = [err234];
-                } else {
-                  vErrors.push(err234);
-                }
-                errors++;
-              }
             }
             if (data93.snatAddresses !== undefined) {
               const data98 = data93.snatAddresses;
               if (Array.isArray(data98)) {
                 if (data98.length > 2) {
-                  const err235 = {
+                  const err234 = {
                     instancePath: instancePath + '/spec/egress/snatAddresses',
                     schemaPath: '#/properties/spec/properties/egress/properties/snatAddresses/maxItems',
                     keyword: 'maxItems',
                     params: { limit: 2 },
                     message: 'must NOT have more than 2 items',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err234];
+                  } else {
+                    vErrors.push(err234);
+                  }
+                  errors++;
+                }
+                if (data98.length < 1) {
+                  const err235 = {
+                    instancePath: instancePath + '/spec/egress/snatAddresses',
+                    schemaPath: '#/properties/spec/properties/egress/properties/snatAddresses/minItems',
+                    keyword: 'minItems',
+                    params: { limit: 1 },
+                    message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
                     vErrors = [err235];
@@ -8264,27 +8264,12 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data98.length < 1) {
-                  const err236 = {
-                    instancePath: instancePath + '/spec/egress/snatAddresses',
-                    schemaPath: '#/properties/spec/properties/egress/properties/snatAddresses/minItems',
-                    keyword: 'minItems',
-                    params: { limit: 1 },
-                    message: 'must NOT have fewer than 1 items',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err236];
-                  } else {
-                    vErrors.push(err236);
-                  }
-                  errors++;
-                }
                 const len19 = data98.length;
                 for (let i21 = 0; i21 < len19; i21++) {
                   const data99 = data98[i21];
                   if (typeof data99 === 'string') {
                     if (data99.length > 64) {
-                      const err237 = {
+                      const err236 = {
                         instancePath: instancePath + '/spec/egress/snatAddresses/' + i21,
                         schemaPath: '#/properties/spec/properties/egress/properties/snatAddresses/items/maxLength',
                         keyword: 'maxLength',
@@ -8292,14 +8277,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 64 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err237];
+                        vErrors = [err236];
                       } else {
-                        vErrors.push(err237);
+                        vErrors.push(err236);
                       }
                       errors++;
                     }
                   } else {
-                    const err238 = {
+                    const err237 = {
                       instancePath: instancePath + '/spec/egress/snatAddresses/' + i21,
                       schemaPath: '#/properties/spec/properties/egress/properties/snatAddresses/items/type',
                       keyword: 'type',
@@ -8307,15 +8292,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err238];
+                      vErrors = [err237];
                     } else {
-                      vErrors.push(err238);
+                      vErrors.push(err237);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err239 = {
+                const err238 = {
                   instancePath: instancePath + '/spec/egress/snatAddresses',
                   schemaPath: '#/properties/spec/properties/egress/properties/snatAddresses/type',
                   keyword: 'type',
@@ -8323,9 +8308,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err239];
+                  vErrors = [err238];
                 } else {
-                  vErrors.push(err239);
+                  vErrors.push(err238);
                 }
                 errors++;
               }
@@ -8334,12 +8319,27 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               const data100 = data93.snatExceptions;
               if (Array.isArray(data100)) {
                 if (data100.length > 64) {
-                  const err240 = {
+                  const err239 = {
                     instancePath: instancePath + '/spec/egress/snatExceptions',
                     schemaPath: '#/properties/spec/properties/egress/properties/snatExceptions/maxItems',
                     keyword: 'maxItems',
                     params: { limit: 64 },
                     message: 'must NOT have more than 64 items',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err239];
+                  } else {
+                    vErrors.push(err239);
+                  }
+                  errors++;
+                }
+                if (data100.length < 1) {
+                  const err240 = {
+                    instancePath: instancePath + '/spec/egress/snatExceptions',
+                    schemaPath: '#/properties/spec/properties/egress/properties/snatExceptions/minItems',
+                    keyword: 'minItems',
+                    params: { limit: 1 },
+                    message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
                     vErrors = [err240];
@@ -8348,27 +8348,12 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data100.length < 1) {
-                  const err241 = {
-                    instancePath: instancePath + '/spec/egress/snatExceptions',
-                    schemaPath: '#/properties/spec/properties/egress/properties/snatExceptions/minItems',
-                    keyword: 'minItems',
-                    params: { limit: 1 },
-                    message: 'must NOT have fewer than 1 items',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err241];
-                  } else {
-                    vErrors.push(err241);
-                  }
-                  errors++;
-                }
                 const len20 = data100.length;
                 for (let i22 = 0; i22 < len20; i22++) {
                   const data101 = data100[i22];
                   if (typeof data101 === 'string') {
                     if (data101.length > 64) {
-                      const err242 = {
+                      const err241 = {
                         instancePath: instancePath + '/spec/egress/snatExceptions/' + i22,
                         schemaPath: '#/properties/spec/properties/egress/properties/snatExceptions/items/maxLength',
                         keyword: 'maxLength',
@@ -8376,14 +8361,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 64 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err242];
+                        vErrors = [err241];
                       } else {
-                        vErrors.push(err242);
+                        vErrors.push(err241);
                       }
                       errors++;
                     }
                   } else {
-                    const err243 = {
+                    const err242 = {
                       instancePath: instancePath + '/spec/egress/snatExceptions/' + i22,
                       schemaPath: '#/properties/spec/properties/egress/properties/snatExceptions/items/type',
                       keyword: 'type',
@@ -8391,9 +8376,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err243];
+                      vErrors = [err242];
                     } else {
-                      vErrors.push(err243);
+                      vErrors.push(err242);
                     }
                     errors++;
                   }
@@ -8409,7 +8394,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                     }
                     if (typeof indices2[item2] == 'number') {
                       j2 = indices2[item2];
-                      const err244 = {
+                      const err243 = {
                         instancePath: instancePath + '/spec/egress/snatExceptions',
                         schemaPath: '#/properties/spec/properties/egress/properties/snatExceptions/uniqueItems',
                         keyword: 'uniqueItems',
@@ -8417,9 +8402,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have duplicate items (items ## ' + j2 + ' and ' + i23 + ' are identical)',
                       };
                       if (vErrors === null) {
-                        vErrors = [err244];
+                        vErrors = [err243];
                       } else {
-                        vErrors.push(err244);
+                        vErrors.push(err243);
                       }
                       errors++;
                       break;
@@ -8428,7 +8413,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                 }
               } else {
-                const err245 = {
+                const err244 = {
                   instancePath: instancePath + '/spec/egress/snatExceptions',
                   schemaPath: '#/properties/spec/properties/egress/properties/snatExceptions/type',
                   keyword: 'type',
@@ -8436,15 +8421,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err245];
+                  vErrors = [err244];
                 } else {
-                  vErrors.push(err245);
+                  vErrors.push(err244);
                 }
                 errors++;
               }
             }
           } else {
-            const err246 = {
+            const err245 = {
               instancePath: instancePath + '/spec/egress',
               schemaPath: '#/properties/spec/properties/egress/type',
               keyword: 'type',
@@ -8452,9 +8437,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err246];
+              vErrors = [err245];
             } else {
-              vErrors.push(err246);
+              vErrors.push(err245);
             }
             errors++;
           }
@@ -8463,7 +8448,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
           const data102 = data3.isolation;
           if (data102 && typeof data102 == 'object' && !Array.isArray(data102)) {
             if (data102.mode === undefined) {
-              const err247 = {
+              const err246 = {
                 instancePath: instancePath + '/spec/isolation',
                 schemaPath: '#/properties/spec/properties/isolation/required',
                 keyword: 'required',
@@ -8471,20 +8456,38 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'mode' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err247];
+                vErrors = [err246];
               } else {
-                vErrors.push(err247);
+                vErrors.push(err246);
               }
               errors++;
             }
             for (const key29 in data102) {
               if (!(key29 === 'mode' || key29 === 'allowFrom')) {
-                const err248 = {
+                const err247 = {
                   instancePath: instancePath + '/spec/isolation',
                   schemaPath: '#/properties/spec/properties/isolation/additionalProperties',
                   keyword: 'additionalProperties',
                   params: { additionalProperty: key29 },
                   message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err247];
+                } else {
+                  vErrors.push(err247);
+                }
+                errors++;
+              }
+            }
+            if (data102.mode !== undefined) {
+              const data103 = data102.mode;
+              if (typeof data103 !== 'string') {
+                const err248 = {
+                  instancePath: instancePath + '/spec/isolation/mode',
+                  schemaPath: '#/properties/spec/properties/isolation/properties/mode/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
                 };
                 if (vErrors === null) {
                   vErrors = [err248];
@@ -8493,16 +8496,13 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 }
                 errors++;
               }
-            }
-            if (data102.mode !== undefined) {
-              const data103 = data102.mode;
-              if (typeof data103 !== 'string') {
+              if (!(data103 === 'Open' || data103 === 'Private')) {
                 const err249 = {
                   instancePath: instancePath + '/spec/isolation/mode',
-                  schemaPath: '#/properties/spec/properties/isolation/properties/mode/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
+                  schemaPath: '#/properties/spec/properties/isolation/properties/mode/enum',
+                  keyword: 'enum',
+                  params: { allowedValues: schema14.properties.spec.properties.isolation.properties.mode.enum },
+                  message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
                   vErrors = [err249];
@@ -8511,27 +8511,12 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 }
                 errors++;
               }
-              if (!(data103 === 'Open' || data103 === 'Private')) {
-                const err250 = {
-                  instancePath: instancePath + '/spec/isolation/mode',
-                  schemaPath: '#/properties/spec/properties/isolation/properties/mode/enum',
-                  keyword: 'enum',
-                  params: { allowedValues: schema14.properties.spec.properties.isolation.properties.mode.enum },
-                  message: 'must be equal to one of the allowed values',
-                };
-                if (vErrors === null) {
-                  vErrors = [err250];
-                } else {
-                  vErrors.push(err250);
-                }
-                errors++;
-              }
             }
             if (data102.allowFrom !== undefined) {
               const data104 = data102.allowFrom;
               if (Array.isArray(data104)) {
                 if (data104.length > 64) {
-                  const err251 = {
+                  const err250 = {
                     instancePath: instancePath + '/spec/isolation/allowFrom',
                     schemaPath: '#/properties/spec/properties/isolation/properties/allowFrom/maxItems',
                     keyword: 'maxItems',
@@ -8539,9 +8524,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 64 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err251];
+                    vErrors = [err250];
                   } else {
-                    vErrors.push(err251);
+                    vErrors.push(err250);
                   }
                   errors++;
                 }
@@ -8551,7 +8536,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   if (data105 && typeof data105 == 'object' && !Array.isArray(data105)) {
                     for (const key30 in data105) {
                       if (!(key30 === 'subnet' || key30 === 'cidr')) {
-                        const err252 = {
+                        const err251 = {
                           instancePath: instancePath + '/spec/isolation/allowFrom/' + i24,
                           schemaPath:
                             '#/properties/spec/properties/isolation/properties/allowFrom/items/additionalProperties',
@@ -8560,9 +8545,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must NOT have additional properties',
                         };
                         if (vErrors === null) {
-                          vErrors = [err252];
+                          vErrors = [err251];
                         } else {
-                          vErrors.push(err252);
+                          vErrors.push(err251);
                         }
                         errors++;
                       }
@@ -8571,7 +8556,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       const data106 = data105.subnet;
                       if (typeof data106 === 'string') {
                         if (data106.length > 63) {
-                          const err253 = {
+                          const err252 = {
                             instancePath: instancePath + '/spec/isolation/allowFrom/' + i24 + '/subnet',
                             schemaPath:
                               '#/properties/spec/properties/isolation/properties/allowFrom/items/properties/subnet/maxLength',
@@ -8580,14 +8565,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 63 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err253];
+                            vErrors = [err252];
                           } else {
-                            vErrors.push(err253);
+                            vErrors.push(err252);
                           }
                           errors++;
                         }
                       } else {
-                        const err254 = {
+                        const err253 = {
                           instancePath: instancePath + '/spec/isolation/allowFrom/' + i24 + '/subnet',
                           schemaPath:
                             '#/properties/spec/properties/isolation/properties/allowFrom/items/properties/subnet/type',
@@ -8596,9 +8581,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be string',
                         };
                         if (vErrors === null) {
-                          vErrors = [err254];
+                          vErrors = [err253];
                         } else {
-                          vErrors.push(err254);
+                          vErrors.push(err253);
                         }
                         errors++;
                       }
@@ -8607,7 +8592,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       const data107 = data105.cidr;
                       if (typeof data107 === 'string') {
                         if (data107.length > 64) {
-                          const err255 = {
+                          const err254 = {
                             instancePath: instancePath + '/spec/isolation/allowFrom/' + i24 + '/cidr',
                             schemaPath:
                               '#/properties/spec/properties/isolation/properties/allowFrom/items/properties/cidr/maxLength',
@@ -8616,14 +8601,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 64 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err255];
+                            vErrors = [err254];
                           } else {
-                            vErrors.push(err255);
+                            vErrors.push(err254);
                           }
                           errors++;
                         }
                       } else {
-                        const err256 = {
+                        const err255 = {
                           instancePath: instancePath + '/spec/isolation/allowFrom/' + i24 + '/cidr',
                           schemaPath:
                             '#/properties/spec/properties/isolation/properties/allowFrom/items/properties/cidr/type',
@@ -8632,15 +8617,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be string',
                         };
                         if (vErrors === null) {
-                          vErrors = [err256];
+                          vErrors = [err255];
                         } else {
-                          vErrors.push(err256);
+                          vErrors.push(err255);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err257 = {
+                    const err256 = {
                       instancePath: instancePath + '/spec/isolation/allowFrom/' + i24,
                       schemaPath: '#/properties/spec/properties/isolation/properties/allowFrom/items/type',
                       keyword: 'type',
@@ -8648,15 +8633,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err257];
+                      vErrors = [err256];
                     } else {
-                      vErrors.push(err257);
+                      vErrors.push(err256);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err258 = {
+                const err257 = {
                   instancePath: instancePath + '/spec/isolation/allowFrom',
                   schemaPath: '#/properties/spec/properties/isolation/properties/allowFrom/type',
                   keyword: 'type',
@@ -8664,15 +8649,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err258];
+                  vErrors = [err257];
                 } else {
-                  vErrors.push(err258);
+                  vErrors.push(err257);
                 }
                 errors++;
               }
             }
           } else {
-            const err259 = {
+            const err258 = {
               instancePath: instancePath + '/spec/isolation',
               schemaPath: '#/properties/spec/properties/isolation/type',
               keyword: 'type',
@@ -8680,9 +8665,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err259];
+              vErrors = [err258];
             } else {
-              vErrors.push(err259);
+              vErrors.push(err258);
             }
             errors++;
           }
@@ -8691,7 +8676,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
           const data108 = data3.dhcp;
           if (data108 && typeof data108 == 'object' && !Array.isArray(data108)) {
             if (data108.mode === undefined) {
-              const err260 = {
+              const err259 = {
                 instancePath: instancePath + '/spec/dhcp',
                 schemaPath: '#/properties/spec/properties/dhcp/required',
                 keyword: 'required',
@@ -8699,14 +8684,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'mode' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err260];
+                vErrors = [err259];
               } else {
-                vErrors.push(err260);
+                vErrors.push(err259);
               }
               errors++;
             }
             if (data108.leaseSeconds === undefined) {
-              const err261 = {
+              const err260 = {
                 instancePath: instancePath + '/spec/dhcp',
                 schemaPath: '#/properties/spec/properties/dhcp/required',
                 keyword: 'required',
@@ -8714,9 +8699,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'leaseSeconds' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err261];
+                vErrors = [err260];
               } else {
-                vErrors.push(err261);
+                vErrors.push(err260);
               }
               errors++;
             }
@@ -8730,12 +8715,30 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   key31 === 'ntpServers'
                 )
               ) {
-                const err262 = {
+                const err261 = {
                   instancePath: instancePath + '/spec/dhcp',
                   schemaPath: '#/properties/spec/properties/dhcp/additionalProperties',
                   keyword: 'additionalProperties',
                   params: { additionalProperty: key31 },
                   message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err261];
+                } else {
+                  vErrors.push(err261);
+                }
+                errors++;
+              }
+            }
+            if (data108.mode !== undefined) {
+              const data109 = data108.mode;
+              if (typeof data109 !== 'string') {
+                const err262 = {
+                  instancePath: instancePath + '/spec/dhcp/mode',
+                  schemaPath: '#/properties/spec/properties/dhcp/properties/mode/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
                 };
                 if (vErrors === null) {
                   vErrors = [err262];
@@ -8744,16 +8747,13 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 }
                 errors++;
               }
-            }
-            if (data108.mode !== undefined) {
-              const data109 = data108.mode;
-              if (typeof data109 !== 'string') {
+              if (!(data109 === 'Enabled' || data109 === 'Disabled')) {
                 const err263 = {
                   instancePath: instancePath + '/spec/dhcp/mode',
-                  schemaPath: '#/properties/spec/properties/dhcp/properties/mode/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
+                  schemaPath: '#/properties/spec/properties/dhcp/properties/mode/enum',
+                  keyword: 'enum',
+                  params: { allowedValues: schema14.properties.spec.properties.dhcp.properties.mode.enum },
+                  message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
                   vErrors = [err263];
@@ -8762,13 +8762,16 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 }
                 errors++;
               }
-              if (!(data109 === 'Enabled' || data109 === 'Disabled')) {
+            }
+            if (data108.leaseSeconds !== undefined) {
+              const data110 = data108.leaseSeconds;
+              if (!(typeof data110 == 'number' && !(data110 % 1) && !isNaN(data110) && isFinite(data110))) {
                 const err264 = {
-                  instancePath: instancePath + '/spec/dhcp/mode',
-                  schemaPath: '#/properties/spec/properties/dhcp/properties/mode/enum',
-                  keyword: 'enum',
-                  params: { allowedValues: schema14.properties.spec.properties.dhcp.properties.mode.enum },
-                  message: 'must be equal to one of the allowed values',
+                  instancePath: instancePath + '/spec/dhcp/leaseSeconds',
+                  schemaPath: '#/properties/spec/properties/dhcp/properties/leaseSeconds/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
                 };
                 if (vErrors === null) {
                   vErrors = [err264];
@@ -8777,27 +8780,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 }
                 errors++;
               }
-            }
-            if (data108.leaseSeconds !== undefined) {
-              const data110 = data108.leaseSeconds;
-              if (!(typeof data110 == 'number' && !(data110 % 1) && !isNaN(data110) && isFinite(data110))) {
-                const err265 = {
-                  instancePath: instancePath + '/spec/dhcp/leaseSeconds',
-                  schemaPath: '#/properties/spec/properties/dhcp/properties/leaseSeconds/type',
-                  keyword: 'type',
-                  params: { type: 'integer' },
-                  message: 'must be integer',
-                };
-                if (vErrors === null) {
-                  vErrors = [err265];
-                } else {
-                  vErrors.push(err265);
-                }
-                errors++;
-              }
               if (typeof data110 == 'number' && isFinite(data110)) {
                 if (data110 > 31536000 || isNaN(data110)) {
-                  const err266 = {
+                  const err265 = {
                     instancePath: instancePath + '/spec/dhcp/leaseSeconds',
                     schemaPath: '#/properties/spec/properties/dhcp/properties/leaseSeconds/maximum',
                     keyword: 'maximum',
@@ -8805,14 +8790,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 31536000',
                   };
                   if (vErrors === null) {
-                    vErrors = [err266];
+                    vErrors = [err265];
                   } else {
-                    vErrors.push(err266);
+                    vErrors.push(err265);
                   }
                   errors++;
                 }
                 if (data110 < 60 || isNaN(data110)) {
-                  const err267 = {
+                  const err266 = {
                     instancePath: instancePath + '/spec/dhcp/leaseSeconds',
                     schemaPath: '#/properties/spec/properties/dhcp/properties/leaseSeconds/minimum',
                     keyword: 'minimum',
@@ -8820,9 +8805,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 60',
                   };
                   if (vErrors === null) {
-                    vErrors = [err267];
+                    vErrors = [err266];
                   } else {
-                    vErrors.push(err267);
+                    vErrors.push(err266);
                   }
                   errors++;
                 }
@@ -8832,7 +8817,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               const data111 = data108.dnsServers;
               if (Array.isArray(data111)) {
                 if (data111.length > 4) {
-                  const err268 = {
+                  const err267 = {
                     instancePath: instancePath + '/spec/dhcp/dnsServers',
                     schemaPath: '#/properties/spec/properties/dhcp/properties/dnsServers/maxItems',
                     keyword: 'maxItems',
@@ -8840,9 +8825,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 4 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err268];
+                    vErrors = [err267];
                   } else {
-                    vErrors.push(err268);
+                    vErrors.push(err267);
                   }
                   errors++;
                 }
@@ -8851,7 +8836,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   const data112 = data111[i25];
                   if (typeof data112 === 'string') {
                     if (data112.length > 64) {
-                      const err269 = {
+                      const err268 = {
                         instancePath: instancePath + '/spec/dhcp/dnsServers/' + i25,
                         schemaPath: '#/properties/spec/properties/dhcp/properties/dnsServers/items/maxLength',
                         keyword: 'maxLength',
@@ -8859,14 +8844,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 64 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err269];
+                        vErrors = [err268];
                       } else {
-                        vErrors.push(err269);
+                        vErrors.push(err268);
                       }
                       errors++;
                     }
                   } else {
-                    const err270 = {
+                    const err269 = {
                       instancePath: instancePath + '/spec/dhcp/dnsServers/' + i25,
                       schemaPath: '#/properties/spec/properties/dhcp/properties/dnsServers/items/type',
                       keyword: 'type',
@@ -8874,15 +8859,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err270];
+                      vErrors = [err269];
                     } else {
-                      vErrors.push(err270);
+                      vErrors.push(err269);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err271 = {
+                const err270 = {
                   instancePath: instancePath + '/spec/dhcp/dnsServers',
                   schemaPath: '#/properties/spec/properties/dhcp/properties/dnsServers/type',
                   keyword: 'type',
@@ -8890,9 +8875,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err271];
+                  vErrors = [err270];
                 } else {
-                  vErrors.push(err271);
+                  vErrors.push(err270);
                 }
                 errors++;
               }
@@ -8901,7 +8886,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               const data113 = data108.searchDomains;
               if (Array.isArray(data113)) {
                 if (data113.length > 8) {
-                  const err272 = {
+                  const err271 = {
                     instancePath: instancePath + '/spec/dhcp/searchDomains',
                     schemaPath: '#/properties/spec/properties/dhcp/properties/searchDomains/maxItems',
                     keyword: 'maxItems',
@@ -8909,9 +8894,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 8 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err272];
+                    vErrors = [err271];
                   } else {
-                    vErrors.push(err272);
+                    vErrors.push(err271);
                   }
                   errors++;
                 }
@@ -8920,7 +8905,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   const data114 = data113[i26];
                   if (typeof data114 === 'string') {
                     if (data114.length > 253) {
-                      const err273 = {
+                      const err272 = {
                         instancePath: instancePath + '/spec/dhcp/searchDomains/' + i26,
                         schemaPath: '#/properties/spec/properties/dhcp/properties/searchDomains/items/maxLength',
                         keyword: 'maxLength',
@@ -8928,14 +8913,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 253 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err273];
+                        vErrors = [err272];
                       } else {
-                        vErrors.push(err273);
+                        vErrors.push(err272);
                       }
                       errors++;
                     }
                   } else {
-                    const err274 = {
+                    const err273 = {
                       instancePath: instancePath + '/spec/dhcp/searchDomains/' + i26,
                       schemaPath: '#/properties/spec/properties/dhcp/properties/searchDomains/items/type',
                       keyword: 'type',
@@ -8943,15 +8928,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err274];
+                      vErrors = [err273];
                     } else {
-                      vErrors.push(err274);
+                      vErrors.push(err273);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err275 = {
+                const err274 = {
                   instancePath: instancePath + '/spec/dhcp/searchDomains',
                   schemaPath: '#/properties/spec/properties/dhcp/properties/searchDomains/type',
                   keyword: 'type',
@@ -8959,9 +8944,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err275];
+                  vErrors = [err274];
                 } else {
-                  vErrors.push(err275);
+                  vErrors.push(err274);
                 }
                 errors++;
               }
@@ -8970,7 +8955,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               const data115 = data108.ntpServers;
               if (Array.isArray(data115)) {
                 if (data115.length > 4) {
-                  const err276 = {
+                  const err275 = {
                     instancePath: instancePath + '/spec/dhcp/ntpServers',
                     schemaPath: '#/properties/spec/properties/dhcp/properties/ntpServers/maxItems',
                     keyword: 'maxItems',
@@ -8978,9 +8963,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 4 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err276];
+                    vErrors = [err275];
                   } else {
-                    vErrors.push(err276);
+                    vErrors.push(err275);
                   }
                   errors++;
                 }
@@ -8989,7 +8974,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   const data116 = data115[i27];
                   if (typeof data116 === 'string') {
                     if (data116.length > 64) {
-                      const err277 = {
+                      const err276 = {
                         instancePath: instancePath + '/spec/dhcp/ntpServers/' + i27,
                         schemaPath: '#/properties/spec/properties/dhcp/properties/ntpServers/items/maxLength',
                         keyword: 'maxLength',
@@ -8997,14 +8982,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 64 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err277];
+                        vErrors = [err276];
                       } else {
-                        vErrors.push(err277);
+                        vErrors.push(err276);
                       }
                       errors++;
                     }
                   } else {
-                    const err278 = {
+                    const err277 = {
                       instancePath: instancePath + '/spec/dhcp/ntpServers/' + i27,
                       schemaPath: '#/properties/spec/properties/dhcp/properties/ntpServers/items/type',
                       keyword: 'type',
@@ -9012,15 +8997,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err278];
+                      vErrors = [err277];
                     } else {
-                      vErrors.push(err278);
+                      vErrors.push(err277);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err279 = {
+                const err278 = {
                   instancePath: instancePath + '/spec/dhcp/ntpServers',
                   schemaPath: '#/properties/spec/properties/dhcp/properties/ntpServers/type',
                   keyword: 'type',
@@ -9028,15 +9013,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err279];
+                  vErrors = [err278];
                 } else {
-                  vErrors.push(err279);
+                  vErrors.push(err278);
                 }
                 errors++;
               }
             }
           } else {
-            const err280 = {
+            const err279 = {
               instancePath: instancePath + '/spec/dhcp',
               schemaPath: '#/properties/spec/properties/dhcp/type',
               keyword: 'type',
@@ -9044,9 +9029,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err280];
+              vErrors = [err279];
             } else {
-              vErrors.push(err280);
+              vErrors.push(err279);
             }
             errors++;
           }
@@ -9055,7 +9040,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
           const data117 = data3.evpn;
           if (data117 && typeof data117 == 'object' && !Array.isArray(data117)) {
             if (data117.vni === undefined) {
-              const err281 = {
+              const err280 = {
                 instancePath: instancePath + '/spec/evpn',
                 schemaPath: '#/properties/spec/properties/evpn/required',
                 keyword: 'required',
@@ -9063,20 +9048,38 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'vni' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err281];
+                vErrors = [err280];
               } else {
-                vErrors.push(err281);
+                vErrors.push(err280);
               }
               errors++;
             }
             for (const key32 in data117) {
               if (!(key32 === 'vni')) {
-                const err282 = {
+                const err281 = {
                   instancePath: instancePath + '/spec/evpn',
                   schemaPath: '#/properties/spec/properties/evpn/additionalProperties',
                   keyword: 'additionalProperties',
                   params: { additionalProperty: key32 },
                   message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err281];
+                } else {
+                  vErrors.push(err281);
+                }
+                errors++;
+              }
+            }
+            if (data117.vni !== undefined) {
+              const data118 = data117.vni;
+              if (!(typeof data118 == 'number' && !(data118 % 1) && !isNaN(data118) && isFinite(data118))) {
+                const err282 = {
+                  instancePath: instancePath + '/spec/evpn/vni',
+                  schemaPath: '#/properties/spec/properties/evpn/properties/vni/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
                 };
                 if (vErrors === null) {
                   vErrors = [err282];
@@ -9085,32 +9088,29 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 }
                 errors++;
               }
-            }
-            if (data117.vni !== undefined) {
-              const data118 = data117.vni;
-              if (!(typeof data118 == 'number' && !(data118 % 1) && !isNaN(data118) && isFinite(data118))) {
-                const err283 = {
-                  instancePath: instancePath + '/spec/evpn/vni',
-                  schemaPath: '#/properties/spec/properties/evpn/properties/vni/type',
-                  keyword: 'type',
-                  params: { type: 'integer' },
-                  message: 'must be integer',
-                };
-                if (vErrors === null) {
-                  vErrors = [err283];
-                } else {
-                  vErrors.push(err283);
-                }
-                errors++;
-              }
               if (typeof data118 == 'number' && isFinite(data118)) {
                 if (data118 > 16777215 || isNaN(data118)) {
-                  const err284 = {
+                  const err283 = {
                     instancePath: instancePath + '/spec/evpn/vni',
                     schemaPath: '#/properties/spec/properties/evpn/properties/vni/maximum',
                     keyword: 'maximum',
                     params: { comparison: '<=', limit: 16777215 },
                     message: 'must be <= 16777215',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err283];
+                  } else {
+                    vErrors.push(err283);
+                  }
+                  errors++;
+                }
+                if (data118 < 1 || isNaN(data118)) {
+                  const err284 = {
+                    instancePath: instancePath + '/spec/evpn/vni',
+                    schemaPath: '#/properties/spec/properties/evpn/properties/vni/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 1 },
+                    message: 'must be >= 1',
                   };
                   if (vErrors === null) {
                     vErrors = [err284];
@@ -9119,25 +9119,10 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data118 < 1 || isNaN(data118)) {
-                  const err285 = {
-                    instancePath: instancePath + '/spec/evpn/vni',
-                    schemaPath: '#/properties/spec/properties/evpn/properties/vni/minimum',
-                    keyword: 'minimum',
-                    params: { comparison: '>=', limit: 1 },
-                    message: 'must be >= 1',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err285];
-                  } else {
-                    vErrors.push(err285);
-                  }
-                  errors++;
-                }
               }
             }
           } else {
-            const err286 = {
+            const err285 = {
               instancePath: instancePath + '/spec/evpn',
               schemaPath: '#/properties/spec/properties/evpn/type',
               keyword: 'type',
@@ -9145,9 +9130,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err286];
+              vErrors = [err285];
             } else {
-              vErrors.push(err286);
+              vErrors.push(err285);
             }
             errors++;
           }
@@ -9156,7 +9141,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
           const data119 = data3.routerAdvertisements;
           if (data119 && typeof data119 == 'object' && !Array.isArray(data119)) {
             if (data119.mode === undefined) {
-              const err287 = {
+              const err286 = {
                 instancePath: instancePath + '/spec/routerAdvertisements',
                 schemaPath: '#/properties/spec/properties/routerAdvertisements/required',
                 keyword: 'required',
@@ -9164,20 +9149,38 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'mode' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err287];
+                vErrors = [err286];
               } else {
-                vErrors.push(err287);
+                vErrors.push(err286);
               }
               errors++;
             }
             for (const key33 in data119) {
               if (!(key33 === 'mode' || key33 === 'minIntervalSeconds' || key33 === 'maxIntervalSeconds')) {
-                const err288 = {
+                const err287 = {
                   instancePath: instancePath + '/spec/routerAdvertisements',
                   schemaPath: '#/properties/spec/properties/routerAdvertisements/additionalProperties',
                   keyword: 'additionalProperties',
                   params: { additionalProperty: key33 },
                   message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err287];
+                } else {
+                  vErrors.push(err287);
+                }
+                errors++;
+              }
+            }
+            if (data119.mode !== undefined) {
+              const data120 = data119.mode;
+              if (typeof data120 !== 'string') {
+                const err288 = {
+                  instancePath: instancePath + '/spec/routerAdvertisements/mode',
+                  schemaPath: '#/properties/spec/properties/routerAdvertisements/properties/mode/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
                 };
                 if (vErrors === null) {
                   vErrors = [err288];
@@ -9186,26 +9189,8 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 }
                 errors++;
               }
-            }
-            if (data119.mode !== undefined) {
-              const data120 = data119.mode;
-              if (typeof data120 !== 'string') {
-                const err289 = {
-                  instancePath: instancePath + '/spec/routerAdvertisements/mode',
-                  schemaPath: '#/properties/spec/properties/routerAdvertisements/properties/mode/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
-                };
-                if (vErrors === null) {
-                  vErrors = [err289];
-                } else {
-                  vErrors.push(err289);
-                }
-                errors++;
-              }
               if (!(data120 === 'Disabled' || data120 === 'Stateful' || data120 === 'Stateless')) {
-                const err290 = {
+                const err289 = {
                   instancePath: instancePath + '/spec/routerAdvertisements/mode',
                   schemaPath: '#/properties/spec/properties/routerAdvertisements/properties/mode/enum',
                   keyword: 'enum',
@@ -9215,9 +9200,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
-                  vErrors = [err290];
+                  vErrors = [err289];
                 } else {
-                  vErrors.push(err290);
+                  vErrors.push(err289);
                 }
                 errors++;
               }
@@ -9225,7 +9210,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
             if (data119.minIntervalSeconds !== undefined) {
               const data121 = data119.minIntervalSeconds;
               if (!(typeof data121 == 'number' && !(data121 % 1) && !isNaN(data121) && isFinite(data121))) {
-                const err291 = {
+                const err290 = {
                   instancePath: instancePath + '/spec/routerAdvertisements/minIntervalSeconds',
                   schemaPath: '#/properties/spec/properties/routerAdvertisements/properties/minIntervalSeconds/type',
                   keyword: 'type',
@@ -9233,15 +9218,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err291];
+                  vErrors = [err290];
                 } else {
-                  vErrors.push(err291);
+                  vErrors.push(err290);
                 }
                 errors++;
               }
               if (typeof data121 == 'number' && isFinite(data121)) {
                 if (data121 > 1350 || isNaN(data121)) {
-                  const err292 = {
+                  const err291 = {
                     instancePath: instancePath + '/spec/routerAdvertisements/minIntervalSeconds',
                     schemaPath:
                       '#/properties/spec/properties/routerAdvertisements/properties/minIntervalSeconds/maximum',
@@ -9250,14 +9235,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 1350',
                   };
                   if (vErrors === null) {
-                    vErrors = [err292];
+                    vErrors = [err291];
                   } else {
-                    vErrors.push(err292);
+                    vErrors.push(err291);
                   }
                   errors++;
                 }
                 if (data121 < 3 || isNaN(data121)) {
-                  const err293 = {
+                  const err292 = {
                     instancePath: instancePath + '/spec/routerAdvertisements/minIntervalSeconds',
                     schemaPath:
                       '#/properties/spec/properties/routerAdvertisements/properties/minIntervalSeconds/minimum',
@@ -9266,9 +9251,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 3',
                   };
                   if (vErrors === null) {
-                    vErrors = [err293];
+                    vErrors = [err292];
                   } else {
-                    vErrors.push(err293);
+                    vErrors.push(err292);
                   }
                   errors++;
                 }
@@ -9277,7 +9262,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
             if (data119.maxIntervalSeconds !== undefined) {
               const data122 = data119.maxIntervalSeconds;
               if (!(typeof data122 == 'number' && !(data122 % 1) && !isNaN(data122) && isFinite(data122))) {
-                const err294 = {
+                const err293 = {
                   instancePath: instancePath + '/spec/routerAdvertisements/maxIntervalSeconds',
                   schemaPath: '#/properties/spec/properties/routerAdvertisements/properties/maxIntervalSeconds/type',
                   keyword: 'type',
@@ -9285,15 +9270,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err294];
+                  vErrors = [err293];
                 } else {
-                  vErrors.push(err294);
+                  vErrors.push(err293);
                 }
                 errors++;
               }
               if (typeof data122 == 'number' && isFinite(data122)) {
                 if (data122 > 1800 || isNaN(data122)) {
-                  const err295 = {
+                  const err294 = {
                     instancePath: instancePath + '/spec/routerAdvertisements/maxIntervalSeconds',
                     schemaPath:
                       '#/properties/spec/properties/routerAdvertisements/properties/maxIntervalSeconds/maximum',
@@ -9302,14 +9287,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 1800',
                   };
                   if (vErrors === null) {
-                    vErrors = [err295];
+                    vErrors = [err294];
                   } else {
-                    vErrors.push(err295);
+                    vErrors.push(err294);
                   }
                   errors++;
                 }
                 if (data122 < 4 || isNaN(data122)) {
-                  const err296 = {
+                  const err295 = {
                     instancePath: instancePath + '/spec/routerAdvertisements/maxIntervalSeconds',
                     schemaPath:
                       '#/properties/spec/properties/routerAdvertisements/properties/maxIntervalSeconds/minimum',
@@ -9318,16 +9303,16 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 4',
                   };
                   if (vErrors === null) {
-                    vErrors = [err296];
+                    vErrors = [err295];
                   } else {
-                    vErrors.push(err296);
+                    vErrors.push(err295);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err297 = {
+            const err296 = {
               instancePath: instancePath + '/spec/routerAdvertisements',
               schemaPath: '#/properties/spec/properties/routerAdvertisements/type',
               keyword: 'type',
@@ -9335,17 +9320,35 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err297];
+              vErrors = [err296];
             } else {
-              vErrors.push(err297);
+              vErrors.push(err296);
             }
             errors++;
           }
         }
       } else {
-        const err298 = {
+        const err297 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
+          keyword: 'type',
+          params: { type: 'object' },
+          message: 'must be object',
+        };
+        if (vErrors === null) {
+          vErrors = [err297];
+        } else {
+          vErrors.push(err297);
+        }
+        errors++;
+      }
+    }
+    if (data.status !== undefined) {
+      const data123 = data.status;
+      if (!(data123 && typeof data123 == 'object' && !Array.isArray(data123))) {
+        const err298 = {
+          instancePath: instancePath + '/status',
+          schemaPath: '#/properties/status/type',
           keyword: 'type',
           params: { type: 'object' },
           message: 'must be object',
@@ -9358,26 +9361,8 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
         errors++;
       }
     }
-    if (data.status !== undefined) {
-      const data123 = data.status;
-      if (!(data123 && typeof data123 == 'object' && !Array.isArray(data123))) {
-        const err299 = {
-          instancePath: instancePath + '/status',
-          schemaPath: '#/properties/status/type',
-          keyword: 'type',
-          params: { type: 'object' },
-          message: 'must be object',
-        };
-        if (vErrors === null) {
-          vErrors = [err299];
-        } else {
-          vErrors.push(err299);
-        }
-        errors++;
-      }
-    }
   } else {
-    const err300 = {
+    const err299 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -9385,9 +9370,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err300];
+      vErrors = [err299];
     } else {
-      vErrors.push(err300);
+      vErrors.push(err299);
     }
     errors++;
   }

@@ -14,6 +14,7 @@ import { peeringsView } from './peerings.ts';
 import { podsView } from './pods.ts';
 import { policiesView } from './policies.ts';
 import { servicesView } from './services.ts';
+import { tenancyView } from './tenancy.ts';
 
 const views = [
   addressingView,
@@ -22,6 +23,7 @@ const views = [
   encryptionView,
   hybridView,
   podsView,
+  tenancyView,
   servicesView,
   bgpView,
   clustersView,

@@ -86,7 +86,9 @@ function networkLines(network: PodNetwork | undefined): readonly string[] {
       'addresses',
       `${addresses.join(', ')} of Subnet ${subnet}${pool === undefined ? '' : ` (pool ${pool})`}, Vpc ${vpc}`,
     ],
-    ...interfaces.map((each) => [each.name, `${each.addresses.join(', ')} of Subnet ${each.subnet}`] as const),
+    ...interfaces
+      .filter((each) => each.addresses.length > 0)
+      .map((each) => [each.name, `${each.addresses.join(', ')} of Subnet ${each.subnet}`] as const),
     ['floating', floating.length === 0 ? undefined : floating.join(', ')],
     ['incoming', policiesOf(network, 'ingress')],
     ['outgoing', policiesOf(network, 'egress')],

@@ -136,6 +136,16 @@ export interface OtherEntry extends Entry {
   readonly namespace: string;
 }
 
+export interface ClaimEntry extends Entry {
+  readonly namespace: string;
+  readonly class?: string | undefined;
+  /** Absent while it is refused. */
+  readonly vpc?: string | undefined;
+}
+
+/** One fact about an object, in plain text. */
+export type Detail = readonly [term: string, text: string];
+
 /** The objects of a cluster or of manifests. */
 export interface Topology {
   readonly schema: 1;
@@ -151,6 +161,10 @@ export interface Topology {
   readonly egresses: readonly EgressEntry[];
   readonly floatingAddresses: readonly FloatingEntry[];
   readonly others: readonly OtherEntry[];
+  /** Absent without a VpcClaim. */
+  readonly claims?: readonly ClaimEntry[];
+  /** Facts about claims, forwarding, rates and Unmanaged Subnets, by ids such as `Pod/shop/web-0`. Absent without any. */
+  readonly details?: Readonly<Record<string, readonly Detail[]>>;
   /** Absent without a BGPPeer. */
   readonly bgpPeers?: readonly BGPPeerEntry[];
   /** Absent without one. */

@@ -2,13 +2,15 @@
 
 import type { Verdict } from '../../api/index.ts';
 import { mainInterface } from '../../model/addressing/pod-ip.ts';
+import { isUnmanaged } from '../../model/addressing/unmanaged.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { verdict } from '../../model/verdict.ts';
+import { type Finding, verdict } from '../../model/verdict.ts';
 import type { World } from '../../store/store.ts';
 import { ipFinding } from '../../topology/addressing/ip-findings.ts';
 import { ipReferences, subnetRefusal } from '../../topology/addressing/ip-references.ts';
 import { type AttachedPods, podsOfAttachment } from '../../topology/attachments/attachments.ts';
 import { listedServiceFinding } from '../../topology/attachments/endpoint-slices.ts';
+import { droppingHopOf } from '../../topology/peerings/dropping-hops.ts';
 import type { Report } from '../kind.ts';
 
 /** The status of one NetworkAttachment. */
@@ -21,7 +23,10 @@ export function report(world: World<Inputs>, key: string): Report | undefined {
   return {
     verdicts: {
       Accepted: verdict('Accepted', undefined),
-      ResolvedRefs: verdict('ResolvedRefs', references ?? listedServiceFinding(world, attachment)),
+      ResolvedRefs: verdict(
+        'ResolvedRefs',
+        references ?? unmanagedFinding(world, attachment) ?? listedServiceFinding(world, attachment),
+      ),
       Programmed: { status: 'True', reason: 'Programmed', message: '' },
       Ready: ready(world, attachment, pods),
     },
@@ -31,9 +36,20 @@ export function report(world: World<Inputs>, key: string): Report | undefined {
   };
 }
 
+/** Routes and endpoints need the address of the interface. */
+function unmanagedFinding(world: World<Inputs>, { spec }: Inputs['NetworkAttachment']): Finding | undefined {
+  if (!(spec.routes?.length || spec.services?.length) || !isUnmanaged(world.get('Subnet', spec.subnet ?? '')))
+    return undefined;
+  return {
+    reason: 'RefNotPermitted',
+    refs: [`Subnet/${spec.subnet}`],
+    message: `Subnet ${spec.subnet} is Unmanaged, so pods get the interface without routes and services. Remove these fields, and set routes in the pod.`,
+  };
+}
+
 function ready(
   world: World<Inputs>,
-  { meta, spec: { interface: networkInterface } }: Inputs['NetworkAttachment'],
+  { meta, spec: { interface: networkInterface, subnet = '', routes = [] } }: Inputs['NetworkAttachment'],
   { ips, refused, pending, unrequested, shadowed }: AttachedPods,
 ): Verdict {
   const [waiting] = refused;
@@ -73,7 +89,14 @@ function ready(
       reason: 'NoMatchingPods',
       message: 'No pod of this namespace matches podSelector. New pods that do get the interface.',
     };
-  return { status: 'True', reason: 'InForce', message: '' };
+  const hops = routes.flatMap(({ destination, nextHop }) =>
+    nextHop === undefined ? [] : { name: destination, nextHops: [nextHop] },
+  );
+  return {
+    status: 'True',
+    reason: 'InForce',
+    message: droppingHopOf(world, world.get('Subnet', subnet)?.spec.vpc ?? '', hops),
+  };
 }
 
 const some = (names: readonly string[]): string => `${names.slice(0, 3).join(', ')}${names.length > 3 ? ', …' : ''}`;

@@ -10,6 +10,7 @@ import { isUndecided, partName } from '../../model/vpc-claims.ts';
 import type { World } from '../../store/store.ts';
 import { classNameOf, servingClaim } from '../../topology/addressing/claimed-namespaces.ts';
 import { podsInSubnets } from '../../topology/addressing/shares.ts';
+import { droppingNextHop } from '../../topology/peerings/dropping-hops.ts';
 import { awaitedPeer } from '../../topology/self-service/consent.ts';
 import { changeOf, expansionOf } from '../../topology/self-service/expansion.ts';
 import { claimRefusal } from '../../topology/self-service/grants.ts';
@@ -101,7 +102,8 @@ function ready(world: World<Inputs>, claim: Claim): Verdict {
         'Some ranges overlap those of a peer, and are left out of the peering. Use automatic ranges for what peers must reach.',
       );
   }
-  return trueFor('Ready');
+  const vpc = claim.granted?.routes && world.get('Vpc', partName(claim.meta));
+  return verdict('Ready', undefined, vpc?.part ? droppingNextHop(world, vpc) : '');
 }
 
 function statusOf(world: World<Inputs>, { meta, granted }: Claim): Report['status'] {

@@ -1,9 +1,14 @@
 /** Pods on a physical network: those of an External Subnet that names a Vpc. */
 import type { Inputs, IPFacts } from '../facts.ts';
+import { isUnmanaged } from './unmanaged.ts';
 
 /** Whether pods of a Subnet are on a physical network. */
 export const isPhysical = (subnet: Inputs['Subnet'] | undefined): boolean =>
   subnet?.spec.type === 'External' && subnet.spec.vpc !== undefined;
+
+/** Whether interfaces in a Subnet use an uplink instead of the tunnels. That includes an Unmanaged Subnet with `physical`. */
+export const hasPhysicalPorts = (subnet: Inputs['Subnet'] | undefined): boolean =>
+  isPhysical(subnet) || (isUnmanaged(subnet) && subnet?.spec.physical !== undefined);
 
 /** Whether an IP holds the addresses of the Vpc's router on a physical network. It goes with its Subnet. */
 export const isRouterIP = ({ made, spec }: IPFacts): boolean => made && ['Subnet'].includes(spec.target?.kind ?? '');

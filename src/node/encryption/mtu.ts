@@ -1,6 +1,6 @@
 /** Lowers the MTU of the routes into the tunnels. Links keep theirs: a link drops larger packets, which other senders may still have on the way. */
 import type { KernelObject, RouteMtu } from '../../kernel/objects.ts';
-import { isPhysical } from '../../model/addressing/physical.ts';
+import { hasPhysicalPorts } from '../../model/addressing/physical.ts';
 import type { World } from '../../store/store.ts';
 import { encryptionState } from '../../topology/encryption/state.ts';
 import { nodeAttachments } from '../attachments/node-attachments.ts';
@@ -24,7 +24,7 @@ export function encryptedMtuKernel(
     const sandbox = world.get('Sandbox', key)!;
     const subnet = world.get('Subnet', world.get('IP', ipOfSandbox(sandbox))?.spec.subnet ?? '');
     // On a physical network only the agent's own routes lead into the tunnels.
-    if (!subnet || isPhysical(subnet) || sandbox.vhostSocket !== undefined || sandbox.mtu <= least) continue;
+    if (!subnet || hasPhysicalPorts(subnet) || sandbox.vhostSocket !== undefined || sandbox.mtu <= least) continue;
     const peer = sandbox.virtualFunction === undefined ? { peer: sandbox.hostInterface } : {};
     groups.set(key, [{ ...limitOf(sandbox.mtu), in: sandbox.netns, device: sandbox.ifname, ...peer }]);
   }

@@ -1,5 +1,5 @@
 /** The health of what all other features of a node need: Open vSwitch, ovn-controller, and the node's end of the tunnels. */
-import { isPhysical } from '../../model/addressing/physical.ts';
+import { hasPhysicalPorts } from '../../model/addressing/physical.ts';
 import { type Finding, noNetworkConfig, remark } from '../../model/verdict.ts';
 import { formatAddress, parseAddress } from '../../net/address.ts';
 import { tunnelOverhead } from '../../net/tunnel.ts';
@@ -109,7 +109,7 @@ function mtuFinding(world: World<AgentInputs>, node: string): Finding | undefine
   if (mtu === undefined) return undefined;
   const large = world
     .all('Subnet')
-    .filter((name) => !isPhysical(world.get('Subnet', name)))
+    .filter((name) => !hasPhysicalPorts(world.get('Subnet', name)))
     .find((name) => (world.derive(subnetNetwork, name)?.mtu ?? 0) > mtu);
   if (large === undefined) return undefined;
   return {

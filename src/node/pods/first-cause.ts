@@ -29,8 +29,10 @@ export function firstCause(chain: readonly Dependency[]): string | undefined {
     const failed = decisive
       .map((type) => conditions.find((condition) => condition.type === type))
       .find((condition) => condition?.status === 'False');
-    if (failed)
-      return `${kind} ${namespace === undefined ? '' : `${namespace}/`}${name}: ${failed.reason}: ${failed.message}`;
+    if (!failed) continue;
+    // The tenant reads this in the pod's events. The message of a Vpc or Subnet can name other tenants.
+    if (kind !== 'IP') return `${kind} ${name}: ${failed.reason}: ask the network admin to read its conditions`;
+    return `IP ${namespace}/${name}: ${failed.reason}: ${failed.message}`;
   }
   return undefined;
 }

@@ -1,4 +1,6 @@
 /** Which additional interfaces pods will have, or no longer have, after their next start: a running pod keeps those that it has. */
+
+import { isUnmanaged } from '../../model/addressing/unmanaged.ts';
 import type { Inputs } from '../../model/facts.ts';
 import type { World } from '../../store/store.ts';
 import { subnetRefusal } from '../../topology/addressing/ip-references.ts';
@@ -13,6 +15,7 @@ export interface InterfaceChange {
 /** An interface that a NetworkAttachment gives a pod. */
 interface Given {
   readonly subnet: string;
+  readonly isUnmanaged: boolean;
   readonly routes: readonly string[];
   /** What the interface is. */
   readonly device: string;
@@ -50,10 +53,23 @@ function interfacesOf(world: World<Inputs>, key: string): ReadonlyMap<string, Gi
   return new Map(
     attachments.map((attachment) => {
       const { interface: name, subnet, routes = [], device } = attachment.spec;
-      const ways = routes.map(({ destination, nextHop }) => `${destination}${nextHop ? ` by ${nextHop}` : ''}`);
+      const unmanaged = isUnmanaged(world.get('Subnet', subnet));
+      const ways = (unmanaged ? [] : routes).map(
+        ({ destination, nextHop }) => `${destination}${nextHop ? ` by ${nextHop}` : ''}`,
+      );
       const refusal =
         subnetRefusal(world, subnet, attachment.meta.namespace)?.message ?? unrequested(pod!, device?.resource);
-      return [name, { subnet, onRequest: isOnRequest(attachment), routes: ways, device: kindOf(device), refusal }];
+      return [
+        name,
+        {
+          subnet,
+          isUnmanaged: unmanaged,
+          onRequest: isOnRequest(attachment),
+          routes: ways,
+          device: kindOf(device),
+          refusal,
+        },
+      ];
     }),
   );
 }
@@ -77,9 +93,10 @@ function changesOf(name: string, was: Given | undefined, is: Given | undefined):
     const outcome = is.onRequest ? "can't get" : "can't start again, because of";
     return [{ effect: `${outcome} interface ${name}: ${is.refusal}`, loss: true }];
   }
+  const caveat = is.isUnmanaged ? ', without addresses and without policies' : '';
   if (!was || was.refusal !== undefined || was.onRequest !== is.onRequest) {
     const moment = is.onRequest ? 'when they ask for it' : 'at their next start';
-    return [{ effect: `get interface ${name} in Subnet ${is.subnet} ${moment}`, loss: false }];
+    return [{ effect: `get interface ${name} in Subnet ${is.subnet} ${moment}${caveat}`, loss: false }];
   }
   const without = (left: readonly string[], right: readonly string[]) => left.filter((each) => !right.includes(each));
   const lost = without(was.routes, is.routes);
@@ -89,7 +106,7 @@ function changesOf(name: string, was: Given | undefined, is: Given | undefined):
       ? []
       : [
           {
-            effect: `have interface ${name} in Subnet ${is.subnet} instead of ${was.subnet} after their next start`,
+            effect: `have interface ${name} in Subnet ${is.subnet} instead of ${was.subnet} after their next start${caveat}`,
             loss: true,
           },
         ]),

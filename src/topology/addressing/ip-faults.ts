@@ -2,6 +2,9 @@
 
 import { type IPFacts, isAllocated } from '../../model/addressing/ip-facts.ts';
 import { isRouterIP } from '../../model/addressing/physical.ts';
+import { mainInterface } from '../../model/addressing/pod-ip.ts';
+import { hasNoRanges, isUnmanaged } from '../../model/addressing/unmanaged.ts';
+import { lostInBackup, requestOfIP } from '../../model/backup-note.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { claimedAddresses, claimedMac } from '../../model/indexes.ts';
 import type { Finding } from '../../model/verdict.ts';
@@ -23,14 +26,27 @@ export function ownFault(world: World<Inputs>, key: string): Finding | undefined
   if (!ip || !network) return undefined;
   const recreated = (finding: Finding | undefined) => byRecreation(ip, finding, 'addresses');
   return (
+    unmanagedFault(ip, network) ??
     recreated(foreignFinding(world, ip)) ??
     recreated((ip.spec.addresses ?? []).map((text) => addressFinding(text, network, ip)).find(Boolean)) ??
     recreated(twoOfOneFamily(ip)) ??
     recreated(hybridFinding(world, ip)) ??
     pinned(ip) ??
     (isAllocated(ip) || ip.accepted ? undefined : recreated(poolFinding(world, ip, network))) ??
-    conflict(world, key, establishedHolder)
+    conflict(world, key, establishedHolder) ??
+    (ip.backup && !isEstablished(world, key) ? lostInBackup(ip, requestOfIP(ip.spec)) : undefined)
   );
+}
+
+/** In an Unmanaged Subnet, a user's IP can only fix the MAC of an additional interface. */
+function unmanagedFault({ made, spec }: IPFacts, network: SubnetNetwork): Finding | undefined {
+  if (!hasNoRanges(network)) return undefined;
+  if (!spec.addresses && spec.interface !== mainInterface && (made || spec.mac !== undefined)) return undefined;
+  return {
+    reason: 'Invalid',
+    refs: [`Subnet/${network.name}`],
+    message: `Subnet ${network.name} is Unmanaged, so an IP there only fixes the MAC of an additional interface. Recreate this IP with spec.mac and spec.interface, and without spec.addresses.`,
+  };
 }
 
 /** Whether an IP may compete with others: it is established, or has no fault of its own. */
@@ -54,12 +70,11 @@ export function conflict(world: World<Inputs>, key: string, contest: typeof esta
   }
   const mac = claimedMac(ip);
   if (mac === undefined) return undefined;
+  const cure = isUnmanaged(world.get('Subnet', subnet))
+    ? 'Choose another one'
+    : 'Choose another one, or remove spec.mac';
   const taken = (whose: string) =>
-    byRecreation(
-      ip,
-      { reason: 'MACTaken', value: mac, message: `MAC ${mac} ${whose}. Choose another one, or remove spec.mac.` },
-      'mac',
-    );
+    byRecreation(ip, { reason: 'MACTaken', value: mac, message: `MAC ${mac} ${whose}. ${cure}.` }, 'mac');
   if (mac === world.derive(subnetNetwork, subnet)?.routerMac) return taken(`belongs to the router of Subnet ${subnet}`);
   const winner = rivalOf(world, key, contest, 'mac', subnet, mac);
   return winner === undefined ? undefined : taken(`is held by ${describe(world, winner, namespace)}`);

@@ -4,13 +4,14 @@
  */
 
 import { isRouterIP } from '../../model/addressing/physical.ts';
+import { lostInBackup } from '../../model/backup-note.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { claimedAddresses, claimedMac, ipsByTarget, ipsOfShare, targetOf } from '../../model/indexes.ts';
 import { precedes } from '../../model/precedence.ts';
 import type { Finding } from '../../model/verdict.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { refusedFloating } from './floating-targets.ts';
-import { missingFamilies, portOf } from './ip.ts';
+import { lacksAddress, namesAddress, portOf } from './ip.ts';
 import { addressFinding, conflict, isEligible, ownFault } from './ip-faults.ts';
 import { ipReferences } from './ip-references.ts';
 import { isLeftOver } from './stateful-sets.ts';
@@ -26,7 +27,7 @@ export function ipFinding(world: World<Inputs>, key: string): Finding | undefine
   return (
     world.derive(ipFault, key) ??
     // An IP with all its addresses can still be refused to a pod.
-    (missingFamilies(ip, network).length > 0 || !(ip.made || ip.bound) ? world.get('Allocation', key) : undefined)
+    (lacksAddress(ip, network) || !(ip.made || ip.bound) ? world.get('Allocation', key) : undefined)
   );
 }
 
@@ -64,8 +65,9 @@ export const holderOfAddress = (world: World<Inputs>, subnet: string, address: s
 function quota(world: World<Inputs>, key: string, ip: IPFacts): Finding | undefined {
   const { subnet } = ip.spec;
   const { namespace } = ip.meta;
-  const limit = world.derive(subnetNetwork, subnet)?.addressesPerNamespace;
-  if (limit === undefined || isEstablished(world, key) || claimedAddresses(ip).length === 0) return undefined;
+  const network = world.derive(subnetNetwork, subnet);
+  const limit = network?.addressesPerNamespace;
+  if (!network || limit === undefined || isEstablished(world, key) || !namesAddress(ip, network)) return undefined;
   return world.derive(overQuota, subnet, namespace).has(key) ? quotaExceeded(subnet, namespace, limit) : undefined;
 }
 
@@ -73,9 +75,10 @@ function quota(world: World<Inputs>, key: string, ip: IPFacts): Finding | undefi
 const overQuota: Derivation<Inputs, ReadonlySet<string>, [subnet: string, namespace: string]> = {
   name: 'overQuota',
   compute(world, subnet, namespace) {
-    const limit = world.derive(subnetNetwork, subnet)?.addressesPerNamespace ?? Number.POSITIVE_INFINITY;
+    const network = world.derive(subnetNetwork, subnet);
+    const limit = network?.addressesPerNamespace ?? Number.POSITIVE_INFINITY;
     const ipOf = (key: string): IPFacts => world.get('IP', key)!;
-    const all = world.list(ipsOfShare, subnet, namespace).filter((key) => claimedAddresses(ipOf(key)).length > 0);
+    const all = world.list(ipsOfShare, subnet, namespace).filter((key) => network && namesAddress(ipOf(key), network));
     const fresh = all.filter((key) => !isEstablished(world, key));
     const waiting = fresh
       .filter((key) => isEligible(world, key) && !targetConflict(world, key, ipOf(key)))
@@ -98,7 +101,7 @@ const holderOfTarget: Derivation<Inputs, string | undefined, [target: string]> =
 export function isComplete(world: World<Inputs>, key: string): boolean {
   const ip = world.get('IP', key);
   const network = ip && world.derive(subnetNetwork, ip.spec.subnet);
-  return network !== undefined && ip !== undefined && missingFamilies(ip, network).length === 0;
+  return network !== undefined && ip !== undefined && !lacksAddress(ip, network);
 }
 
 /** Whether nothing is wrong with an IP, and it has all its addresses. */
@@ -109,10 +112,13 @@ export const isSound = (world: World<Inputs>, key: string): boolean =>
 export function requestFinding(
   world: World<Inputs>,
   network: SubnetNetwork,
-  { namespace, uid }: Inputs['Service']['meta'],
+  { namespace, name, uid }: Inputs['Service']['meta'],
   text: string,
 ): Finding | undefined {
-  const finding = addressFinding(text, network) ?? poolRefusal(world, network, text, namespace);
+  const finding =
+    addressFinding(text, network) ??
+    poolRefusal(world, network, text, namespace) ??
+    lostInBackup(world.get('Service', `${namespace}/${name}`)!, [text]);
   const limit = network.addressesPerNamespace;
   if (finding || limit === undefined) return finding;
   const others = world.list(ipsOfShare, network.name, namespace).filter((key) => {

@@ -5,7 +5,7 @@ import { isPhysical } from '../../model/addressing/physical.ts';
 import { mainInterface } from '../../model/addressing/pod-ip.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { selects } from '../../model/kubernetes/selector.ts';
-import { type Finding, noNetworkConfig } from '../../model/verdict.ts';
+import { type Finding, notInstalled } from '../../model/verdict.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { configOf } from './join-network.ts';
 import { permission } from './subnet-selection.ts';
@@ -34,7 +34,7 @@ const namedSubnet: Derivation<Inputs, NamedSubnet> = {
 
 /** Why a Subnet can't give addresses to any IP. */
 function lackOf(world: World<Inputs>, name: string, subnet: Inputs['Subnet'] | undefined): Finding | undefined {
-  if (!configOf(world)) return noNetworkConfig;
+  if (!configOf(world)) return notInstalled;
   if (!subnet)
     return {
       reason: 'RefNotFound',

@@ -1,5 +1,6 @@
 /** Subnets on routed ProviderNetworks. Their addresses are in the routing table of the nodes, beside those of attached Vpcs. */
 
+import { isUnmanaged } from '../../model/addressing/unmanaged.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { incumbency } from '../../model/precedence.ts';
 import type { Finding } from '../../model/verdict.ts';
@@ -30,6 +31,7 @@ export function routedFinding(
     refs: [`ProviderNetwork/${physical?.providerNetwork}`],
     message: `ProviderNetwork ${physical?.providerNetwork} is routed, so it has no ${lack}. ${cure}, or use a ProviderNetwork with NICs.`,
   });
+  if (isUnmanaged(subnet)) return refusal('pods', 'Remove physical');
   if (physical?.vlan !== undefined) return refusal('VLANs', 'Remove physical.vlan');
   if (vpc !== undefined) return refusal('pods', 'Recreate the Subnet without vpc');
   // An edit may have moved it here from another ProviderNetwork.

@@ -31,7 +31,7 @@ export const virtualPorts: Derivation<Inputs, readonly VirtualPort[]> = {
 };
 
 /** The virtual IPs whose addresses the interface with this IP may take. */
-function virtualIPsOf(world: World<Inputs>, key: string, ip: IPFacts): readonly string[] {
+export function virtualIPsOf(world: World<Inputs>, key: string, ip: IPFacts): readonly string[] {
   const all = ip.bound ? world.list(virtualIPsOfShare, ip.spec.subnet, ip.meta.namespace) : [];
   if (all.length === 0 || world.derive(ipPhase, key) !== 'inUse') return [];
   const pod = world.get('Pod', presentPodKey(world, ip));

@@ -1,6 +1,7 @@
 /** Where a floating address leads, and which Gateway translates it. */
 
 import { isPhysical } from '../../model/addressing/physical.ts';
+import { isUnmanaged } from '../../model/addressing/unmanaged.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import {
   floatingByTarget,
@@ -67,6 +68,7 @@ export const floatingWay: Derivation<Inputs, FloatingWay> = {
     // An address that is refused does not reach its target, and takes it out of no Egress.
     if (!isSound(world, key)) return { state: 'unresolved', finding: undefined };
     if (inner === undefined || !facts) return { state: 'reserved' };
+    if (isUnmanaged(subnet)) return { state: 'closed', finding: unmanagedTarget(ip, facts.spec.subnet) };
     const network = world.derive(subnetNetwork, facts.spec.subnet);
     const vpc = subnet?.spec.vpc;
     if (!network || vpc === undefined || !isSound(world, inner)) return { state: 'unresolved', finding: undefined };
@@ -149,6 +151,13 @@ function answersElsewhere({ spec }: IPFacts, subnet: string): Finding {
     reason: 'AnswersElsewhere',
     value: spec.target?.name,
     message: `${spec.target?.kind} ${spec.target?.name} is on physical network ${subnet}, and answers through its router instead of a Gateway. Hosts outside reach it at its own address. Choose another target.`,
+  };
+}
+
+function unmanagedTarget({ spec }: IPFacts, subnet: string): Finding {
+  return {
+    reason: 'AnswersElsewhere',
+    message: `Interface ${spec.interface} of ${spec.target?.kind} ${spec.target?.name} is in Subnet ${subnet}, which is Unmanaged and has no Gateway. Choose another target.`,
   };
 }
 

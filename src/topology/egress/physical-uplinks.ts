@@ -1,6 +1,6 @@
 /** Which nodes can connect pods to a physical network. */
 
-import { isPhysical } from '../../model/addressing/physical.ts';
+import { hasPhysicalPorts } from '../../model/addressing/physical.ts';
 import type { Inputs } from '../../model/facts.ts';
 import type { Derivation } from '../../store/store.ts';
 import { uplinksOfNode } from './provider-networks.ts';
@@ -14,7 +14,7 @@ export const uplinkFinding: Derivation<
   name: 'uplinkFinding',
   compute(world, name, node) {
     const subnet = world.get('Subnet', name);
-    if (!isPhysical(subnet)) return undefined;
+    if (!hasPhysicalPorts(subnet)) return undefined;
     const network = subnet?.spec.physical?.providerNetwork ?? '';
     const uplink = world.derive(uplinksOfNode, node)?.find((each) => each.network === network);
     const said = world.get('NodeNetwork', node)?.providerNetworks.find((each) => each.name === network);

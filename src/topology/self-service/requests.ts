@@ -4,7 +4,7 @@ import type { VpcClaimSubnet, VpcClassLimits } from '../../api/generated/types.t
 import { classLabel } from '../../api/group.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { keyOf } from '../../model/meta.ts';
-import { type Finding, noNetworkConfig } from '../../model/verdict.ts';
+import { type Finding, notInstalled } from '../../model/verdict.ts';
 import { isUndecided, type PartKind, partName, subnetEntries } from '../../model/vpc-claims.ts';
 import { type Cidr, formatCidr, overlaps } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
@@ -61,7 +61,7 @@ export const claimRequest: Derivation<Inputs, ClaimRequest | Finding | undefined
   compute(world, key) {
     const claim = world.get('VpcClaim', key);
     if (!claim || !isUndecided(claim)) return undefined;
-    const lack = configOf(world) ? classFinding(world, claim) : noNetworkConfig;
+    const lack = configOf(world) ? classFinding(world, claim) : notInstalled;
     if (lack) return lack;
     const { meta, spec } = claim;
     const vpcClass = world.get('VpcClass', classNameOf(world, meta.namespace)!)!;

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { setTimeout as delay } from 'node:timers/promises';
 import { agentRules, controllerRules, ownNamespaceRules, type PolicyRule } from '../../../operator/install/rbac.ts';
 import { type KindName, kindNames, kinds } from '../../../src/api/generated/kinds.ts';
+import { labels } from '../../../src/api/group.ts';
 import { apiServer, create, patch, pathOf, remove, testNamespace } from '../../support/api/server.ts';
 import type { ApiServer, ApiUser } from '../../support/bed/api-server.ts';
 import { eventually } from '../../support/packets/traffic.ts';
@@ -215,6 +216,20 @@ describe('access', function () {
         assert.equal((await api.request('DELETE', pathOf(kind, name), { user: controller })).status, 403);
         await remove(kind, name);
       }
+    });
+
+    it("changes the parts of claims, and cannot make an admin's object one", async () => {
+      const part = { metadata: { labels: { [labels.claim]: 'main' } } };
+      const owned = { metadata: { ownerReferences: [{ apiVersion: 'v1', kind: 'Node', name: 'gone', uid: 'u' }] } };
+      const edit = { spec: { multicast: 'Joined' } };
+      granted(await create('Vpc', 'v', {}));
+      for (const change of [part, owned, edit])
+        refused(await patch('Vpc', 'v', change, { user: controller }), 'leaves the labels, owners and spec');
+      const { body } = await patch('Vpc', 'v', part, { user: controller, part: '/status' });
+      assert.equal(body.metadata.labels, undefined);
+      granted(await patch('Vpc', 'v', part));
+      granted(await patch('Vpc', 'v', edit, { user: controller }));
+      granted(await api.request('DELETE', pathOf('Vpc', 'v'), { user: controller }));
     });
 
     it('is elected by a Lease in its own namespace only', async () => {

@@ -354,8 +354,19 @@ const cases: Readonly<Record<KindName, readonly Case[]>> = {
     { title: 'a /8', spec: { vpc: 'team-a', cidrs: ['10.0.0.0/8'] } },
     { title: 'no spec', spec: undefined, says: ['spec', 'Required value'] },
     { title: 'no vpc', spec: { cidrs: ['10.1.0.0/24'] }, says: ['add vpc'] },
-    { title: 'no cidrs', spec: { vpc: 'team-a' }, says: ['spec.cidrs', 'Required'] },
-    { title: 'empty cidrs', spec: { vpc: 'team-a', cidrs: [] }, says: ['should have at least 1 item'] },
+    { title: 'no cidrs', spec: { vpc: 'team-a' }, says: ['spec.cidrs', 'is required'] },
+    { title: 'empty cidrs', spec: { vpc: 'team-a', cidrs: [] }, says: ['spec.cidrs', 'is required'] },
+    { title: 'Unmanaged for nobody', spec: { type: 'Unmanaged' }, says: ['write allowedNamespaces'] },
+    {
+      title: 'Unmanaged with a range',
+      spec: { type: 'Unmanaged', allowedNamespaces: { from: 'All' }, cidrs: ['10.1.0.0/24'] },
+      says: ['gives no addresses'],
+    },
+    {
+      title: 'Unmanaged in a Vpc',
+      spec: { type: 'Unmanaged', allowedNamespaces: { from: 'All' }, vpc: 'team-a' },
+      says: ['is in no Vpc'],
+    },
     {
       title: 'a vpc that is no name',
       spec: { vpc: 'Team_A', cidrs: ['10.1.0.0/24'] },

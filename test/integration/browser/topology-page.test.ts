@@ -127,6 +127,29 @@ describe('the topology page in a browser', function () {
     assert.deepEqual(page.complaints, []);
   }
 
+  it('draws claims and Unmanaged Subnets, and opens their details', async () => {
+    const { page } = await show([
+      own('VpcClass', 'standard', {
+        ranges: [{ cidr: '10.64.0.0/16', prefixLength: 24 }],
+        limits: { claims: 1, subnets: 1, ipv4Addresses: 256 },
+      }),
+      {
+        apiVersion: 'v1',
+        kind: 'Namespace',
+        metadata: { name: 'shop', labels: { 'subnetes.io/vpc-class': 'standard' } },
+      },
+      own('VpcClaim', 'main', {}, { metadata: { name: 'main', namespace: 'shop' } }),
+      own('Subnet', 'plain', { type: 'Unmanaged', allowedNamespaces: { from: 'All' } }),
+    ]);
+    for (const [key, text] of [
+      ['other/VpcClaim/shop/main', 'shop--main--pods: 10.64.0.0/24'],
+      ['subnet/plain', 'no policy applies'],
+    ]) {
+      await page.click(`.map [data-k="${key}"]`);
+      await page.until(`document.querySelector('.side').textContent.includes('${text}')`);
+    }
+  });
+
   it('says first whether everything is all right, then how a pod gets out', async () => {
     const { page, replace } = await show(few);
     assert.match(await page.text('.say'), /Everything works/);

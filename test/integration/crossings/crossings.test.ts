@@ -36,6 +36,7 @@ import {
   type Path,
   pairs,
   placeOf,
+  subnetOf,
   vpcSettings,
   withForeignPod,
 } from '../../support/crossings/table.ts';
@@ -89,6 +90,20 @@ const slices = (history: History, namespace: string, service: string): readonly 
         endpoints: [{addresses: ["${history.status(`IP/${namespace}/p`)[type.toLowerCase()]}"], nodeName: n1, targetRef: {kind: Pod, namespace: ${namespace}, name: p}}]}`,
   );
 
+/** The host for which a pod forwards. ovn-trace understands only single addresses in port security. */
+const behind = (index: number): readonly [string, string] => [`10.200.0.${index + 1}`, `fd01:200::${index + 1}`];
+
+function forwardingRoutes(history: History, group: typeof combinations): readonly object[] {
+  return group.flatMap((names, index) =>
+    (expected(names).has('from a pod to a host behind it') ? behind(index) : []).map((host, family) => ({
+      name: `c${index}-${family}`,
+      destination: `${host}/${family === 0 ? 32 : 128}`,
+      nextHops: [history.status(`IP/c${index}/p`)[family === 0 ? 'ipv4' : 'ipv6']],
+      forwarding: true,
+    })),
+  );
+}
+
 /** A cluster of one node, with one pod for each combination, in namespace `c<index>`. */
 function clusterWith(settings: string, group: typeof combinations): History {
   const history = History.of(
@@ -123,6 +138,7 @@ function clusterWith(settings: string, group: typeof combinations): History {
     ]),
   );
   return history.apply(
+    `Vpc default {nodeAttachment: {}, ${settings}, staticRoutes: ${JSON.stringify(forwardingRoutes(history, group))}}`,
     ...history.now.world.all('Service').flatMap((key) => slices(history, ...(key.split('/') as [string, string]))),
     `Service peer/${derivedName('far')} {clusterIPs: ${JSON.stringify(around.imported)}, ports: [{name: tcp, port: 80}]} with {labels: {subnetes.io/managed-by: controller, ${importLabel}: far}}`,
   );
@@ -169,6 +185,7 @@ class Paths {
     };
     const tunnels = { port: linkPort, from: physicalRouter, to: this.#macOfRouter(borderPortName('across')) };
     const node = { port: nodePortName('default', 'n1'), from: nodeMac, to: this.#macOfRouter('join/default/router') };
+    const [host, peer] = [behind(this.#index)[this.#family], this.#address('IP/peer/p')];
     const paths: { readonly [path in Path]?: () => Promise<string> } = {
       'to a pod of another node': () => to(this.#address('IP/peer/p')),
       'to a pod of a peered Vpc': () => to(this.#address('IP/friend/p')),
@@ -188,6 +205,10 @@ class Paths {
       'to a node-local address': () => to(at('nodeLocal')),
       'to the outside from its virtual IP': () =>
         ask(this.#fromPod(own, at('outside')), this.#address(`IP/${own}/virtual`), at('outside')),
+      'to the outside from its public virtual IP': () =>
+        ask(this.#fromPod(own, at('outside')), this.#address(`IP/${own}/pair`), at('outside')),
+      'from a pod to a host behind it': () => ask(this.#fromPod('peer', host), peer, host),
+      'to a pod from a host behind it': () => ask(this.#fromPod(own, peer), host, peer),
       'to the outside': () => to(at('outside')),
       'to a partner outside': () => to(at('partner')),
       'to the metadata address': () => to(at('metadata')),
@@ -313,7 +334,11 @@ class Paths {
     const own = `IP/c${this.#index}`;
     if (address === this.#address(`${own}/p`)) return 'pod';
     if (address === routed.gateway[this.#family]) return 'Gateway';
-    if (this.#history.now.objects.has(`${own}/public`) && address === this.#address(`${own}/public`))
+    if (
+      [`${own}/public`, `${own}/pair-public`].some(
+        (id) => this.#history.now.objects.has(id) && address === this.#address(id),
+      )
+    )
       return 'floating address';
     return Object.entries(sources).find(([, byVpc]) => byVpc.default[this.#family] === address)?.[0] ?? address;
   }
@@ -347,7 +372,7 @@ for (const [title, settings] of Object.entries(vpcSettings))
 
       for (const [index, names] of group.entries())
         it(`with ${names.join(' and ') || 'no feature'}`, async () => {
-          assert.equal(history.now.world.get('IP', `c${index}/p`)?.spec.subnet, placeOf(names));
+          assert.equal(history.now.world.get('IP', `c${index}/p`)?.spec.subnet, subnetOf(placeOf(names), `c${index}`));
           const wrong: string[] = [];
           for (const family of [0, 1] as const)
             for (const [path, wanted] of [...expected(names), ...(family === 0 ? withForeignPod(names) : [])]) {

@@ -9,6 +9,7 @@ import { simulate } from '../../../src/preview/simulation.ts';
 import { Graph } from '../../../src/store/graph.ts';
 import { whyUnserved } from '../../../src/topology/addressing/subnet-selection.ts';
 import '../../support/fuzz/seed.ts';
+import { kindNames, kinds } from '../../../src/api/generated/kinds.ts';
 import { campus, History, sketch } from '../../support/topology/history.ts';
 import { inNamespace } from '../../unit/cures/case.ts';
 
@@ -22,9 +23,11 @@ const balancer = (key: string, more = ''): string =>
 const shared = [
   ...campus,
   'NetworkConfig default {serviceCidrs: [10.96.0.0/16], mirroring: {nodeInterfaces: Allowed, sessionsPerNamespace: 1}}',
-  'Namespace alpha with {labels: {shared: "yes"}}',
-  'Namespace beta with {labels: {shared: "yes"}}',
+  'Namespace alpha with {labels: {shared: "yes", subnetes.io/vpc-class: second}}',
+  'Namespace beta with {labels: {shared: "yes", subnetes.io/vpc-class: second}}',
   'Subnet shared {vpc: default, cidrs: [10.7.0.0/28, "fd07::/64"], excludes: [10.7.0.7], limits: {addressesPerNamespace: 3}, namespaceSelector: {matchLabels: {shared: "yes"}}}',
+  'VpcClass second {interfaces: Additional, ranges: [{cidr: 10.64.0.0/22, prefixLength: 24}], limits: {claims: 1, subnets: 1, ipv4Addresses: 512}}',
+  'Subnet plain {type: Unmanaged, allowedNamespaces: {from: All}, limits: {addressesPerNamespace: 1}}',
   'Vpc closed {}',
   `Subnet closed {vpc: closed, cidrs: [10.7.0.0/28], ${inNamespace('gamma')}}`,
   'LoadBalancerIPPool campus {ranges: [10.8.0.1-10.8.0.3], limits: {addressesPerNamespace: 1}}',
@@ -33,7 +36,7 @@ const shared = [
 /** Objects that a tenant may write, from so few values that most conflict with something. */
 function tenantObjects(namespace: string, prefix: string): fc.Arbitrary<readonly string[]> {
   const host = fc.integer({ min: 1, max: 7 });
-  const subnet = fc.constantFrom('shared', 'shared', 'shared', 'shared', 'closed', 'campus', 'missing');
+  const subnet = fc.constantFrom('shared', 'shared', 'shared', 'shared', 'closed', 'campus', 'plain', 'missing');
   const second = fc.constantFrom('', '', ', "fd07::5"', ', "fd07::6"', ', "fd99::1"');
   const more = fc.constantFrom(
     '',
@@ -58,6 +61,9 @@ function tenantObjects(namespace: string, prefix: string): fc.Arbitrary<readonly
     host.map((at) => `MirrorSession @ {podSelector: {}, sink: {nodeInterface: {name: mirror${at % 2}}}}`),
     host.map((at) => balancer('@', at > 4 ? '' : `loadBalancerIP: 10.8.0.${at}`)),
     host.map((at) => `Service @ {clusterIPs: [10.96.0.8], ports: [{port: 80}], externalIPs: [10.7.0.${at}]}`),
+    host.map((at) => `IP @ {subnet: plain, interface: net1, mac: "0a:00:00:00:07:0${at % 3}"}`),
+    host.map((at) => `VpcClaim @ {subnets: [{name: a, prefixLength: ${20 + at}}]}`),
+    host.map((at) => `VpcClaim @ {allocated: {subnets: [{name: pods, cidrs: [10.64.${at % 5}.0/24]}]}}`),
     fc.constantFrom(
       'QoSPolicy @ {podSelector: {}, egress: {rate: 1M}}',
       'SecurityGroup @ {podSelector: {}}',
@@ -81,11 +87,25 @@ const isRefused = (history: History, id: string): boolean =>
 /** What an object got. */
 function outcome(history: History, id: string): unknown {
   if (!history.now.objects.has(id) || isRefused(history, id)) return [id, 'nothing'];
-  const { ipv4, ipv6, mac } = history.status(id);
-  return [id, ipv4, ipv6, mac, history.says(id)];
+  const { ipv4, ipv6, mac, ranges } = history.status(id);
+  return [id, ipv4, ipv6, mac, ranges, history.says(id)];
 }
 
 describe('a refused object holds nothing', () => {
+  it('whatever its kind: the random objects have all that a tenant may write', () => {
+    const tried = new Set(
+      fc
+        .sample(tenantObjects('alpha', 'a'), 100)
+        .flat()
+        .map((line) => line.split(' ')[0]),
+    );
+    // An Inspection is a question, which changes nothing.
+    assert.deepEqual(
+      kindNames.filter((kind) => kinds[kind].namespaced && !tried.has(kind)),
+      ['Inspection'],
+    );
+  });
+
   it('so later objects get the same with it and without it', () => {
     const start = History.of(...shared);
     const reasons = new Set<string>();
@@ -116,6 +136,13 @@ describe('a refused object holds nothing', () => {
       .apply('Pod beta/web {nodeName: n1}');
     assert.equal(idsOf(lines).filter((id) => !isRefused(after, id)).length, 3);
     assert.equal(subnetOf(after, 'beta/web'), 'shared');
+  });
+
+  it('so a Gateway with an excluded address keeps no other one from the next Gateway', () => {
+    const gateway = (name: string, addresses: string) =>
+      `Gateway ${name} {vpc: default, external: {subnet: campus, addresses: [${addresses}]}}`;
+    const after = History.of(...campus, gateway('a', '192.0.2.80, 192.0.2.9')).apply(gateway('b', '192.0.2.80'));
+    assert.match(String(after.status('Gateway/b').addresses), /^192.0.2.80/);
   });
 
   it("so a stranger's Service takes no port of a reserved address", () => {
@@ -283,10 +310,19 @@ describe("a tenant's cost follows its own objects", () => {
     `Pod ${name}/web {nodeName: n1} with {labels: {app: ${name}}}`,
     `NetworkPolicy ${name}/web {podSelector: {}, ingress: [{from: [{${peer}}]}]}`,
   ];
+  const team = (name: string): readonly string[] => [
+    'VpcClass c {ranges: [{cidr: 10.64.0.0/12, prefixLength: 24}], limits: {claims: 1, subnets: 1, ipv4Addresses: 256}}',
+    `Namespace ${name} with {labels: {subnetes.io/vpc-class: c}}`,
+  ];
   const cases: Readonly<Record<string, (name: string) => readonly string[]>> = {
     'tenants that select pods of all namespaces': (name) =>
       tenant(name, `namespaceSelector: {}, podSelector: {matchLabels: {app: ${name}}}`),
     'tenants that select their namespace': (name) => tenant(name, inNamespace(name)),
+    'teams with a claim': (name) => [...team(name), `VpcClaim ${name}/main {}`, `Pod ${name}/web {nodeName: n1}`],
+    'refused claims of one team': (name) => [
+      ...team('t'),
+      ...[1, 2, 3, 4, 5].map((each) => `VpcClaim t/${name}-${each} {}`),
+    ],
     'IPs for one address': (name) => [
       'Vpc v {}',
       'Subnet s {vpc: v, cidrs: [10.1.0.0/24], namespaceSelector: {}, limits: {addressesPerNamespace: 500}}',

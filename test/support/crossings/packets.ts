@@ -131,6 +131,9 @@ class Asking {
       'fragment of an answer at the Gateway': undefined,
       'ping from outside to its Service': undefined,
       'to the outside from its virtual IP': undefined,
+      'to the outside from its public virtual IP': undefined,
+      'from a pod to a host behind it': undefined,
+      'to a pod from a host behind it': undefined,
     };
   }
 

@@ -1,5 +1,5 @@
 // What surrounds the pods of the table, for both judges: networks, Gateways, and the objects that select pods by the labels of features.
-import { features, onGateway, placeOf, service } from './table.ts';
+import { features, onGateway, placeOf, rates, service } from './table.ts';
 
 /** An IPv4 and an IPv6 address. */
 export type Both = readonly [string, string];
@@ -98,7 +98,10 @@ export const routed = { gateway: ['10.12.0.9', 'fd01:12::9'], node: ['10.12.0.1'
 export const fabric: readonly string[] = [
   'ProviderNetwork routed {uplinks: [{routed: true}]}',
   `Subnet fabric {type: External, physical: {providerNetwork: routed}, cidrs: [10.12.0.0/24, "fd01:12::/64"], gateways: ${JSON.stringify(routed.node)}}`,
-  `Gateway routed {vpc: default, external: {subnet: fabric, addresses: ${JSON.stringify(routed.gateway)}}}`,
+  `Gateway routed {vpc: default, ${rates}, external: {subnet: fabric, addresses: ${JSON.stringify(routed.gateway)}}}`,
+  'Subnet plain {type: Unmanaged, allowedNamespaces: {from: All}}',
+  `VpcClass shared {sharedVpc: default, limits: {claims: 1, subnets: 1, ipv4Addresses: 256},
+    ranges: [{cidr: 10.64.0.0/16, prefixLength: 24}, {cidr: "fd00:64::/48", prefixLength: 64}]}`,
   subnet('routed', 'default', 11, 'egress: {mode: Centralized, gateways: [routed]}'),
   subnet('stretched', 'default', 13, 'evpn: {vni: 100}, excludes: [10.13.0.200-10.13.0.250, "fd01:13::f000"]'),
 ];

@@ -1,6 +1,7 @@
 // What the docs say about the paths of a pod, and how each feature changes them. Written from the docs, never from the translation.
 // A feature changes only the paths that it names here, so a new feature that takes another path away fails in every pair.
 // The objects that the labels select, and the hosts and pods around, are in surroundings.ts.
+// It is long because it is one table, in which the order of the features matters.
 
 /** Who answers. `pod` is the one with the features, `outside` the router of the nodes, and the last four are routers of physical networks. */
 export type End =
@@ -99,6 +100,9 @@ export type Path =
   | 'from a host of its physical network'
   | 'to the outside from its virtual IP'
   | 'from outside to its floating address'
+  | 'to the outside from its public virtual IP'
+  | 'from a pod to a host behind it'
+  | 'to a pod from a host behind it'
   | 'from outside to its distributed address'
   | 'from outside to its Service on a Gateway'
   | 'ping from outside to its Service'
@@ -117,6 +121,7 @@ export type Place =
   | 'announced'
   | 'routed'
   | 'stretched'
+  | 'claimed'
   | 'office'
   | 'tenant';
 
@@ -167,6 +172,13 @@ const publicPodFrom = (place: Place, outcome: Outcome): Outcomes =>
 /** docs/guides/egress.md: "A Subnet with egress None wins", and pods on a physical network leave through its router. */
 const usesGateways = (place: Place): boolean => place !== 'closed' && place !== 'office';
 
+/** The name of the Subnet of a place. */
+export const subnetOf = (place: Place, namespace: string): string =>
+  place === 'claimed' ? `${namespace}--main--pods` : place;
+
+/** The rates of a Gateway or floating address, which change no path. */
+export const rates = 'qos: {ingress: {rate: 1G}, egress: {rate: 1G}}';
+
 const floating = (namespace: string, name: string, subnet: string): string =>
   `IP ${namespace}/${name} {subnet: ${subnet}, floating: true, target: {kind: Pod, name: p}}`;
 
@@ -195,6 +207,15 @@ export const features: Readonly<Record<string, Feature>> = {
   'egress Centralized': { place: 'central', changes: () => ({ ...leaves('campus as Gateway'), ...hidesClients }) },
   'egress None': { place: 'closed', changes: () => ({ ...leaves('dropped'), ...hidesClients }) },
   'isolation Private': { place: 'private' },
+  // docs/guides/self-service.md: its Subnet is closed, and its pods leave through their nodes.
+  'a claim in a shared Vpc': {
+    place: 'claimed',
+    traceOnly: true,
+    objects: (namespace) => [
+      `Namespace ${namespace} with {labels: {subnetes.io/vpc-class: shared}}`,
+      `VpcClaim ${namespace}/main {}`,
+    ],
+  },
   'an announced Subnet': { place: 'announced', changes: () => leaves('outside as pod') },
   'a routed Gateway': {
     place: 'routed',
@@ -303,7 +324,28 @@ export const features: Readonly<Record<string, Feature>> = {
   },
   'a virtual IP': {
     traceOnly: true,
-    objects: (namespace, _, place) => [`IP ${namespace}/virtual {subnet: ${place}, virtual: {podSelector: {}}}`],
+    objects: (namespace, _, place) => [
+      `IP ${namespace}/virtual {subnet: ${subnetOf(place, namespace)}, virtual: {podSelector: {}}}`,
+    ],
+  },
+  'a virtual IP with a floating address': {
+    traceOnly: true,
+    objects: (namespace, _, place) => [
+      `IP ${namespace}/pair {subnet: ${subnetOf(place, namespace)}, virtual: {podSelector: {}}}`,
+      `IP ${namespace}/pair-public {subnet: campus, floating: true, target: {kind: IP, name: pair}, ${rates}}`,
+    ],
+  },
+  // The judge adds the route to the Vpc. The router has no next hops on a physical network.
+  'a route with forwarding': {
+    traceOnly: true,
+    objects: (namespace, _, place) => [
+      `IP ${namespace}/p {subnet: ${subnetOf(place, namespace)}, target: {kind: Pod, name: p}}`,
+    ],
+  },
+  'an interface without addresses': {
+    fromStart: true,
+    traceOnly: true,
+    objects: (namespace) => [`NetworkAttachment ${namespace}/plain {podSelector: {}, interface: net4, subnet: plain}`],
   },
   'a QoSPolicy': {
     objects: (namespace) => [
@@ -406,7 +448,7 @@ function isAllowed(own: readonly Feature[], path: Path, outcome: Outcome): boole
     );
   const isEth0 = path !== 'from a pod of the storage Vpc';
   // "isolation: Private and policies must both allow a packet." It admits all nodes.
-  const isPrivate = isEth0 && own.some(({ place }) => place === 'private');
+  const isPrivate = isEth0 && own.some(({ place }) => place === 'private' || place === 'claimed');
   if (direction === 'ingress' && isPrivate && !names(['as other join', 'as forwarded'])) return false;
   for (const { admin } of own) {
     if (admin && names(admin.accepts)) return true;
@@ -432,6 +474,18 @@ export function expected(names: readonly string[]): ReadonlyMap<Path, Outcome> {
   if (names.includes('a virtual IP') && placeOf(names) !== 'office') {
     const rest = names.filter((name) => name !== 'a virtual IP' && features[name]!.group !== 'floating');
     outcomes.set('to the outside from its virtual IP', expected(rest).get('to the outside')!);
+  }
+  if (names.includes('a virtual IP with a floating address') && usesGateways(placeOf(names))) {
+    const outcome = 'campus as floating address';
+    outcomes.set(
+      'to the outside from its public virtual IP',
+      isAllowed(own, 'to the outside', outcome) ? outcome : 'dropped',
+    );
+  }
+  // docs/guides/private-vpcs.md: its policies and its Subnet's isolation apply to what it forwards.
+  if (names.includes('a route with forwarding') && placeOf(names) !== 'office') {
+    outcomes.set('from a pod to a host behind it', outcomes.get('from a pod of another node')!);
+    outcomes.set('to a pod from a host behind it', outcomes.get('to a pod of another node')!);
   }
   // Kubernetes leaves open what a policy makes of a pod that is its own client.
   if (own.some(({ allows, admin }) => allows ?? admin)) outcomes.delete('to its own ClusterIP');

@@ -62,6 +62,25 @@ describe('a restore without status', () => {
     assert.match(after.says('Subnet/a'), /^Overlap/);
   });
 
+  const asking = (address: string) => (name: string) =>
+    service(name).replace('{', `{loadBalancerIP: ${address}, `).replace('t/', `${name}/`);
+  for (const [what, around, lineOf] of [
+    ['IPs', [], (name: string) => `IP t/${name} {subnet: default, addresses: [10.244.0.9]}`],
+    ['Gateways', [], (name: string) => gateway(name).replace('campus', 'campus, addresses: [192.0.2.80]')],
+    ['Services on a Gateway', [gateway('edge')], asking('192.0.2.80')],
+    ['Services of a pool', ['LoadBalancerIPPool campus {cidrs: [10.8.0.0/24]}'], asking('10.8.0.9')],
+  ] as const)
+    it(`leaves an address to the same of two ${what}, also if the loser comes first`, () => {
+      const start = History.of(...campus, ...around);
+      const [winner, loser] = [lineOf('b'), lineOf('a')];
+      const said = (history: History, line: string): string => history.says(idOf(sketch(line)));
+      const before = start.apply(winner).apply(loser);
+      const early = start.apply(...backedUp(before, [loser]));
+      assert.match(said(early, loser), /^RefusedInBackup/);
+      const after = early.apply(winner);
+      for (const line of [winner, loser]) assert.equal(said(after, line), said(before, line));
+    });
+
   it('gives nothing for a note that is malformed, or names what is taken or excluded', () => {
     const start = History.of(...campus, 'IP u/own {subnet: campus, addresses: [192.0.2.80]}');
     for (const note of [

@@ -56,6 +56,13 @@ describe('a VpcClaim', () => {
     assert.equal(placeOf(ill.apply(edit(23)), 'db'), 'shop--main--db');
   });
 
+  it('lets a pod wait while its Subnet is full, until the team widens it', () => {
+    const sized = (size: number) => claim(`subnets: [${pods(`prefixLength: ${size}`)}]`);
+    const full = start(sized(29), ...[...'abcdef'].map(pod));
+    assert.match(String(full.now.refusals.get('shop/f')?.message), /In VpcClaim shop.main, widen it/);
+    assert.equal(placeOf(full.apply(sized(28)), 'f'), 'shop--main--pods');
+  });
+
   it('holds nothing when it is refused', () => {
     const before = start(
       offer('ownRanges: [172.16.0.0/12, 10.0.0.0/8]'),
@@ -135,6 +142,20 @@ describe('a VpcClaim', () => {
     );
   });
 
+  it('takes no outside address of a pool by spec.allocated', () => {
+    const pooled = campus
+      .find((line) => line.startsWith('Subnet campus'))!
+      .replace('{', '{vpc: default, pools: [{name: theirs, ranges: [192.0.2.70], podSelector: {}}], ');
+    const addresses = (wish: string) =>
+      String(
+        start(offer(wayOut), pooled)
+          .apply(claim(`allocated: {addresses: [${wish}]}`))
+          .status(main).addresses,
+      );
+    assert.match(addresses('192.0.2.71'), /^192.0.2.71,/);
+    assert.match(addresses('192.0.2.70'), /^192.0.2.50,/);
+  });
+
   it('gives consent to one object, and withdraws it also in a refused edit', () => {
     const naming = (namespace: string, more = '') => `peers: [{namespace: ${namespace}, name: main, ${more}}]`;
     const isPeered = (history: History) => parts(history).some((id) => id.startsWith('VpcPeering/'));
@@ -201,6 +222,17 @@ describe('a route to a pod', () => {
       ),
       ['198.51.100.7'],
     );
+  });
+
+  it('is reported by the claim, the Vpc or the NetworkAttachment that has it, if the pod drops its packets', () => {
+    const history = start(
+      claim('routes: [{name: vpn, destination: 0.0.0.0/0, nextHops: [10.64.0.2]}]'),
+      'Vpc default {nodeAttachment: {}, policyRoutes: [{name: filter, priority: 1, action: Reroute, nextHops: [10.244.0.9]}]}',
+      'IP t/filter {subnet: default, addresses: [10.244.0.9]}',
+      'NetworkAttachment shop/a {podSelector: {}, interface: net1, subnet: default, routes: [{destination: 10.9.0.0/24, nextHop: 10.244.0.9}]}',
+    ).apply(pod('vpn'));
+    for (const id of [main, 'Vpc/default', 'NetworkAttachment/shop/a'])
+      assert.match(history.says(id), /drops packets/, id);
   });
 
   it('opens nothing without forwarding, or for an address that a pod has by chance, and the Vpc says so', () => {

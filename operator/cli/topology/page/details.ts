@@ -37,6 +37,7 @@ export function drawDetails({ model, state }: View): void {
       ? egressSection(model, sender) + peersSection(model, sender.subnet) + isolationSection(model, sender.subnet)
       : '',
     ownSections(model, thing),
+    detailsSection(model, thing),
     ...featureSections.map((section) => section(model, thing)),
     `<h3>On the command line</h3><div class="cmd"><code>${command}</code> <button class="link" data-copy="${command}">Copy</button></div>`,
   ].join('');
@@ -79,6 +80,12 @@ function commandFor(thing: Thing): string {
   return `kubectl describe ${kind}${namespace} ${thing.name}`;
 }
 
+/** What `subnetes why` says about claims, forwarding, rates and Unmanaged Subnets. */
+function detailsSection(model: Model, thing: Thing): string {
+  const details = model.picture.details?.[`${thing.title}/${fullName(thing)}`];
+  return details ? `<h3>Details</h3>${terms(details.map(([term, text]) => [esc(term), esc(text)]))}` : '';
+}
+
 function isolationSection(model: Model, { isolation: { mode, allowFrom } }: Subnet): string {
   const others = allowFrom.length > 0 ? `${links(model, 'subnet', allowFrom)}, ` : '';
   const who =
@@ -119,6 +126,7 @@ function workloadSections({ namespace, pods }: Workload): string {
 }
 
 function subnetSections(model: Model, subnet: Subnet): string {
+  if (subnet.type === 'Unmanaged') return '';
   const ranges = subnet.cidrs.map((cidr) => {
     const family = parseCidr(cidr)?.family ?? 'ipv4';
     const { used = '0', total = '0' } = subnet[family] ?? {};

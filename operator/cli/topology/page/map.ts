@@ -4,6 +4,7 @@ import { button, empty, podCount, podsCell } from './cells.ts';
 import { drawPeeringLines, type Passage, passageCells, passagesOf, peeringRow } from './connections.ts';
 import { count, element, elements, esc, list, plural, soft, sum } from './format.ts';
 import { activeNode, type Gateway, type Lane, type Subnet } from './model.ts';
+import { claimRows, unmanagedSection } from './tenancy.ts';
 import { nodesKey, type View } from './view.ts';
 
 const heads = [
@@ -58,9 +59,15 @@ export function drawMap(view: View, focused: string | undefined): void {
       const rows = [
         ...lanes.map((lane, index) => laneRows(view, lane, index === 0)),
         ...peerings.map((peering, index) => peeringRow(view, peering, name, lanes.length + index === 0)),
+        ...claimRows(
+          view,
+          name,
+          lanes.flatMap(({ subnets }) => subnets),
+        ),
       ];
       return `<section class="vpc" role="rowgroup" aria-label="Vpc ${esc(name)}">${rows.join('')}</section>`;
     }),
+    unmanagedSection(view, (subnet) => !state.vpc && passes(view, subnet) && (!onlyTouched || isTouched(subnet))),
     hidden > 0
       ? `<p class="note">${plural(hidden, 'other Vpc')} not touched. <button class="link" data-all="1">Show</button></p>`
       : '',

@@ -131,7 +131,9 @@ export class Model {
       return all.map((entry) => ({ ...entry, title: kind, key: keyOf({ ...entry, kind }) }));
     };
     const after = plan?.after;
-    for (const entry of picture.others) add({ ...entry, role: 'other', title: entry.kind, key: keyOf(entry) });
+    const claims = (picture.claims ?? []).map((claim) => ({ ...claim, kind: 'VpcClaim' }));
+    for (const entry of [...picture.others, ...claims])
+      add({ ...entry, role: 'other', title: entry.kind, key: keyOf(entry) });
     for (const entry of picture.nodes) add(keyed('node', 'Node', entry));
     for (const entry of planned('ProviderNetwork', picture.providerNetworks, after?.providerNetworks))
       add({ ...entry, role: 'physical' });

@@ -111,7 +111,7 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
   Subnet: {
     type: 'object',
     properties: {
-      type: { type: 'string', enum: ['Overlay', 'External'] },
+      type: { type: 'string', enum: ['Overlay', 'External', 'Unmanaged'] },
       vpc: { type: 'string' },
       physical: {
         type: 'object',

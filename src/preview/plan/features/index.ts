@@ -11,6 +11,7 @@ import { hybridPlan } from './hybrid.ts';
 import { mirrorsPlan } from './mirrors.ts';
 import { namesPlan } from './names.ts';
 import { enforcementPlan, rulesPlan, selectionPlan } from './policies.ts';
+import { privateCloudPlan } from './private-cloud.ts';
 import { qosPlan } from './qos.ts';
 import { selfServicePlan } from './self-service.ts';
 import { servicesPlan } from './services.ts';
@@ -29,6 +30,7 @@ const features = [
   rulesPlan,
   attachmentsPlan,
   selfServicePlan,
+  privateCloudPlan,
   unknownNodesPlan,
   dpdkPlan,
   enforcementPlan,

@@ -52,7 +52,8 @@ describe('conditions', function () {
           ({ type, status, reason }) => type === 'Ready' && status !== 'True' && reason === 'NoNetworkConfig',
         );
       });
-      assert.match(message, /There is no NetworkConfig "default".*kubectl apply/s);
+      assert.match(message, /There is no NetworkConfig "default"/);
+      assert.match(message, plural === 'ips' ? /Ask the network admin/ : /kubectl apply/);
     }
     assert.equal(bed.ipsOf(pod).length, 0);
     assert.equal(bed.ownRows('Logical_Router').length, 0);

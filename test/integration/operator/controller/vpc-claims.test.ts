@@ -18,16 +18,16 @@ describe('tenants and the controller', function () {
 
   it('grants what fits across a crash, without overlap, and admits the oldest claim when one goes', async () => {
     const { api } = bed.bed.kube;
-    const teams = Array.from({ length: 25 }, (_, index) => `team-${10 + index}`);
+    const teams = Array.from({ length: 100 }, (_, index) => `team-${100 + index}`);
     await Promise.all(teams.map((team) => bed.namespace(team, { [classLabel]: 'small' })));
     for (const team of teams) await api.call('POST', claimsOf(team), object('VpcClaim', `${team}/main`));
     await bed.until('all wait for the class', () => claims('RefNotFound').length === teams.length);
-    const pod = await bed.createPod('early', { namespace: 'team-10' });
+    const pod = await bed.createPod('early', { namespace: 'team-100' });
     await api.call(
       'POST',
       `/apis/${apiVersion}/vpcclasses`,
       object('VpcClass', 'small', {
-        ranges: [{ cidr: '10.64.0.0/20', prefixLength: 24 }],
+        ranges: [{ cidr: '10.64.0.0/18', prefixLength: 24 }],
         limits: { claims: 1, subnets: 1, ipv4Addresses: 256 },
       }),
     );
@@ -35,15 +35,50 @@ describe('tenants and the controller', function () {
     await bed.killController();
     await bed.startController();
     await bed.until(
-      '16 are Ready, and the others wait',
-      () => claims('Ready').length === 16 && claims('Exhausted').length === 9,
+      '64 are Ready, and the others wait',
+      () => claims('Ready').length === 64 && claims('Exhausted').length === 36,
     );
-    assert.equal(new Set(claims('Ready').map(({ status }) => status?.ranges)).size, 16);
-    assert.equal((await bed.ipOf(pod)).spec?.subnet, 'team-10--main--pods');
+    assert.equal(new Set(claims('Ready').map(({ status }) => status?.ranges)).size, 64);
+    assert.equal((await bed.ipOf(pod)).spec?.subnet, 'team-100--main--pods');
     const [oldest = ''] = claims('Exhausted').map(keyOf).sort();
-    await api.call('DELETE', `${claimsOf('team-11')}/main`);
+    await api.call('DELETE', `${claimsOf('team-101')}/main`);
     await bed.ready('vpcclaims', oldest);
-    await bed.gone('vpcs', 'team-11--main');
+    await bed.gone('vpcs', 'team-101--main');
+  });
+
+  it('tells a claim that an admission policy refuses its part', async () => {
+    const { kube } = bed.bed;
+    const policy = { apiVersion: 'admissionregistration.k8s.io/v1', metadata: { name: 'frozen' } };
+    const resourceRules = [
+      { apiGroups: ['subnetes.io'], apiVersions: ['*'], operations: ['CREATE'], resources: ['vpcs'] },
+    ];
+    const validations = [
+      { expression: "!object.metadata.name.startsWith('frozen')", message: 'no new networks today' },
+    ];
+    await bed.namespace('frozen', { [classLabel]: 'other' });
+    await bed.apply(
+      { ...policy, kind: 'ValidatingAdmissionPolicy', spec: { matchConstraints: { resourceRules }, validations } },
+      {
+        ...policy,
+        kind: 'ValidatingAdmissionPolicyBinding',
+        spec: { policyName: 'frozen', validationActions: ['Deny'] },
+      },
+      object('VpcClass', 'other', {
+        ranges: [{ cidr: '10.80.0.0/20', prefixLength: 24 }],
+        limits: { claims: 1, subnets: 1, ipv4Addresses: 256 },
+      }),
+    );
+    await bed.untilAsync(
+      'the policy is in force',
+      async () =>
+        (await kube.request('POST', `/apis/${apiVersion}/vpcs?dryRun=All`, object('Vpc', 'frozen'))).status === 422,
+    );
+    await kube.api.call('POST', claimsOf('frozen'), object('VpcClaim', 'frozen/main'));
+    await bed.untilAsync('the claim has the event', async () =>
+      /refuses its part.*no new networks today/.test(
+        JSON.stringify(await kube.api.call('GET', '/api/v1/namespaces/frozen/events')),
+      ),
+    );
   });
 
   it('refuses a claim without the label, and the label without the verb use', async () => {

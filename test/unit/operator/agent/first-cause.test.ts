@@ -26,7 +26,7 @@ describe("the first cause of a pod's lack of a network", () => {
       ['Subnet', subnet],
       ['IP', ip],
     ]);
-    assert.equal(text, 'Vpc default: NameTaken: NameTaken.');
+    assert.equal(text, 'Vpc default: NameTaken: ask the network admin to read its conditions');
   });
 
   it('is the IP when nothing else has failed', () => {

@@ -100,6 +100,12 @@ describe('the Subnets for a new pod', () => {
     return result;
   }
 
+  it('are none in a namespace with a VpcClass, also while the watches show neither its label, nor the class, nor its claim', async () => {
+    server = [vpc('a'), fallback, own, namespace('t', { 'subnetes.io/vpc-class': 'standard' })];
+    arrive(pod('t', 'p'));
+    assert.deepEqual(await answered(committed.need('t/p', life.store.world.get('Pod', 't/p')!)), { kind: 'nothing' });
+  });
+
   it('include one that was created before the pod and that the watch has not brought yet', async () => {
     server.push(own);
     arrive(pod('t', 'p'));

@@ -2,9 +2,9 @@ rows: {}
 reports:
   IP/t/spare:
     Accepted: True Accepted
-    ResolvedRefs: "False NoNetworkConfig: There is no NetworkConfig \"default\", which holds the settings of this installation. Create it: kubectl apply -f - <<< '{\"apiVersion\":\"subnetes.io/v1alpha1\",\"kind\":\"NetworkConfig\",\"metadata\":{\"name\":\"default\"}}'"
+    ResolvedRefs: 'False NoNetworkConfig: There is no NetworkConfig "default", which holds the settings of this installation. Ask the network admin to create it.'
     Programmed: "False Withheld: Not written to the northbound database."
-    Ready: "False NoNetworkConfig: There is no NetworkConfig \"default\", which holds the settings of this installation. Create it: kubectl apply -f - <<< '{\"apiVersion\":\"subnetes.io/v1alpha1\",\"kind\":\"NetworkConfig\",\"metadata\":{\"name\":\"default\"}}'"
-    Stalled: "True NoNetworkConfig: There is no NetworkConfig \"default\", which holds the settings of this installation. Create it: kubectl apply -f - <<< '{\"apiVersion\":\"subnetes.io/v1alpha1\",\"kind\":\"NetworkConfig\",\"metadata\":{\"name\":\"default\"}}'"
+    Ready: 'False NoNetworkConfig: There is no NetworkConfig "default", which holds the settings of this installation. Ask the network admin to create it.'
+    Stalled: 'True NoNetworkConfig: There is no NetworkConfig "default", which holds the settings of this installation. Ask the network admin to create it.'
     status:
       port: t.spare

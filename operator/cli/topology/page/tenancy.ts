@@ -1,0 +1,43 @@
+/** Draws the rows of VpcClaims, and those of Unmanaged Subnets, which are in no Vpc. */
+
+import { button, empty } from './cells.ts';
+import { soft } from './format.ts';
+import { keyOf } from './model.ts';
+import type { View } from './view.ts';
+
+const row = (cells: readonly string[]): string => `<div class="row" role="row">${cells.join('')}</div>`;
+
+/** A row for each claim that has one of these Subnets. */
+export function claimRows(view: View, vpc: string, subnets: readonly { readonly name: string }[]): readonly string[] {
+  return (view.model.picture.claims ?? [])
+    .filter(
+      (claim) =>
+        claim.vpc === vpc && subnets.some(({ name }) => name.startsWith(`${claim.namespace}--${claim.name}--`)),
+    )
+    .map((claim) =>
+      row([
+        empty.repeat(4),
+        `<span class="cell">${button(view, keyOf({ ...claim, kind: 'VpcClaim' }), `${claim.namespace}/${claim.name}`, { isName: false })}</span>`,
+        `<span class="cell wide">${soft(`VpcClaim of class ${claim.class}`)}</span>`,
+      ]),
+    );
+}
+
+/** The section of the Unmanaged Subnets that pass a test; empty without any. */
+export function unmanagedSection(view: View, isShown: (thing: { readonly key: string }) => boolean): string {
+  const rows = [...view.model.things.values()].flatMap((thing) => {
+    if (thing.role !== 'subnet' || thing.type !== 'Unmanaged' || !isShown(thing)) return [];
+    const { key, name, providerNetwork, vlan } = thing;
+    const outside =
+      providerNetwork === undefined
+        ? soft('nothing leaves')
+        : button(view, `physical/${providerNetwork}`, providerNetwork, { isName: false }) + soft(vlan);
+    return row([
+      `<span class="cell">${outside}</span>${empty}<span class="cell">${soft('no Vpc')}</span>${empty}`,
+      `<span class="cell">${button(view, key, name)}</span><span class="cell wide">${soft('addresses are not managed')}</span>`,
+    ]);
+  });
+  return rows.length === 0
+    ? ''
+    : `<section class="vpc" role="rowgroup" aria-label="Unmanaged Subnets">${rows.join('')}</section>`;
+}

@@ -1,0 +1,148 @@
+/** What people see of claims, forwarding, rates at Gateways and Unmanaged Subnets, and what a tenant sees of its pods. */
+
+import type { VpcClaimStatus } from '../../api/generated/types.ts';
+import { isUnmanaged } from '../../model/addressing/unmanaged.ts';
+import { claimedAddresses, ipsOfSubnet } from '../../model/indexes.ts';
+import { firstNames } from '../../model/verdict.ts';
+import { grantsOfNamespace, partName } from '../../model/vpc-claims.ts';
+import { cloudUseOf, ipsOfPod, ratesText } from '../../preview/private-cloud.ts';
+import { podKeyOf } from '../../topology/addressing/ip.ts';
+import { conditionOf, splitId } from '../causes.ts';
+import type { FeatureView, KnownCluster } from '../feature-view.ts';
+import { entriesOf } from '../page/problems.ts';
+import type { Detail, Topology } from '../page/topology-data.ts';
+
+/** `why` and the page show the same details. Each field is absent if it would be empty. */
+export const tenancyView: FeatureView<
+  object,
+  { readonly details?: readonly Detail[] },
+  Pick<Topology, 'claims' | 'details'>
+> = {
+  why: {
+    read(cluster, id) {
+      const details = detailsOf(cluster, id);
+      return details.length > 0 ? { details } : {};
+    },
+    lines: ({ details = [] }) => details.map(([term, text]) => `  ${term.padEnd(9)}  ${text}`),
+  },
+  page({ world, objects }) {
+    const cluster = { world, objects, hidden: new Set<string>() };
+    const claims = entriesOf(cluster, 'VpcClaim', ({ metadata: { name, namespace = 'default' }, status }) => ({
+      name,
+      namespace,
+      class: status?.class,
+      vpc: status?.vpc,
+    }));
+    const details = [...objects.keys()]
+      .map((id) => [id, detailsOf(cluster, id)] as const)
+      .filter(([, all]) => all.length > 0);
+    return {
+      ...(claims.length > 0 && { claims }),
+      ...(details.length > 0 && { details: Object.fromEntries(details) }),
+    };
+  },
+};
+
+function detailsOf(cluster: KnownCluster, id: string): readonly Detail[] {
+  const [kind, key] = splitId(id);
+  return (byKind[kind]?.(cluster, key) ?? []).filter(([, text]) => text !== '');
+}
+
+/** A detail with an empty text is left out. */
+const byKind: Readonly<Record<string, (cluster: KnownCluster, key: string) => readonly Detail[]>> = {
+  VpcClaim: ofClaim,
+  Pod: ofPod,
+  Subnet: ofSubnet,
+  IP: ({ world }, key) => [['rates', ratesText(world.get('IP', key)?.spec.qos)]],
+  Gateway({ world }, name) {
+    const { part, spec } = world.get('Gateway', name)!;
+    return [
+      ['claim', part?.claim ?? ''],
+      ['rates', ratesText(spec.qos)],
+    ];
+  },
+  Vpc({ world }, name) {
+    const { part, spec } = world.get('Vpc', name)!;
+    const routes = (spec.staticRoutes ?? []).filter(({ forwarding }) => forwarding);
+    return [
+      ['claim', part?.claim ?? ''],
+      ...routes.map(
+        ({ destination, nextHops = [] }): Detail => ['forwarded', `${destination} by ${nextHops.join(', ')}`],
+      ),
+    ];
+  },
+};
+
+/** All comes from the claim's status, which its team may read. */
+function ofClaim(cluster: KnownCluster, key: string): readonly Detail[] {
+  const id = `VpcClaim/${key}`;
+  const status: Partial<VpcClaimStatus> = cluster.objects.get(id)?.status ?? {};
+  const ready = conditionOf(cluster, id, 'Ready');
+  return [
+    ['class', status.class ?? ''],
+    ['Vpc', status.vpc ?? ''],
+    ...(status.subnets ?? []).map(
+      ({ subnet, cidrs = [], ipv4 }): Detail => [
+        'Subnet',
+        `${subnet}: ${cidrs.join(', ')}${ipv4 ? `, ${ipv4.used} of ${ipv4.total} used` : ''}`,
+      ],
+    ),
+    ['leaves as', status.addresses?.join(', ') ?? ''],
+    [
+      'limits',
+      Object.entries(status.limits ?? {})
+        .map(([name, limit]) => `${name} ${limit}`)
+        .join(', '),
+    ],
+    ['note', ready?.status === 'True' ? ready.message : ''],
+  ];
+}
+
+function ofPod({ world, hidden }: KnownCluster, key: string): readonly Detail[] {
+  const ips = ipsOfPod(world, key).map((each) => world.get('IP', each)!);
+  const claims = world.list(grantsOfNamespace, world.get('Pod', key)!.meta.namespace).filter((each) => {
+    const { meta, granted } = world.get('VpcClaim', each)!;
+    return granted?.ranges.some(({ name }) => ips.some(({ spec }) => spec.subnet === partName(meta, name)));
+  });
+  const claim: Detail = ['claim', claims.join(', ')];
+  // Without the Subnets, no other view says anything about a pod.
+  if (hidden.has('Subnet'))
+    return [
+      ...ips.map(
+        (ip): Detail => [
+          ip.spec.interface,
+          `${claimedAddresses(ip).join(', ') || 'no managed address'} of Subnet ${ip.spec.subnet}`,
+        ],
+      ),
+      claim,
+    ];
+  const { forwards, floating, rates } = cloudUseOf(world, key);
+  return [
+    claim,
+    ['forwards', forwards.join(', ')],
+    ['floating', floating.length === 0 ? '' : `${floating.join(', ')}, while it holds the virtual IP`],
+    ['rates', rates.join(', ')],
+    ...ips
+      .filter(({ spec }) => isUnmanaged(world.get('Subnet', spec.subnet)))
+      .map(
+        ({ spec }): Detail => [
+          spec.interface,
+          `MAC ${spec.mac} in Unmanaged Subnet ${spec.subnet}, where no policy applies`,
+        ],
+      ),
+  ];
+}
+
+function ofSubnet({ world }: KnownCluster, name: string): readonly Detail[] {
+  const subnet = world.get('Subnet', name);
+  if (!isUnmanaged(subnet)) return [['claim', subnet?.part?.claim ?? '']];
+  const pods = world
+    .list(ipsOfSubnet, name)
+    .map((key) => world.get('IP', key)!)
+    .filter(({ bound, programmed }) => bound && programmed)
+    .map(podKeyOf);
+  return [
+    ['type', 'Unmanaged: others choose the addresses, and no policy applies'],
+    ['pods', pods.length === 0 ? 'none' : `${pods.length}: ${firstNames(pods)}`],
+  ];
+}

@@ -1,0 +1,29 @@
+/** An Unmanaged Subnet in OVN_Northbound: a `Logical_Switch`, and with `physical` a port of type localnet. */
+
+import { isUnmanaged } from '../../model/addressing/unmanaged.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { subnetsOfProviderNetwork } from '../../model/indexes.ts';
+import { firstNames } from '../../model/verdict.ts';
+import { switchName } from '../../northbound/names.ts';
+import { type Northbound, row } from '../../northbound/rows.ts';
+import type { Row } from '../../reconcile/output.ts';
+import type { World } from '../../store/store.ts';
+import { externalRows } from './external.ts';
+
+/** The rows of one Unmanaged Subnet. */
+export function unmanagedRows(context: Northbound, subnet: Inputs['Subnet']): readonly Row[] {
+  const { name } = subnet.meta;
+  if (subnet.spec.physical) return externalRows(context, subnet);
+  return [row(context, 'Logical_Switch', `Subnet/${name}`, '', { name: switchName(name) })];
+}
+
+/** The warning if interfaces of an Unmanaged Subnet can take the addresses of other Subnets; else empty. */
+export function sharedVlanNote(world: World<Inputs>, subnet: Inputs['Subnet']): string {
+  const { physical } = subnet.spec;
+  if (!physical || !isUnmanaged(subnet)) return '';
+  const others = world
+    .list(subnetsOfProviderNetwork, physical.providerNetwork)
+    .filter((name) => name !== subnet.meta.name && world.get('Subnet', name)?.spec.physical?.vlan === physical.vlan);
+  if (others.length === 0) return '';
+  return `Its interfaces can use any address of Subnet ${firstNames(others)}, which is the same physical network. Permit only namespaces that you trust, or use another VLAN.`;
+}

@@ -1,0 +1,29 @@
+/** What a plan changes about forwarding, the floating addresses of virtual IPs, and the rates of Gateways and floating addresses. */
+
+import { droppingNextHop } from '../../../topology/peerings/dropping-hops.ts';
+import { cloudUseOf } from '../../private-cloud.ts';
+import type { Simulation } from '../../simulation.ts';
+import { gain, lose, type PlanFeature, without } from '../feature.ts';
+
+/** The routes that carry nothing. A claim tells those of its own Vpc. */
+const deadRoutes = ({ world }: Simulation): readonly string[] =>
+  world.all('Vpc').flatMap((name) => {
+    const vpc = world.get('Vpc', name)!;
+    const note = vpc.part ? '' : droppingNextHop(world, vpc);
+    return note === '' ? [] : [`Vpc/${name}: ${note}`];
+  });
+
+export const privateCloudPlan: PlanFeature = {
+  *podEffects({ before, after }, pod) {
+    const [was, is] = [cloudUseOf(before.world, pod), cloudUseOf(after.world, pod)];
+    for (const range of without(is.forwards, was.forwards)) yield gain(`may forward for ${range}`);
+    for (const range of without(was.forwards, is.forwards)) yield lose(`can no longer forward for ${range}`);
+    for (const address of without(is.floating, was.floating))
+      yield gain(`are reached from outside at ${address} while they hold its virtual IP`);
+    for (const address of without(was.floating, is.floating))
+      yield lose(`are no longer reached from outside at ${address}`);
+    for (const rate of without(is.rates, was.rates)) yield gain(`are limited by ${rate}`);
+    for (const rate of without(was.rates, is.rates)) yield gain(`are no longer limited by ${rate}`);
+  },
+  notes: ({ before, after }) => without(deadRoutes(after), deadRoutes(before)),
+};

@@ -1,0 +1,79 @@
+// What `why`, `plan` and `ipam` say about the examples of self-service and of a private cloud, to an admin and to a tenant.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { addressReport } from '../../../src/explain/address-report.ts';
+import { ownAddresses } from '../../../src/explain/own-addresses.ts';
+import { why } from '../../../src/explain/why.ts';
+import { type ManifestObject, readManifest } from '../../../src/manifests/documents.ts';
+import { plan } from '../../../src/preview/plan/plan.ts';
+import { observe, simulate } from '../../../src/preview/simulation.ts';
+import { campus, History } from '../../support/topology/history.ts';
+
+const example = (name: string): readonly ManifestObject[] =>
+  readManifest(
+    name,
+    readFileSync(new URL(`../../../examples/${name}/main.yaml`, import.meta.url), 'utf8'),
+  ).documents.map(({ object }) => object);
+
+describe('a private cloud', () => {
+  const objects = example('20-private-cloud');
+
+  it('is explained for its router', () => {
+    const { net1, ...details } = Object.fromEntries(why(simulate(objects), 'Pod/branch/router-0')?.details ?? []);
+    assert.match(String(net1), /^MAC 0e:\S+ in Unmanaged Subnet branch-wire/);
+    assert.deepEqual(details, {
+      forwards: '192.168.7.0/24',
+      floating: '198.18.220.50, while it holds the virtual IP',
+      rates: 'IP branch/router-outside (egress 10M), Gateway branch-edge (egress 100M)',
+    });
+  });
+
+  it('shows in a plan what comes and goes with the virtual IP', () => {
+    const virtual = objects.filter(({ spec }) => spec?.virtual);
+    const others = objects.filter((each) => !virtual.includes(each));
+    assert.deepEqual(
+      plan(others, virtual).pods.map(({ effect }) => effect),
+      [
+        'may forward for 192.168.7.0/24',
+        'are reached from outside at 198.18.220.50 while they hold its virtual IP',
+        'are limited by IP branch/router-outside (egress 10M)',
+        'are limited by Gateway branch-edge (egress 100M)',
+      ],
+    );
+    assert.deepEqual(
+      plan(objects, virtual, true).pods.flatMap(({ effect, loss }) => (loss ? effect : [])),
+      ['can no longer forward for 192.168.7.0/24', 'are no longer reached from outside at 198.18.220.50'],
+    );
+  });
+});
+
+describe('a tenant', () => {
+  it('reads its addresses, ranges and limits from its own objects', () => {
+    const own = observe(
+      [...simulate(example('19-self-service')).objects.values()].filter(
+        ({ metadata }) => metadata.namespace === 'atelier',
+      ),
+    );
+    const details = (id: string) => Object.fromEntries(why(own, id, new Set(['Subnet']))?.details ?? []);
+    assert.deepEqual(details('Pod/atelier/painter-0'), {
+      eth0: '10.64.0.2, fd00:10:64::2 of Subnet atelier--main--pods',
+      claim: 'atelier/main',
+    });
+    assert.match(
+      JSON.stringify(details('VpcClaim/atelier/main')),
+      /atelier--main--pods: 10.64.0.0\/24.*ipv4Addresses 2048/,
+    );
+    assert.deepEqual(
+      ownAddresses(own).holders.map(({ address }) => address),
+      ['10.64.0.2', 'fd00:10:64::2'],
+    );
+  });
+
+  it("makes the admin's report show no duplicate by naming an address that is in use", () => {
+    const { now } = History.of(...campus, 'Pod t/a {nodeName: n1}').apply(
+      'IP u/copy {subnet: default, addresses: [10.244.0.2]}',
+    );
+    assert.deepEqual(addressReport(observe([...now.objects.values()]).world).duplicates, []);
+  });
+});

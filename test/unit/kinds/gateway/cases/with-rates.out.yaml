@@ -1,0 +1,101 @@
+rows:
+  Gateway/out Logical_Router:
+    name: gateway/out
+    options:
+      mac_binding_age_threshold: "300"
+    load_balancer_group: []
+  Gateway/out Logical_Router_Port 1:
+    in: <Vpc/a Logical_Router>
+    name: gateway/out/vpc
+    mac: 0a:58:a9:fe:d8:81
+    networks:
+      - 169.254.216.129/30
+    peer: gateway/out/transit
+  Gateway/out Logical_Router_Port 2:
+    in: <Gateway/out Logical_Router>
+    name: gateway/out/transit
+    mac: 0a:58:a9:fe:d8:82
+    networks:
+      - 169.254.216.130/30
+    peer: gateway/out/vpc
+  Gateway/out Logical_Router_Port 3:
+    in: <Gateway/out Logical_Router>
+    name: gateway/out/external
+    mac: 0a:58:c0:00:02:64
+    networks:
+      - 192.0.2.100/24
+    ha_chassis_group: <Gateway/out HA_Chassis_Group>
+  Gateway/out Logical_Switch_Port:
+    in: <Subnet/ext Logical_Switch>
+    name: gateway/out/switch
+    type: router
+    addresses:
+      - router
+    options:
+      nat-addresses: router
+      router-port: gateway/out/external
+  Gateway/out Logical_Router_Static_Route:
+    in: <Gateway/out Logical_Router>
+    ip_prefix: 0.0.0.0/0
+    nexthop: 192.0.2.1
+    policy: dst-ip
+  Gateway/out Logical_Router_Policy 1:
+    in: <Gateway/out Logical_Router>
+    priority: 1000
+    match: inport == "gateway/out/external" && ip4 && ct.trk
+    action: reroute
+    nexthops:
+      - 169.254.216.129
+  Gateway/out Logical_Router_Policy 2:
+    in: <Gateway/out Logical_Router>
+    priority: 1001
+    match: inport == "gateway/out/external" && ip4.dst == 192.0.2.0/24 && ct.trk
+    action: drop
+  Gateway/out HA_Chassis_Group:
+    name: gateway/out
+  Gateway/out HA_Chassis:
+    in: <Gateway/out HA_Chassis_Group>
+    chassis_name: n1
+    priority: 100
+  Gateway/out Port_Group:
+    name: <Gateway/out Port_Group>
+    external_ids:
+      gateway: out
+  Gateway/out Logical_Router_Policy 3:
+    in: <Vpc/a Logical_Router>
+    priority: 16800
+    match: ip4.src == $<Gateway/out Port_Group>_ip4
+    action: reroute
+    nexthops:
+      - 169.254.216.130
+  Gateway/out QoS 1:
+    in: <Subnet/ext Logical_Switch>
+    direction: to-lport
+    priority: 200
+    match: outport == "gateway/out/switch" && eth.dst == 0a:58:c0:00:02:64 && ip
+    bandwidth:
+      burst: 100000
+      rate: 200000
+  Gateway/out QoS 2:
+    in: <Subnet/ext Logical_Switch>
+    direction: from-lport
+    priority: 200
+    match: inport == "gateway/out/switch" && eth.src == 0a:58:c0:00:02:64 && ip
+    bandwidth:
+      burst: 50000
+      rate: 100000
+reports:
+  Gateway/out:
+    Accepted: True Accepted
+    ResolvedRefs: True ResolvedRefs
+    Programmed: True Programmed
+    Ready: True Active
+    status:
+      addresses:
+        - 192.0.2.100
+      standby: 1
+      subnets: 0
+      nodes:
+        - name: n1
+          state: Standby
+      link: 1568

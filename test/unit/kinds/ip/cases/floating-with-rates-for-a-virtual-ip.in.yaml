@@ -1,0 +1,52 @@
+kind: NetworkConfig
+metadata: {name: default}
+---
+kind: Vpc
+metadata: {name: a}
+---
+kind: ProviderNetwork
+metadata: {name: physnet}
+spec: {uplinks: [{interface: eth1}]}
+---
+kind: Node
+metadata: {name: n1}
+---
+kind: NodeNetwork
+metadata: {name: n1}
+status: {chassis: n1, providerNetworks: [{name: physnet, interface: eth1, bridge: br-x, state: Ready}]}
+---
+kind: Subnet
+metadata: {name: ext}
+spec: {type: External, physical: {providerNetwork: physnet, vlan: 100}, cidrs: [192.0.2.0/24], gateways: [192.0.2.1], allowedNamespaces: {from: All}}
+---
+kind: Gateway
+metadata: {name: out}
+spec: {vpc: a, external: {subnet: ext}, placement: {replicas: 1}, qos: {ingress: {rate: 200M}, egress: {rate: 100M}}}
+---
+kind: IP
+metadata: {name: gateway-out, namespace: subnetes-system, labels: {subnetes.io/managed-by: controller}}
+spec: {subnet: ext, addresses: [192.0.2.100], target: {kind: Gateway, name: out, uid: uid-of-out}, reclaimPolicy: Delete}
+---
+kind: Subnet
+metadata: {name: web}
+spec: {vpc: a, cidrs: [10.1.0.0/24], namespaceSelector: {}, virtualIPs: {namespaceSelector: {}}}
+---
+kind: Namespace
+metadata: {name: t}
+---
+kind: Pod
+metadata: {name: p, namespace: t, uid: p-uid}
+spec: {nodeName: n1}
+---
+kind: IP
+metadata: {name: p, namespace: t}
+spec: {subnet: web, addresses: [10.1.0.10], target: {kind: Pod, name: p}}
+status: {uid: p-uid, node: n1}
+---
+kind: IP
+metadata: {name: vip, namespace: t}
+spec: {subnet: web, addresses: [10.1.0.100], virtual: {podSelector: {}}}
+---
+kind: IP
+metadata: {name: public, namespace: t}
+spec: {subnet: ext, floating: true, addresses: [192.0.2.50], target: {kind: IP, name: vip}, qos: {ingress: {rate: 20M}, egress: {rate: 10M}}}
