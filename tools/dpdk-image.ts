@@ -9,6 +9,7 @@ import { type BuiltImage, cachedImage } from './image-cache.ts';
 import { imageLabels } from './image-labels.ts';
 import { listPackages } from './image-packages.ts';
 import { dpdkAbi } from './lock/wanted.ts';
+import { nodeInImage } from './node-binary.ts';
 import { fillOvnRoot, ovnImage } from './ovn-image.ts';
 import { ovnPackages } from './ovn-packages.ts';
 
@@ -28,7 +29,7 @@ export const dpdkImage = async (
     name: dpdkImageName({}),
     architecture,
     log,
-    options: { labels: imageLabels('subnetes-dpdk') },
+    options: { labels: imageLabels('subnetes-dpdk'), base: [nodeInImage] },
     versions: [base, (await DebianPrograms.of('dpdk', log, architecture)).key],
     sources: [new URL(import.meta.url)],
     fill: (root) => fillDpdkRoot(root, architecture, log),

@@ -13,6 +13,8 @@ export interface ImageOptions {
   readonly names: readonly string[];
   /** Folder whose content is the image's root; images of one archive with the same folder share the layer. */
   readonly root: string;
+  /** Files of the root that get a first layer of their own. Images with the same ones share it in registries and on nodes. */
+  readonly base?: readonly string[];
   readonly entrypoint?: readonly string[];
   readonly command?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
@@ -29,21 +31,18 @@ export async function writeImageArchive(file: string, images: readonly ImageOpti
   await mkdir(dirname(file), { recursive: true });
   const work = await mkdtemp(join(dirname(file), '.archive-'));
   try {
-    const layers = new Map<string, string>();
+    const layers = new Map<string, readonly string[]>();
     const manifest: unknown[] = [];
-    const parts: string[] = [];
+    const parts = new Set<string>();
     for (const image of images) {
-      let digest = layers.get(image.root);
-      if (digest === undefined) {
-        digest = await writeLayer(work, image.root);
-        layers.set(image.root, digest);
-        parts.push(`${digest}.tar`);
-      }
-      const config = JSON.stringify(imageConfig(image, digest));
+      const digests = layers.get(image.root) ?? (await writeLayers(work, image));
+      layers.set(image.root, digests);
+      for (const digest of digests) parts.add(`${digest}.tar`);
+      const config = JSON.stringify(imageConfig(image, digests));
       const name = `${createHash('sha256').update(config).digest('hex')}.json`;
       await writeFile(join(work, name), config);
-      if (!parts.includes(name)) parts.push(name);
-      manifest.push({ Config: name, RepoTags: image.names, Layers: [`${digest}.tar`] });
+      parts.add(name);
+      manifest.push({ Config: name, RepoTags: image.names, Layers: digests.map((digest) => `${digest}.tar`) });
     }
     await writeFile(join(work, 'manifest.json'), JSON.stringify(manifest));
     await run('tar', ['-C', work, ...neutralTar, '-cf', join(work, 'archive'), 'manifest.json', ...parts]);
@@ -53,9 +52,21 @@ export async function writeImageArchive(file: string, images: readonly ImageOpti
   }
 }
 
-async function writeLayer(work: string, root: string): Promise<string> {
+async function writeLayers(work: string, { root, base = [] }: ImageOptions): Promise<readonly string[]> {
+  const first = ['--no-recursion', ...new Set(base.flatMap(withFolders))];
+  return [
+    ...(base.length > 0 ? [await writeLayer(work, root, first)] : []),
+    await writeLayer(work, root, [...base.map((file) => `--exclude=./${file}`), '.']),
+  ];
+}
+
+const withFolders = (path: string): readonly string[] =>
+  path === '.' ? [] : [...withFolders(dirname(path)), `./${path}`];
+
+/** @param selection the arguments of tar that name the files */
+async function writeLayer(work: string, root: string, selection: readonly string[]): Promise<string> {
   const layer = join(work, 'layer');
-  await run('tar', ['-C', root, ...neutralTar, '-cf', layer, '.']);
+  await run('tar', ['-C', root, ...neutralTar, '-cf', layer, ...selection]);
   const hash = createHash('sha256');
   await pipeline(createReadStream(layer), hash);
   const digest = hash.digest('hex');
@@ -63,7 +74,7 @@ async function writeLayer(work: string, root: string): Promise<string> {
   return digest;
 }
 
-function imageConfig(image: ImageOptions, digest: string): unknown {
+function imageConfig(image: ImageOptions, digests: readonly string[]): unknown {
   return {
     architecture: image.architecture ?? (process.arch === 'x64' ? 'amd64' : process.arch),
     os: 'linux',
@@ -76,7 +87,7 @@ function imageConfig(image: ImageOptions, digest: string): unknown {
       ...(image.labels === undefined ? {} : { Labels: image.labels }),
       WorkingDir: '/',
     },
-    rootfs: { type: 'layers', diff_ids: [`sha256:${digest}`] },
-    history: [{ created_by: 'subnetes' }],
+    rootfs: { type: 'layers', diff_ids: digests.map((digest) => `sha256:${digest}`) },
+    history: digests.map(() => ({ created_by: 'subnetes' })),
   };
 }

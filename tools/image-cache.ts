@@ -25,7 +25,7 @@ export interface ImageRecipe {
   readonly versions: readonly string[];
   /** Fills an empty folder with the content of the image. */
   readonly fill: (root: string) => Promise<void>;
-  readonly options?: Pick<ImageOptions, 'env' | 'labels'>;
+  readonly options?: Pick<ImageOptions, 'env' | 'labels' | 'base'>;
   readonly log?: ((line: string) => void) | undefined;
 }
 

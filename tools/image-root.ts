@@ -1,9 +1,10 @@
 // Folders that become container images: programs of this system with the libraries that they load, laid out as Debian does.
 import { execFile } from 'node:child_process';
-import { chmod, copyFile, mkdir, realpath, rm, symlink, writeFile } from 'node:fs/promises';
+import { chmod, copyFile, link, mkdir, readFile, realpath, rm, stat, symlink, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { run } from './command.ts';
+import { filesIn, md5Of } from './image-packages.ts';
 
 /** Makes an empty root: the usual folders, and the users root and nobody. */
 export async function makeRoot(root: string): Promise<void> {
@@ -43,6 +44,21 @@ export async function copyPrograms(root: string, paths: readonly string[]): Prom
 export async function alias(root: string, name: string, target: string): Promise<void> {
   await rm(join(root, 'usr/bin', name), { force: true });
   await symlink(target, join(root, 'usr/bin', name));
+}
+
+/** Replaces the copies of a file within a folder by hard links, which a layer stores once. */
+export async function linkEqualFiles(folder: string): Promise<void> {
+  const originals = new Map<string, string>();
+  for (const name of await filesIn(folder)) {
+    const file = join(folder, name);
+    const key = `${(await stat(file)).mode} ${md5Of(await readFile(file))}`;
+    const original = originals.get(key);
+    if (original === undefined) originals.set(key, file);
+    else {
+      await rm(file);
+      await link(original, file);
+    }
+  }
 }
 
 // What is in /bin here is in /usr/bin there.

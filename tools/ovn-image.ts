@@ -13,7 +13,7 @@ import { imageLabels } from './image-labels.ts';
 import { listPackages } from './image-packages.ts';
 import { makeRoot } from './image-root.ts';
 import { npmLicences, writeLicences } from './licences.ts';
-import { copyNode, imageNodeVersion } from './node-binary.ts';
+import { copyNode, imageNodeVersion, nodeInImage } from './node-binary.ts';
 import { ovnPackages, ovnPrograms } from './ovn-packages.ts';
 
 /** What of the packages is in the image. */
@@ -95,7 +95,7 @@ export async function ovnImage(
     name: withOvnVersion(defaultOvnImage, version),
     architecture,
     log,
-    options: { labels: imageLabels('subnetes-ovn') },
+    options: { labels: imageLabels('subnetes-ovn'), base: [nodeInImage] },
     versions: [key, ...programs, imageNodeVersion, ...(await bundle()).outputFiles.map(({ text }) => text)],
     sources: [...files, new URL(import.meta.url)],
     fill: (root) => fillOvnRoot(root, architecture, log, version),

@@ -13,9 +13,9 @@ import { type Architecture, DebianPrograms, ownArchitecture } from './debian-pro
 import { type BuiltImage, cachedImage } from './image-cache.ts';
 import { imageLabels } from './image-labels.ts';
 import { listPackages } from './image-packages.ts';
-import { makeRoot } from './image-root.ts';
+import { linkEqualFiles, makeRoot } from './image-root.ts';
 import { goLicence, npmLicences, writeLicences } from './licences.ts';
-import { copyNode, imageNodeVersion, nodeBinary } from './node-binary.ts';
+import { copyNode, imageNodeVersion, nodeBinary, nodeInImage } from './node-binary.ts';
 import { ovnPackages } from './ovn-packages.ts';
 
 /** For the pods of "subnetes capture". */
@@ -37,7 +37,7 @@ export async function productImage(
     name: defaultImage,
     architecture,
     log,
-    options: { labels: imageLabels('subnetes') },
+    options: { labels: imageLabels('subnetes'), base: [nodeInImage] },
     versions: [imageNodeVersion, debian.key, ovn.key, newestOvn.key],
     sources: [
       ...[...(await bundles()).map(dist), ...pluginSources],
@@ -95,4 +95,6 @@ export async function fillProductRoot(
   const sources = JSON.parse(await readFile(dist('sources.json'), 'utf8')) as readonly string[];
   await writeLicences(root, { 'LICENSE.npm': await npmLicences(sources), 'LICENSE.go': await goLicence() });
   await listPackages(root, [debian.tree, ovn.tree, newestOvn.tree]);
+  // The newer nft and each ovn-trace have a root of their own, mostly with the same libraries.
+  await linkEqualFiles(programs);
 }

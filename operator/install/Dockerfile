@@ -23,11 +23,19 @@ LABEL org.opencontainers.image.source="$REPOSITORY"
 LABEL org.opencontainers.image.revision="$REVISION"
 LABEL org.opencontainers.image.licenses="Apache-2.0 AND LicenseRef-usr-share-doc"
 
+FROM build AS node-files
+ARG TARGETARCH
+RUN --mount=type=cache,target=/root/.cache,sharing=locked node --import tsx tools/image-folder.ts node $TARGETARCH /image
+
+# A node pulls this layer once for all images that one builder has made.
+FROM labelled AS with-node
+COPY --from=node-files /image /
+
 FROM build AS subnetes-ovn-files
 ARG TARGETARCH
 RUN --mount=type=cache,target=/root/.cache,sharing=locked node --import tsx tools/image-folder.ts subnetes-ovn $TARGETARCH /image
 
-FROM labelled AS subnetes-ovn
+FROM with-node AS subnetes-ovn
 COPY --from=subnetes-ovn-files /image /
 LABEL org.opencontainers.image.title="subnetes-ovn"
 LABEL org.opencontainers.image.description="OVN and Open vSwitch for Subnetes"
@@ -36,7 +44,7 @@ FROM build AS subnetes-ovn-26.03-files
 ARG TARGETARCH
 RUN --mount=type=cache,target=/root/.cache,sharing=locked node --import tsx tools/image-folder.ts subnetes-ovn-26.03 $TARGETARCH /image
 
-FROM labelled AS subnetes-ovn-26.03
+FROM with-node AS subnetes-ovn-26.03
 COPY --from=subnetes-ovn-26.03-files /image /
 LABEL org.opencontainers.image.title="subnetes-ovn"
 LABEL org.opencontainers.image.description="OVN and Open vSwitch for Subnetes"
@@ -54,7 +62,7 @@ FROM build AS subnetes-dpdk-files
 ARG TARGETARCH
 RUN --mount=type=cache,target=/root/.cache,sharing=locked node --import tsx tools/image-folder.ts subnetes-dpdk $TARGETARCH /image
 
-FROM labelled AS subnetes-dpdk
+FROM with-node AS subnetes-dpdk
 COPY --from=subnetes-dpdk-files /image /
 LABEL org.opencontainers.image.title="subnetes-dpdk"
 LABEL org.opencontainers.image.description="Open vSwitch with DPDK for Subnetes"
@@ -63,7 +71,7 @@ FROM build AS subnetes-files
 ARG TARGETARCH
 RUN --mount=type=cache,target=/root/.cache,sharing=locked node --import tsx tools/image-folder.ts subnetes $TARGETARCH /image
 
-FROM labelled AS subnetes
+FROM with-node AS subnetes
 COPY --from=subnetes-files /image /
 LABEL org.opencontainers.image.title="subnetes"
 LABEL org.opencontainers.image.description="The controller, the agent and the CNI plugin of Subnetes"

@@ -132,7 +132,8 @@ describe('on another machine', () => {
       assert.deepEqual(lines, expectedCalls('docker'));
       const dockerfile = await readFile(join(repository, 'operator/install/Dockerfile'), 'utf8');
       for (const target of ['subnetes', 'subnetes-ovn', 'subnetes-bgp', 'subnetes-dpdk']) {
-        const stages = `image-folder.ts ${target} $TARGETARCH /image\n\nFROM labelled AS ${target}\nCOPY --from=${target}-files /image /\n`;
+        const base = target === 'subnetes-bgp' ? 'labelled' : 'with-node';
+        const stages = `image-folder.ts ${target} $TARGETARCH /image\n\nFROM ${base} AS ${target}\nCOPY --from=${target}-files /image /\n`;
         assert.ok(dockerfile.includes(stages), target);
       }
     });

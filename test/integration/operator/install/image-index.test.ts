@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { run } from '../../../../tools/command.ts';
 import { writeImageArchive } from '../../../../tools/image-archive.ts';
 import { writeImageIndex } from '../../../../tools/image-index.ts';
+import { linkEqualFiles } from '../../../../tools/image-root.ts';
 
 interface Descriptor {
   readonly digest: string;
@@ -25,6 +26,26 @@ describe('the image for several architectures', () => {
     assert.deepEqual([`sha256:${createHash('sha256').update(bytes).digest('hex')}`, bytes.length], [digest, size]);
     return bytes.toString('utf8');
   }
+
+  it('shares the first layer between images, and stores equal files once', async () => {
+    const layersOf = async (name: string): Promise<readonly string[]> => {
+      const root = join(folder, name);
+      await mkdir(join(root, 'bin'), { recursive: true });
+      await writeFile(join(root, 'bin/node'), 'the runtime');
+      for (const file of ['bin/a', 'bin/b']) await writeFile(join(root, file), `library of ${name}`);
+      await linkEqualFiles(root);
+      await writeImageArchive(`${root}.tar`, [{ names: [`${name}:1`], root, base: ['bin/node'] }]);
+      const part = async (file: string): Promise<string> => (await run('tar', ['-xOf', `${root}.tar`, file])).stdout;
+      const [{ Layers }] = JSON.parse(await part('manifest.json')) as [{ Layers: string[] }];
+      return Promise.all(Layers.map(part));
+    };
+    const [one, other] = [await layersOf('one'), await layersOf('other')];
+    assert.equal(one[0], other[0]);
+    assert.deepEqual(
+      one.map((layer) => layer.match(/the runtime|library of \w+/g)),
+      [['the runtime'], ['library of one']],
+    );
+  });
 
   it('has one name, and a manifest for each', async () => {
     const [name, architectures] = ['docker.io/library/subnetes:1', ['amd64', 'arm64']];
