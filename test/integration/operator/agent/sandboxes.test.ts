@@ -9,6 +9,7 @@ import { mkdir, mkdtemp, readdir, rename, rm, symlink } from 'node:fs/promises';
 import { connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { Server } from '@grpc/grpc-js';
 import { runCommand } from '../../../../operator/agent/host/command.ts';
 import { hostInterfaceName } from '../../../../operator/agent/host/host-interface-name.ts';
@@ -18,7 +19,7 @@ import { hostInterfaces, releaseOrphans } from '../../../../operator/agent/pods/
 import { createPodLink, observePodLink, removeHostInterface } from '../../../../operator/agent/pods/pod-link.ts';
 import { podResourcesSocket } from '../../../../operator/agent/pods/pod-resources.ts';
 import type { Ports, Sandbox } from '../../../../operator/agent/pods/sandbox.ts';
-import { PodSandboxes, type PodSandboxesOptions } from '../../../../operator/agent/pods/sandboxes.ts';
+import { LINKS_AT_ONCE, PodSandboxes, type PodSandboxesOptions } from '../../../../operator/agent/pods/sandboxes.ts';
 import { type CniError, cniCodes } from '../../../../operator/cni/spec.ts';
 import { silentLog } from '../../../../src/log.ts';
 import type { Assigned, Assignment, PodRef } from '../../../../src/node/pods/pod-assignment.ts';
@@ -163,6 +164,40 @@ describe('the sandboxes of a node', () => {
   };
 
   describe('ADD', () => {
+    it('serves the oldest requests first, and none waits for a pod without an address', async () => {
+      const spaces = Array.from({ length: 4 * LINKS_AT_ONCE }, () => makeNetns());
+      const requests = spaces.map((space, index) => ({
+        ...add(`p${index}`, space),
+        pod: { namespace: 'team-a', name: String(index), uid: 'uid-1' },
+      }));
+      let firstAssigned = requests.length;
+      assignments.of = ({ name }) =>
+        Number(name) >= firstAssigned
+          ? { ...assigned, port: name }
+          : { state: 'waiting', found: true, text: 'no address yet' };
+      const gone = new AbortController();
+      const answers = requests.map((request) => sandboxes.add(request, gone.signal));
+      try {
+        // The youngest get their addresses first, and the oldest never do.
+        while (assignments.listeners.size < requests.length) await nextTurn();
+        firstAssigned = LINKS_AT_ONCE;
+        for (const listener of [...assignments.listeners].reverse()) listener();
+        const begun: string[] = [];
+        const get = ports.get.bind(ports);
+        ports.get = (key) => {
+          begun.push(key.containerId);
+          return get(key);
+        };
+        await Promise.all(answers.slice(LINKS_AT_ONCE));
+        const queued = requests.slice(LINKS_AT_ONCE, -LINKS_AT_ONCE).map(({ containerId }) => containerId);
+        assert.deepEqual(begun.slice(LINKS_AT_ONCE), queued);
+      } finally {
+        gone.abort();
+        await Promise.allSettled(answers);
+        for (const space of spaces) space.remove();
+      }
+    });
+
     it('connects the pod, waits for OVN, and returns the attachment', async () => {
       ports.installsAtOnce = false;
       const request = add();

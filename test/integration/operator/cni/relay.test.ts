@@ -458,7 +458,7 @@ describe('the CNI plugin', () => {
       assert.equal(JSON.parse(reply).output.code, cniCodes.ioFailure);
     });
 
-    it('runs a bounded number of ADD at once, in order, and DEL and STATUS pass them', async () => {
+    it('lets ADD, DEL and STATUS pass any number of ADD that wait', async () => {
       const releases: (() => void)[] = [];
       let wake = () => {};
       sandboxes.onAdd = () =>
@@ -490,13 +490,8 @@ describe('the CNI plugin', () => {
       adds.push(request('ADD', 'c'));
       assert.deepEqual(JSON.parse(await request('DEL', 'd')), { exitStatus: 0 });
       assert.deepEqual(JSON.parse(await request('STATUS', '')), { exitStatus: 0 });
-      const asked = () => sandboxes.asked.map((each) => (each as { containerId?: string }).containerId);
-      assert.deepEqual(new Set(asked()), new Set(['a', 'b', 'd', undefined]), 'the third ADD waits');
-      releases[0]?.();
       await started(3);
-      assert.equal(asked().at(-1), 'c');
-      releases[1]?.();
-      releases[2]?.();
+      for (const release of releases) release();
       for (const reply of await Promise.all(adds)) assert.equal(JSON.parse(reply).exitStatus, 0);
     });
 
