@@ -16,4 +16,4 @@ renew() {
 await prepare-controller
 beside step await-controller
 beside renew
-serve restart ovn-controller $logging -vacl_log:warn --private-key=$own --certificate=$own --ca-cert=$certificates/ca.crt --unixctl=$control unix:/run/openvswitch/db.sock
+serve restart env GLIBC_TUNABLES="$(/usr/lib/subnetes/allocator.sh ovn-controller)" ovn-controller $logging -vacl_log:warn --private-key=$own --certificate=$own --ca-cert=$certificates/ca.crt --unixctl=$control unix:/run/openvswitch/db.sock

@@ -13,4 +13,4 @@ if [ "$DATAPATH" = userspace ]; then
   every 10 /usr/lib/subnetes/tunnel-neighbours.sh
 fi
 beside step configure-switch
-serve stop ovs-vswitchd $logging --monitor --unixctl=/run/openvswitch/ovs-vswitchd.ctl unix:/run/openvswitch/db.sock
+serve stop env GLIBC_TUNABLES="$(/usr/lib/subnetes/allocator.sh ovs-vswitchd)" ovs-vswitchd $logging --monitor --unixctl=/run/openvswitch/ovs-vswitchd.ctl unix:/run/openvswitch/db.sock

@@ -30,6 +30,9 @@ async function hasInstalledFlows(): Promise<boolean> {
   return /ofctrl_installed_flow_usage-KB:[1-9]/.test(memory) && (await hasFlows());
 }
 
+/** The cache of logical flows is a third of ovn-controller's memory. It is off unless the admin has set this key. */
+export const flowCacheKey = 'external_ids:ovn-enable-lflow-cache';
+
 /** Before the daemon starts. */
 export async function prepareController(): Promise<void> {
   await rm(installed, { force: true });
@@ -55,6 +58,8 @@ export async function prepareController(): Promise<void> {
     '.',
     `external_ids:ovn-ofctrl-wait-before-clear=${wait}`,
     `${probeKey}=${probe}`,
+    // Unlike "set", this leaves a present value alone.
+    ...['--', 'add', 'Open_vSwitch', '.', ...`${flowCacheKey}=false`.split(':')],
   );
 }
 
