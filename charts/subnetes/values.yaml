@@ -32,7 +32,7 @@ networkConfig: {}
 #   databaseNodes: [{name: n1}] # one node or three that hold them while they exist
 #   version: "26.03" # set it in every new installation; empty means 25.03, which is out of support. There is no way back
 #   tolerations: [{key: dedicated, operator: Exists}] # your own taints of these nodes, for ovn-keeper and ovn-certificates
-#   resources: {northd: {requests: {cpu: "1"}}} # also for northbound, southbound and relay
+#   resources: {northd: {requests: {cpu: "1"}}} # for each container; controller, vswitchd and ovsdb run on every node
 #   electionTimerSeconds: 5 # 1 to 60; a longer one suits busy databases, and delays their failover
 ovn:
   databaseSelector: ""
@@ -58,6 +58,26 @@ ovn:
       requests:
         cpu: 50m
         memory: 150Mi
+    controller:
+      requests:
+        cpu: 50m
+        memory: 100Mi
+    vswitchd:
+      requests:
+        cpu: 50m
+        memory: 100Mi
+    ovsdb:
+      requests:
+        cpu: 50m
+        memory: 50Mi
+    keeper:
+      requests:
+        cpu: 5m
+        memory: 60Mi
+    certificates:
+      requests:
+        cpu: 5m
+        memory: 60Mi
   electionTimerSeconds: ""
 
 # Permits tcp: endpoints beyond loopback: any client that reaches the database controls the network.
@@ -117,6 +137,10 @@ agent:
 # The BGP speaker, on nodes that a BGPPeer selects. An empty image means that of the programs, with -bgp before the tag.
 bgp:
   image: ""
+  resources:
+    requests:
+      cpu: 50m
+      memory: 50Mi
 
 # Open vSwitch on nodes whose NodeNetwork has spec.dpdk. An empty image means that of the programs, with -dpdk before the tag.
 # Each of its pods gets memoryGiB in huge pages of 2Mi or 1Gi; None is ordinary memory, for trials.
@@ -124,6 +148,17 @@ dpdk:
   image: ""
   hugePageSize: 2Mi
   memoryGiB: 2
+  resources:
+    requests:
+      cpu: "1"
+      memory: 256Mi
+
+# The Job that creates the NetworkConfig.
+jobs:
+  resources:
+    requests:
+      cpu: 5m
+      memory: 50Mi
 
 # error, warn, info or debug; empty means info.
 logLevel: ""

@@ -1,10 +1,11 @@
 /** The parts of the Helm chart that compute the image, the tolerations and the resources of the bundled OVN. */
 import { systemNamespace } from '../../src/api/group.ts';
 import { databaseLabel } from '../ovn/databases/plan.ts';
+import { resourcesPlaceholder } from './chart-resources.ts';
 import { systemTaintPrefixes } from './ovn-placement.ts';
-import { centralRequests } from './ovn-tuning.ts';
 import { defaultOvnVersion } from './ovn-versions.ts';
 import { ovnPrograms } from './ovn-workloads.ts';
+import { ovnRequests } from './requests.ts';
 
 const releaseTag = ':[0-9]+[.][0-9]+[.][0-9]+';
 const versionSuffix = '-[0-9]{2}[.][0-9]{2}';
@@ -57,19 +58,16 @@ const tolerations = `{{- $ovnTolerations := .Values.ovn.tolerations | default li
 
 /** The default of the value `ovn.resources`. */
 export const defaultResources = Object.fromEntries(
-  Object.entries(centralRequests).map(([name, requests]) => [name, { requests }]),
+  Object.entries(ovnRequests).map(([name, requests]) => [name, { requests }]),
 );
 
-/** Sets `$centralResources`. The defaults are here because `helm upgrade --reuse-values` does not read the new values.yaml. */
-const resources = `{{- $centralResources := mergeOverwrite (fromJson ${JSON.stringify(JSON.stringify(defaultResources))}) (.Values.ovn.resources | default dict) }}`;
-
 /** The definitions of the variables that the template of the bundled OVN uses. */
-export const ovnVariables = [image, tolerations, resources].join('\n');
+export const ovnVariables = [image, tolerations].join('\n');
 
 /** Settings whose YAML {@link withOvnVariables} replaces. */
 export const ovnPlaceholders = {
   tolerations: [{ placeholder: 'tolerations' }],
-  resources: Object.fromEntries(Object.keys(centralRequests).map((name) => [name, { limits: { placeholder: name } }])),
+  resources: Object.fromEntries(Object.keys(ovnRequests).map((name) => [name, resourcesPlaceholder(name)])),
   electionTimerSeconds: 0,
 } as const;
 
@@ -79,10 +77,6 @@ export const withOvnVariables = (template: string): string =>
     .replace(
       /^( +)- placeholder: tolerations$/gm,
       (_, indent: string) => `{{- with $ovnTolerations }}\n{{- toYaml . | nindent ${indent.length} }}\n{{- end }}`,
-    )
-    .replace(
-      /^( +)limits:\n +placeholder: (\w+)(?:\n\1.*)+/gm,
-      (_, indent: string, name: string) => `{{- toYaml $centralResources.${name} | nindent ${indent.length} }}`,
     )
     .replace(
       /^( +- name: ELECTION_TIMER_SECONDS\n +value:).*$/gm,

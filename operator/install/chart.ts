@@ -10,6 +10,7 @@ import type { KindSchema } from '../../src/generate/json-schema.ts';
 import { podMonitor, prometheusRule } from '../monitoring/prometheus-operator.ts';
 import { selectorAdvice, selectorPattern } from '../ovn/databases/selector.ts';
 import { defaultResources, ovnPlaceholders, ovnVariables, withOvnVariables } from './chart-ovn.ts';
+import { resourcesPlaceholder, withResources } from './chart-resources.ts';
 import { configJob } from './config-job.ts';
 import { type Manifest, toYaml } from './manifest.ts';
 import { installation } from './objects.ts';
@@ -18,6 +19,7 @@ import { dpdkDefaults } from './ovn-dpdk.ts';
 import { userspaceRisk } from './ovn-nodes.ts';
 import { defaultOvnVersion, newInstallationOvnVersion } from './ovn-versions.ts';
 import { nodePaths, programDefaults } from './programs.ts';
+import { otherRequests } from './requests.ts';
 import { type InstallSettings, leaseSettings } from './settings.ts';
 import { valuesSchema } from './values-schema.ts';
 
@@ -29,11 +31,13 @@ const marked: InstallSettings = {
   imagePullPolicy: mark('optional', 'image.pullPolicy'),
   imagePullSecrets: mark('optional', 'imagePullSecrets'),
   cni: { binDir: mark('text', 'cni.binDir'), confDir: mark('text', 'cni.confDir') },
-  bgp: { image: mark('text', 'bgp.image') },
+  bgp: { image: mark('text', 'bgp.image'), resources: resourcesPlaceholder('bgp') },
+  jobs: { resources: resourcesPlaceholder('jobs') },
   dpdk: {
     image: mark('text', 'dpdk.image'),
     hugePageSize: mark('text', 'dpdk.hugePageSize'),
     memoryGiB: mark('text', 'dpdk.memoryGiB'),
+    resources: resourcesPlaceholder('dpdk'),
   },
   insecureOvsdbTcp: true,
   logLevel: mark('text', 'logLevel'),
@@ -159,7 +163,7 @@ const rightLeaseTimes = `{{- if not (and (lt 0.0 ${period}) (lt ${period} ${dead
 
 /** Objects as a template: marks become expressions, and braces of the objects themselves stay text. */
 function toTemplate(manifests: readonly Manifest[]): string {
-  let text = toYaml(manifests).replaceAll('{{', '{{ "{{" }}');
+  let text = withResources(toYaml(manifests).replaceAll('{{', '{{ "{{" }}'));
   for (const { flag, value, lines } of optionalFlags) {
     const pattern = new RegExp(`((?:^|\\n)( +)- ${flag}${'\\n +- [^\\n]*'.repeat(lines - 1)})(?=\\n)`, 'g');
     text = text.replace(pattern, (_, found: string) => `\n{{- if .Values.${value} }}${found}\n{{- end }}`);
@@ -211,10 +215,6 @@ function ovn(): string {
       .replace(
         /^( *)- matchExpressions:\n.*\.Values\.ovn\.databaseSelector.*\n.*\n(.*\n.*)$/m,
         (_, indent: string, last: string) => selectorTerm(indent, last),
-      )
-      .replace(
-        /^ +limits:\n +hugepages-.*$/m,
-        '{{- if ne ((.Values.dpdk).hugePageSize | toString) "None" }}\n$&\n{{- end }}',
       )
       .replace(
         '--nodes={{ .Values.node }}',
@@ -351,7 +351,7 @@ which can take a node off the network (see "The userspace datapath" in the insta
   databaseNodes: [{name: n1}] # one node or three that hold them while they exist
   version: "${newInstallationOvnVersion}" # set it in every new installation; empty means ${defaultOvnVersion}, which is out of support. There is no way back
   tolerations: [{key: dedicated, operator: Exists}] # your own taints of these nodes, for ovn-keeper and ovn-certificates
-  resources: {northd: {requests: {cpu: "1"}}} # also for northbound, southbound and relay
+  resources: {northd: {requests: {cpu: "1"}}} # for each container; controller, vswitchd and ovsdb run on every node
   electionTimerSeconds: 5 # 1 to 60; a longer one suits busy databases, and delays their failover`,
       {
         ovn: {
@@ -385,13 +385,14 @@ which can take a node off the network (see "The userspace datapath" in the insta
     section(
       'The BGP speaker, on nodes that a BGPPeer selects. An empty image means that of the programs, with -bgp before the tag.',
       {
-        bgp: { image: '' },
+        bgp: { image: '', resources: { requests: otherRequests.bgp } },
       },
     ),
     section(
       'Open vSwitch on nodes whose NodeNetwork has spec.dpdk. An empty image means that of the programs, with -dpdk before the tag.\nEach of its pods gets memoryGiB in huge pages of 2Mi or 1Gi; None is ordinary memory, for trials.',
-      { dpdk: { image: '', ...dpdkDefaults } },
+      { dpdk: { image: '', ...dpdkDefaults, resources: { requests: otherRequests.dpdk } } },
     ),
+    section('The Job that creates the NetworkConfig.', { jobs: { resources: { requests: otherRequests.jobs } } }),
     section('error, warn, info or debug; empty means info.', { logLevel: '' }),
     section(
       'The address of the nodes at which the programs serve /metrics, without encryption or login: 0.0.0.0 or "::" for Prometheus.\nEmpty means 127.0.0.1. podMonitor and prometheusRule (alerts) are for Prometheus Operator, which may select them by labels:\n{release: kube-prometheus-stack}.',

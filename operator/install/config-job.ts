@@ -14,6 +14,7 @@ import {
   programContainer,
   pullSecrets,
 } from './programs.ts';
+import { otherRequests, withRequests } from './requests.ts';
 import type { InstallSettings } from './settings.ts';
 
 const name = 'network-config';
@@ -70,7 +71,7 @@ export function configJob(object: string, revision: string, settings: InstallSet
       { name: 'ACCOUNT', value: '/var/run/secrets/kubernetes.io/serviceaccount' },
       { name: 'OBJECT', value: object },
     ],
-    resources: { requests: { cpu: '5m', memory: '50Mi' } },
+    resources: withRequests(otherRequests.jobs, settings.jobs?.resources),
     securityContext: { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: ['ALL'] } },
   };
   const pod = {

@@ -4,7 +4,7 @@ import type { Database } from '../ovn/databases/plan.ts';
 import type { IdentityName } from '../ovn/identities.ts';
 import { onDatabaseNodes } from './ovn-placement.ts';
 import { relayContainer, relayVolume } from './ovn-relay.ts';
-import { centralResources, timerEnvironment } from './ovn-tuning.ts';
+import { timerEnvironment } from './ovn-tuning.ts';
 import {
   folderVolume,
   livenessOf,
@@ -17,6 +17,7 @@ import {
   writesNodeFolders,
 } from './ovn-workloads.ts';
 import { apiServerEnvironment, componentLabel } from './programs.ts';
+import { ovnResources } from './requests.ts';
 import type { BundledOvnSettings } from './settings.ts';
 
 /** `spec.database` of NetworkConfig `default` for the bundled databases. The keeper adds the endpoints. */
@@ -53,7 +54,7 @@ export function central(settings: BundledOvnSettings): NodeProgram {
         timeoutSeconds: 6,
       },
       ...livenessOf(name),
-      resources: centralResources(settings, name),
+      resources: ovnResources(settings, name),
       securityContext: unprivileged,
     };
   };

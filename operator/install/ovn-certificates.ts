@@ -4,6 +4,7 @@ import type { Manifest } from './manifest.ts';
 import { besideDatabases, onDatabaseNodes } from './ovn-placement.ts';
 import { deployment, granted, metadataOf, ovnPrograms, read, rule } from './ovn-workloads.ts';
 import { programContainer } from './programs.ts';
+import { ovnResources } from './requests.ts';
 import type { BundledOvnSettings, InstallSettings } from './settings.ts';
 
 const requests = 'certificatesigningrequests';
@@ -34,6 +35,7 @@ export function certificates(settings: BundledOvnSettings, install: InstallSetti
         affinity: onDatabaseNodes(settings),
         tolerations: besideDatabases(settings),
         container: programContainer('ovn', install),
+        resources: ovnResources(settings, 'certificates'),
         healthPort: certificatesHealthPort,
       },
       install,

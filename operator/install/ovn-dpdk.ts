@@ -7,6 +7,7 @@ import { dpdkProgram } from '../../src/model/dpdk.ts';
 import { minReadySeconds, podUid, readyBy } from './ovn-nodes.ts';
 import { folderVolume, livenessOf, type NodeProgram, ovnContainer, ovnPaths } from './ovn-workloads.ts';
 import { linuxNodes, nodePaths } from './programs.ts';
+import { otherRequests, withRequests } from './requests.ts';
 import { type InstallSettings, imageBeside } from './settings.ts';
 
 /** What the settings leave open. */
@@ -20,6 +21,7 @@ export const dpdkImageName = (settings: InstallSettings): string =>
 export function dpdkSwitch(settings: InstallSettings): NodeProgram {
   const { hugePageSize, memoryGiB } = { ...dpdkDefaults, ...settings.dpdk };
   const memory = `${memoryGiB}Gi`;
+  const resources = withRequests(otherRequests.dpdk, settings.dpdk?.resources);
   const own = { image: dpdkImageName(settings), datapath: 'Userspace' } as const;
   const container = ovnContainer(
     own,
@@ -46,9 +48,11 @@ export function dpdkSwitch(settings: InstallSettings): NodeProgram {
           ...readyBy('switch-dpdk-ready.sh'),
           ...livenessOf('ovs-vswitchd'),
           resources: {
-            requests: { cpu: '1', memory: '256Mi' },
+            ...resources,
             // No limit for CPU time: a thread that is throttled loses packets.
-            ...(hugePageSize === 'None' ? {} : { limits: { [`hugepages-${hugePageSize}`]: memory } }),
+            ...(hugePageSize === 'None'
+              ? {}
+              : { limits: { ...resources.limits, [`hugepages-${hugePageSize}`]: memory } }),
           },
           securityContext: { privileged: true },
         },

@@ -9,6 +9,7 @@ import type { Manifest } from './manifest.ts';
 import { besideDatabases, onEligibleNodes } from './ovn-placement.ts';
 import { deployment, granted, metadataOf, ovnPrograms, read, rule } from './ovn-workloads.ts';
 import { programContainer } from './programs.ts';
+import { ovnResources } from './requests.ts';
 import type { BundledOvnSettings, InstallSettings } from './settings.ts';
 
 /** On loopback. */
@@ -48,6 +49,7 @@ export function keeper(settings: BundledOvnSettings, install: InstallSettings): 
         affinity: onEligibleNodes(settings),
         tolerations: besideDatabases(settings),
         container,
+        resources: ovnResources(settings, 'keeper'),
         healthPort: keeperHealthPort,
       },
       install,

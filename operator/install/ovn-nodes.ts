@@ -15,7 +15,8 @@ import {
   writesNodeFolders,
 } from './ovn-workloads.ts';
 import { apiServerEnvironment, nodePaths } from './programs.ts';
-import type { BundledOvnSettings } from './settings.ts';
+import { ovnResources } from './requests.ts';
+import type { BundledOvnSettings, InstallSettings, OvnContainer } from './settings.ts';
 
 /** A rollout goes to the next node only when this script succeeds. */
 export const readyBy = (script: string) => ({
@@ -41,13 +42,13 @@ const withEnvironment = (container: ReturnType<typeof ovnContainer>, env: readon
 export function openVSwitch(settings: BundledOvnSettings): NodeProgram {
   // For the kernel's module.
   const modules = settings.datapath === 'Userspace' ? [] : (['modules'] as const);
-  const part = (name: string, script: string, env: readonly object[]) => ({
+  const part = (name: string, setting: OvnContainer, script: string, env: readonly object[]) => ({
     ...withEnvironment(
       ovnContainer(settings, name, [script], ['openvswitch', 'openvswitch-sockets', 'boot', ...modules]),
       env,
     ),
     ...livenessOf(name),
-    resources: { requests: { cpu: '50m', memory: '50Mi' } },
+    resources: ovnResources(settings, setting),
     securityContext: { privileged: true },
   });
   return {
@@ -61,8 +62,8 @@ export function openVSwitch(settings: BundledOvnSettings): NodeProgram {
       hostPID: true,
       terminationGracePeriodSeconds: switchStopSeconds,
       containers: [
-        part('ovsdb-server', 'switch-database.sh', apiServerEnvironment),
-        { ...part('ovs-vswitchd', 'switch.sh', [podUid]), ...readyBy('switch-ready.sh') },
+        part('ovsdb-server', 'ovsdb', 'switch-database.sh', apiServerEnvironment),
+        { ...part('ovs-vswitchd', 'vswitchd', 'switch.sh', [podUid]), ...readyBy('switch-ready.sh') },
       ],
       volumes: [
         folderVolume('openvswitch', ovnPaths.openVSwitch),
@@ -92,7 +93,7 @@ export function ovnController(settings: BundledOvnSettings): NodeProgram {
           env: [...container.env, ...apiServerEnvironment, ...timerEnvironment(settings)],
           ...readyBy('controller-ready.sh'),
           ...livenessOf('ovn-controller'),
-          resources: { requests: { cpu: '50m', memory: '50Mi' } },
+          resources: ovnResources(settings, 'controller'),
           securityContext: { ...unprivileged, capabilities: { drop: ['ALL'], add: ['NET_ADMIN'] } },
         },
       ],
@@ -107,7 +108,7 @@ export function ovnController(settings: BundledOvnSettings): NodeProgram {
 }
 
 /** @param cluster the uid of `kube-system`; the files of other clusters stay */
-export function removal(settings: BundledOvnSettings, cluster = ''): NodeProgram {
+export function removal(settings: BundledOvnSettings, { jobs }: InstallSettings, cluster = ''): NodeProgram {
   const mounts = ['openvswitch-sockets', 'sockets', 'boot', 'data'] as const;
   return {
     name: ovnPrograms.removal,
@@ -118,6 +119,7 @@ export function removal(settings: BundledOvnSettings, cluster = ''): NodeProgram
             { name: 'CLUSTER_ID', value: cluster },
           ]),
           readinessProbe: { exec: { command: ['/usr/bin/ls', '/tmp/done'] }, periodSeconds: 2 },
+          ...(jobs?.resources && { resources: jobs.resources }),
           securityContext: { privileged: true },
         },
       ],

@@ -1,6 +1,7 @@
 /** The container of ovn-central at which nodes reach OVN_Southbound (operator/ovn/relay). */
-import { centralResources, timerEnvironment } from './ovn-tuning.ts';
+import { timerEnvironment } from './ovn-tuning.ts';
 import { livenessOf, ovnContainer, unprivileged } from './ovn-workloads.ts';
+import { ovnResources } from './requests.ts';
 import type { BundledOvnSettings } from './settings.ts';
 
 export function relayContainer(settings: BundledOvnSettings): object {
@@ -10,7 +11,7 @@ export function relayContainer(settings: BundledOvnSettings): object {
     env: [...container.env, ...timerEnvironment(settings)],
     readinessProbe: { exec: { command: ['/usr/lib/subnetes/relay-ready.sh'] }, periodSeconds: 5, timeoutSeconds: 6 },
     ...livenessOf('relay'),
-    resources: centralResources(settings, 'relay'),
+    resources: ovnResources(settings, 'relay'),
     securityContext: unprivileged,
   };
 }

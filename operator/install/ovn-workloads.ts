@@ -155,13 +155,14 @@ export interface SingleProgram {
   readonly affinity: object;
   readonly tolerations: readonly object[];
   readonly container: object;
+  readonly resources: object;
   /** On loopback. */
   readonly healthPort: number;
 }
 
 /** One pod, with the ServiceAccount of its name. */
 export function deployment(
-  { name, affinity, tolerations, container, healthPort }: SingleProgram,
+  { name, affinity, tolerations, container, resources, healthPort }: SingleProgram,
   install: InstallSettings,
 ): Manifest {
   const metadata = metadataOf(name);
@@ -194,7 +195,7 @@ export function deployment(
                 periodSeconds: 2,
                 timeoutSeconds: 5,
               },
-              resources: { requests: { cpu: '5m', memory: '60Mi' } },
+              resources,
               securityContext: unprivileged,
             },
           ],

@@ -45,5 +45,5 @@ export function bundledOvnRemoval(
   install: InstallSettings = {},
   cluster?: string,
 ): Manifest {
-  return daemonSet(removal(settings, cluster), install);
+  return daemonSet(removal(settings, install, cluster), install);
 }

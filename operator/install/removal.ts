@@ -107,6 +107,8 @@ function clusterPod(settings: InstallSettings, down: readonly string[]) {
       {
         ...program,
         args: ['cluster', whenConfirmed, ...(settings.insecureOvsdbTcp === true ? ['--insecure-ovsdb-tcp'] : [])],
+        // None by default, so that it also starts in a full cluster.
+        ...(settings.jobs?.resources && { resources: settings.jobs.resources }),
         securityContext: {
           allowPrivilegeEscalation: false,
           readOnlyRootFilesystem: true,

@@ -8,7 +8,13 @@ import type { BundledOvnVersion } from './ovn-versions.ts';
 /** The names of the containers of `ovn-central`. */
 export type CentralContainer = 'northbound' | 'southbound' | 'northd' | 'relay';
 
-type ContainerResources = Readonly<Partial<Record<'requests' | 'limits', Readonly<Record<string, string | number>>>>>;
+/** The containers of the bundled OVN. On every node: `controller` is ovn-controller, `vswitchd` and `ovsdb` are Open vSwitch. */
+export type OvnContainer = CentralContainer | 'controller' | 'vswitchd' | 'ovsdb' | 'keeper' | 'certificates';
+
+/** The `resources` of a container. */
+export type ContainerResources = Readonly<
+  Partial<Record<'requests' | 'limits', Readonly<Record<string, string | number>>>>
+>;
 
 /** Settings of the bundled OVN. */
 export interface BundledOvnSettings {
@@ -22,8 +28,8 @@ export interface BundledOvnSettings {
   readonly version?: BundledOvnVersion;
   /** Further tolerations of `ovn-keeper` and `ovn-certificates`, for your own taints on the database nodes. */
   readonly tolerations?: readonly Readonly<Record<string, unknown>>[];
-  /** The `resources` of each container of `ovn-central`. Requests that are left out keep their defaults. */
-  readonly resources?: Readonly<Partial<Record<CentralContainer, ContainerResources>>>;
+  /** The `resources` of each container. Requests that are left out keep their defaults. */
+  readonly resources?: Readonly<Partial<Record<OvnContainer, ContainerResources>>>;
   /** For how long the databases' members wait for a silent leader before they elect another; 1 to 60, default 5. */
   readonly electionTimerSeconds?: number;
   /**
@@ -88,6 +94,8 @@ export interface InstallSettings {
   readonly bgp?: {
     /** Container image of the BGP speaker; default: that of the programs, with `-bgp` before the tag. */
     readonly image?: string;
+    /** As in a container. BFD fails under a CPU limit. */
+    readonly resources?: ContainerResources;
   };
   /** The pods of the bundled Open vSwitch on nodes whose NodeNetwork has `spec.dpdk`. */
   readonly dpdk?: {
@@ -97,6 +105,13 @@ export interface InstallSettings {
     readonly hugePageSize?: '2Mi' | '1Gi' | 'None';
     /** The huge pages of each pod; default 2. */
     readonly memoryGiB?: number;
+    /** As in a container, without the huge pages. A CPU limit loses packets. */
+    readonly resources?: ContainerResources;
+  };
+  /** The pods that run once: Helm's Job for the NetworkConfig, and those that remove objects and the bundled OVN. */
+  readonly jobs?: {
+    /** As in a container. */
+    readonly resources?: ContainerResources;
   };
   /** Default `info`. */
   readonly logLevel?: 'error' | 'warn' | 'info' | 'debug';

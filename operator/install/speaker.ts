@@ -15,6 +15,7 @@ import {
   onEveryNode,
   pullSecrets,
 } from './programs.ts';
+import { otherRequests, withRequests } from './requests.ts';
 import { type InstallSettings, imageBeside } from './settings.ts';
 
 /** The name of the DaemonSet and of its component. */
@@ -58,7 +59,7 @@ export function speaker(settings: InstallSettings): Manifest {
               ...containerBasics(settings),
               command: [speakerScript],
               // No limit: BFD fails when its process is throttled.
-              resources: { requests: { cpu: '50m', memory: '50Mi' } },
+              resources: withRequests(otherRequests.bgp, settings.bgp?.resources),
               securityContext: {
                 readOnlyRootFilesystem: true,
                 capabilities: { drop: ['ALL'], add: speakerCapabilities },

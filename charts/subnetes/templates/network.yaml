@@ -184,9 +184,7 @@ spec:
             - name: OBJECT
               value: {{ toJson $config | replace "$" "$$" | quote }}
           resources:
-            requests:
-              cpu: 5m
-              memory: 50Mi
+{{- mergeOverwrite (dict "requests" (dict "cpu" "5m" "memory" "50Mi")) ((.Values.jobs | default dict).resources | default dict) | toYaml | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

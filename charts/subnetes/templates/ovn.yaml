@@ -42,7 +42,6 @@
 {{- $ovnTolerations = list (dict "operator" "Exists" "effect" "NoSchedule") }}
 {{- end }}
 {{- end }}
-{{- $centralResources := mergeOverwrite (fromJson "{\"northbound\":{\"requests\":{\"cpu\":\"50m\",\"memory\":\"130Mi\"}},\"southbound\":{\"requests\":{\"cpu\":\"50m\",\"memory\":\"130Mi\"}},\"northd\":{\"requests\":{\"cpu\":\"200m\",\"memory\":\"130Mi\"}},\"relay\":{\"requests\":{\"cpu\":\"50m\",\"memory\":\"150Mi\"}}}") (.Values.ovn.resources | default dict) }}
 {{- if eq .Values.ovn.datapath "Userspace" }}
 apiVersion: v1
 kind: ServiceAccount
@@ -383,9 +382,7 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 5
           resources:
-            requests:
-              cpu: 5m
-              memory: 60Mi
+{{- mergeOverwrite (dict "requests" (dict "cpu" "5m" "memory" "60Mi")) ((.Values.ovn.resources | default dict).keeper | default dict) | toYaml | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -684,9 +681,7 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 5
           resources:
-            requests:
-              cpu: 5m
-              memory: 60Mi
+{{- mergeOverwrite (dict "requests" (dict "cpu" "5m" "memory" "60Mi")) ((.Values.ovn.resources | default dict).certificates | default dict) | toYaml | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -887,7 +882,7 @@ spec:
             timeoutSeconds: 25
             failureThreshold: 10
           resources:
-{{- toYaml $centralResources.northbound | nindent 12 }}
+{{- mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "130Mi")) ((.Values.ovn.resources | default dict).northbound | default dict) | toYaml | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -959,7 +954,7 @@ spec:
             timeoutSeconds: 25
             failureThreshold: 10
           resources:
-{{- toYaml $centralResources.southbound | nindent 12 }}
+{{- mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "130Mi")) ((.Values.ovn.resources | default dict).southbound | default dict) | toYaml | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -1031,7 +1026,7 @@ spec:
             timeoutSeconds: 25
             failureThreshold: 10
           resources:
-{{- toYaml $centralResources.northd | nindent 12 }}
+{{- mergeOverwrite (dict "requests" (dict "cpu" "200m" "memory" "130Mi")) ((.Values.ovn.resources | default dict).northd | default dict) | toYaml | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -1087,7 +1082,7 @@ spec:
             timeoutSeconds: 25
             failureThreshold: 10
           resources:
-{{- toYaml $centralResources.relay | nindent 12 }}
+{{- mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "150Mi")) ((.Values.ovn.resources | default dict).relay | default dict) | toYaml | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -1213,9 +1208,7 @@ spec:
             timeoutSeconds: 25
             failureThreshold: 10
           resources:
-            requests:
-              cpu: 50m
-              memory: 50Mi
+{{- mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "50Mi")) ((.Values.ovn.resources | default dict).ovsdb | default dict) | toYaml | nindent 12 }}
           securityContext:
             privileged: true
 {{- if .Values.image.pullPolicy }}
@@ -1260,9 +1253,7 @@ spec:
             timeoutSeconds: 25
             failureThreshold: 10
           resources:
-            requests:
-              cpu: 50m
-              memory: 50Mi
+{{- mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "100Mi")) ((.Values.ovn.resources | default dict).vswitchd | default dict) | toYaml | nindent 12 }}
           securityContext:
             privileged: true
           readinessProbe:
@@ -1401,9 +1392,7 @@ spec:
             timeoutSeconds: 25
             failureThreshold: 10
           resources:
-            requests:
-              cpu: 50m
-              memory: 50Mi
+{{- mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "100Mi")) ((.Values.ovn.resources | default dict).controller | default dict) | toYaml | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -1533,13 +1522,7 @@ spec:
             timeoutSeconds: 25
             failureThreshold: 10
           resources:
-            requests:
-              cpu: "1"
-              memory: 256Mi
-{{- if ne ((.Values.dpdk).hugePageSize | toString) "None" }}
-            limits:
-              hugepages-{{ (.Values.dpdk).hugePageSize | default "2Mi" }}: {{ (.Values.dpdk).memoryGiB | default 2 }}Gi
-{{- end }}
+{{- mergeOverwrite (dict "requests" (dict "cpu" "1" "memory" "256Mi")) ((.Values.dpdk | default dict).resources | default dict) (ternary (dict) (dict "limits" (dict (print "hugepages-" ((.Values.dpdk).hugePageSize | default "2Mi")) (printf "%vGi" ((.Values.dpdk).memoryGiB | default 2)))) (eq ((.Values.dpdk).hugePageSize | default "2Mi") "None")) | toYaml | nindent 12 }}
           securityContext:
             privileged: true
 {{- if .Values.image.pullPolicy }}
@@ -1899,9 +1882,7 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 5
           resources:
-            requests:
-              cpu: 5m
-              memory: 60Mi
+{{- mergeOverwrite (dict "requests" (dict "cpu" "5m" "memory" "60Mi")) ((.Values.ovn.resources | default dict).keeper | default dict) | toYaml | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -2200,9 +2181,7 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 5
           resources:
-            requests:
-              cpu: 5m
-              memory: 60Mi
+{{- mergeOverwrite (dict "requests" (dict "cpu" "5m" "memory" "60Mi")) ((.Values.ovn.resources | default dict).certificates | default dict) | toYaml | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -2403,7 +2382,7 @@ spec:
             timeoutSeconds: 25
             failureThreshold: 10
           resources:
-{{- toYaml $centralResources.northbound | nindent 12 }}
+{{- mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "130Mi")) ((.Values.ovn.resources | default dict).northbound | default dict) | toYaml | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -2475,7 +2454,7 @@ spec:
             timeoutSeconds: 25
             failureThreshold: 10
           resources:
-{{- toYaml $centralResources.southbound | nindent 12 }}
+{{- mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "130Mi")) ((.Values.ovn.resources | default dict).southbound | default dict) | toYaml | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -2547,7 +2526,7 @@ spec:
             timeoutSeconds: 25
             failureThreshold: 10
           resources:
-{{- toYaml $centralResources.northd | nindent 12 }}
+{{- mergeOverwrite (dict "requests" (dict "cpu" "200m" "memory" "130Mi")) ((.Values.ovn.resources | default dict).northd | default dict) | toYaml | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -2603,7 +2582,7 @@ spec:
             timeoutSeconds: 25
             failureThreshold: 10
           resources:
-{{- toYaml $centralResources.relay | nindent 12 }}
+{{- mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "150Mi")) ((.Values.ovn.resources | default dict).relay | default dict) | toYaml | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -2732,9 +2711,7 @@ spec:
             timeoutSeconds: 25
             failureThreshold: 10
           resources:
-            requests:
-              cpu: 50m
-              memory: 50Mi
+{{- mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "50Mi")) ((.Values.ovn.resources | default dict).ovsdb | default dict) | toYaml | nindent 12 }}
           securityContext:
             privileged: true
 {{- if .Values.image.pullPolicy }}
@@ -2782,9 +2759,7 @@ spec:
             timeoutSeconds: 25
             failureThreshold: 10
           resources:
-            requests:
-              cpu: 50m
-              memory: 50Mi
+{{- mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "100Mi")) ((.Values.ovn.resources | default dict).vswitchd | default dict) | toYaml | nindent 12 }}
           securityContext:
             privileged: true
           readinessProbe:
@@ -2927,9 +2902,7 @@ spec:
             timeoutSeconds: 25
             failureThreshold: 10
           resources:
-            requests:
-              cpu: 50m
-              memory: 50Mi
+{{- mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "100Mi")) ((.Values.ovn.resources | default dict).controller | default dict) | toYaml | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -3059,13 +3032,7 @@ spec:
             timeoutSeconds: 25
             failureThreshold: 10
           resources:
-            requests:
-              cpu: "1"
-              memory: 256Mi
-{{- if ne ((.Values.dpdk).hugePageSize | toString) "None" }}
-            limits:
-              hugepages-{{ (.Values.dpdk).hugePageSize | default "2Mi" }}: {{ (.Values.dpdk).memoryGiB | default 2 }}Gi
-{{- end }}
+{{- mergeOverwrite (dict "requests" (dict "cpu" "1" "memory" "256Mi")) ((.Values.dpdk | default dict).resources | default dict) (ternary (dict) (dict "limits" (dict (print "hugepages-" ((.Values.dpdk).hugePageSize | default "2Mi")) (printf "%vGi" ((.Values.dpdk).memoryGiB | default 2)))) (eq ((.Values.dpdk).hugePageSize | default "2Mi") "None")) | toYaml | nindent 12 }}
           securityContext:
             privileged: true
 {{- if .Values.image.pullPolicy }}

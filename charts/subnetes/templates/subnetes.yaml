@@ -1329,9 +1329,7 @@ spec:
           command:
             - /usr/lib/subnetes/speaker.sh
           resources:
-            requests:
-              cpu: 50m
-              memory: 50Mi
+{{- mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "50Mi")) ((.Values.bgp | default dict).resources | default dict) | toYaml | nindent 12 }}
           securityContext:
             readOnlyRootFilesystem: true
             capabilities:

@@ -37,6 +37,7 @@ import { isUninstalling } from '../install/uninstallation-objects.ts';
 import { doing, type Format, type Level, marked, result } from '../report.ts';
 import { ovnAdvice } from './ovn-advice.ts';
 import { processesOf } from './processes.ts';
+import { countServices, type OutgrownRequest, outgrownLines, outgrownRequests } from './request-advice.ts';
 import { type StaleReports, staleReports } from './stale-reports.ts';
 import { unreadableKinds } from './unreadable-kinds.ts';
 
@@ -85,6 +86,8 @@ export interface Status extends FeatureSummaries {
   readonly dns?: ClusterDns | undefined;
   /** Kinds of other projects that are installed in no version that Subnetes reads. */
   readonly unreadableKinds?: readonly string[] | undefined;
+  /** Absent while the requests of memory fit the cluster's size. It does not count for `ready`. */
+  readonly outgrownRequests?: readonly OutgrownRequest[];
   readonly nodesNotReady: readonly { readonly name: string; readonly message: string }[];
   readonly objects: { readonly total: number; readonly notReady: number; readonly expired: number };
   /** The first objects that are not Ready. */
@@ -143,7 +146,16 @@ export async function readStatus(api: Api): Promise<Status> {
     workloads.length > 0 ? workloads : await processesOf(api, lease as Lease | undefined, nodeList.length);
   if (programs.length === 0)
     throw new UsageError(`Subnetes is not installed in this cluster (${api.server}): run "subnetes install"`);
-  const { total, notReady, expired, addresses, problems, all } = await readObjects(api);
+  const { total, notReady, expired, addresses, ipsBySubnet, problems, all } = await readObjects(api);
+  const outgrown = outgrownRequests(
+    [...controllers, ...agents].filter((each) => !isIdle(rolloutOf(each))),
+    {
+      vpcs: all('Vpc'),
+      subnets: all('Subnet'),
+      ipsBySubnet,
+      services: (await unlessForbidden(countServices(api))) ?? 0,
+    },
+  );
   const clusters = record?.summaries;
   const database = {
     ...databaseOf(config as NetworkConfig | undefined),
@@ -180,6 +192,7 @@ export async function readStatus(api: Api): Promise<Status> {
     unreadableKinds: await unlessForbidden(unreadableKinds(api)),
     dns: await unlessForbidden(clusterDns(api, (config as NetworkConfig | undefined)?.spec)),
     ...summaries,
+    ...(outgrown.length > 0 && { outgrownRequests: outgrown }),
     nodesNotReady,
     objects: { total, notReady, expired },
     problems,
@@ -222,7 +235,10 @@ function lagOf(lease: Observed | undefined): DatabaseLag {
 
 async function readObjects(api: Api) {
   const problems: Problem[] = [];
-  const kept = new Map<string, unknown[]>(statusViews.flatMap((view) => view.kinds ?? []).map((kind) => [kind, []]));
+  const kept = new Map<string, unknown[]>(
+    ['Vpc', 'Subnet', ...statusViews.flatMap((view) => view.kinds ?? [])].map((kind) => [kind, []]),
+  );
+  const ipsBySubnet = new Map<string, number>();
   let [total, notReady, expired, addresses] = [0, 0, 0, 0];
   for (const type of Object.values(kinds)) {
     if (type.kind === 'NetworkConfig' || withoutConditions.includes(type.kind)) continue;
@@ -235,6 +251,8 @@ async function readObjects(api: Api) {
       next = page.next;
       total += page.items.length;
       if (type.kind === 'IP') addresses += page.items.length;
+      for (const { spec } of type.kind === 'IP' ? (page.items as readonly Kinds['IP'][]) : [])
+        ipsBySubnet.set(spec.subnet, (ipsBySubnet.get(spec.subnet) ?? 0) + 1);
       kept.get(type.kind)?.push(...page.items);
       for (const object of page.items) {
         const ready = readyOf(object);
@@ -257,7 +275,7 @@ async function readObjects(api: Api) {
     assert(kept.has(kind), `a view reads ${kind}, and does not name it in its kinds`);
     return kept.get(kind) as readonly Kinds[K][];
   };
-  return { total, notReady, expired, addresses, problems, all };
+  return { total, notReady, expired, addresses, ipsBySubnet, problems, all };
 }
 
 /** The state as one screen of text. */
@@ -274,6 +292,7 @@ export function screen(status: Status): string {
     ...[...activitiesOf(database.clusters), ...stuck(database.lag)].map((text) => line(false, text, 'warning')),
     ...(status.ovn ? [line(status.ovn.supported, describeRelease(status.ovn), 'warning')] : []),
     ...(database.advice === undefined ? [] : [line(false, database.advice, 'warning')]),
+    ...outgrownLines(status.outgrownRequests ?? []),
     ...statusViews.flatMap((view) => view.lines(status)),
     ...(status.dns?.ready === false ? [marked('warning', `cluster DNS: ${dnsAdvice(status.dns)}`)] : []),
     ...(status.unreadableKinds ?? []).map((text) => marked('warning', text)),

@@ -27,7 +27,7 @@ export async function lastSettings(api: Pick<Api, 'find'>): Promise<InstallSetti
   return {
     ...settings,
     ...(image === undefined ? {} : { image: upgraded(image) }),
-    ...(bgp?.image === undefined ? {} : { bgp: { image: upgraded(bgp.image) } }),
+    ...(bgp?.image === undefined ? {} : { bgp: { ...bgp, image: upgraded(bgp.image) } }),
     ...(dpdk?.image === undefined ? {} : { dpdk: { ...dpdk, image: upgraded(dpdk.image) } }),
     ...(ovn?.image === undefined ? {} : { ovn: { ...ovn, image: upgraded(ovn.image) } }),
   };

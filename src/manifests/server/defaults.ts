@@ -34,7 +34,7 @@ function fill(value: unknown, shape: Shape | undefined): unknown {
 }
 
 /** One spelling of a quantity: `0.5` and `500m` are the same. Like the server it rounds up to thousandths. */
-function amountOf(text: string): string {
+export function amountOf(text: string): string {
   const [found, sign, whole = '', fraction = '', suffix = ''] = quantity.exec(text.trim()) ?? [];
   if (found === undefined) return text;
   const isBinary = suffix.endsWith('i');

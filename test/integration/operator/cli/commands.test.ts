@@ -202,6 +202,12 @@ describe('subnetes', function () {
     assert.match(await api.kubectl(['get', 'deployments', '-A', '-o', 'name']), /controller/);
   });
 
+  it('names a request that the cluster has outgrown', async () => {
+    assert.doesNotMatch((await subnetes(['status'])).stdout, /outgrown/);
+    await api.kubectl('-n subnetes-system set resources daemonset/agent --requests=memory=20Mi'.split(' '));
+    assert.match((await subnetes(['status'])).stdout, /agent\.resources\.requests\.memory: 100Mi \(now 20Mi/);
+  });
+
   it('keeps the uninstallation off a node that is down, does not wait for its pods, and shows in the status', async () => {
     const inSystem = (...args: readonly string[]) => api.kubectl(['-n', 'subnetes-system', ...args]);
     const status = { conditions: [{ type: 'Ready', status: 'Unknown' }] };

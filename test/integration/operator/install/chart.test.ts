@@ -103,6 +103,19 @@ describe('the Helm chart', function () {
       dpdk: { image: 'dpdk:1', hugePageSize: '1Gi', memoryGiB: 8 },
     },
     'DPDK without huge pages': { ovn: { databaseSelector: 'a' }, dpdk: { hugePageSize: 'None' } },
+    'resources for the other containers': {
+      ovn: {
+        databaseSelector: 'a',
+        resources: Object.fromEntries(
+          ['controller', 'vswitchd', 'ovsdb', 'keeper', 'certificates'].map((name, index) => [
+            name,
+            { requests: { memory: `${index + 1}Gi` } },
+          ]),
+        ),
+      },
+      bgp: { resources: { requests: { cpu: '1' } } },
+      dpdk: { resources: { requests: { cpu: '4' }, limits: { memory: '1Gi' } } },
+    },
     'one controller': { controller: { replicas: 1 } },
     'no kinds': { crds: { enabled: false } },
   }))

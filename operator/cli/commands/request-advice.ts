@@ -1,0 +1,138 @@
+/** Tells the admin in `subnetes status` which requests of memory the cluster has outgrown. */
+import type { Subnet, Vpc } from '../../../src/api/index.ts';
+import { amountOf } from '../../../src/manifests/server/defaults.ts';
+import { getOrCreate } from '../../../src/store/get-or-create.ts';
+import type { Api } from '../cluster/api.ts';
+import { marked } from '../report.ts';
+
+/** What memory grows with. `balancers` counts each Service once for each Subnet that has it. */
+type Size = Readonly<Record<'ips' | 'subnets' | 'balancers', number>>;
+
+interface Need extends Partial<Size> {
+  /** MiB in an empty cluster; the other fields are MiB for one more. */
+  readonly base: number;
+  readonly setting: string;
+  /** It holds only the Vpcs that its node is connected to. */
+  readonly isOnNodes?: true;
+}
+
+const vswitchd = { base: 25, ips: 0.01, subnets: 0.46, balancers: 0.0017, isOnNodes: true } as const;
+const southbound = { base: 80, ips: 0.02 } as const;
+
+/** By workload and container. docs/operate/production.md has the measurements. */
+const needs: Readonly<Record<string, Need>> = {
+  'controller/controller': { setting: 'controller.resources', base: 100, ips: 0.012 },
+  'agent/agent': { setting: 'agent.resources', base: 75, subnets: 0.1 },
+  'ovn-controller/ovn-controller': {
+    setting: 'ovn.resources.controller',
+    base: 30,
+    ips: 0.02,
+    subnets: 0.48,
+    balancers: 0.0023,
+    isOnNodes: true,
+  },
+  'openvswitch/ovs-vswitchd': { setting: 'ovn.resources.vswitchd', ...vswitchd },
+  'openvswitch-dpdk/ovs-vswitchd': { setting: 'dpdk.resources', ...vswitchd },
+  'ovn-central/northbound': { setting: 'ovn.resources.northbound', base: 70, ips: 0.01 },
+  'ovn-central/southbound': { setting: 'ovn.resources.southbound', ...southbound },
+  'ovn-central/relay': { setting: 'ovn.resources.relay', ...southbound },
+  'ovn-central/northd': { setting: 'ovn.resources.northd', base: 80, ips: 0.03 },
+};
+
+/** A Deployment or DaemonSet, as far as it is read. */
+export interface Requester {
+  readonly metadata: { readonly name: string };
+  readonly spec?: {
+    readonly template?: {
+      readonly spec?: {
+        readonly containers?: readonly {
+          readonly name: string;
+          readonly resources?: { readonly requests?: { readonly memory?: string } };
+        }[];
+      };
+    };
+  };
+}
+
+export interface Census {
+  readonly vpcs: readonly Vpc[];
+  readonly subnets: readonly Subnet[];
+  readonly ipsBySubnet: ReadonlyMap<string, number>;
+  readonly services: number;
+}
+
+export interface OutgrownRequest {
+  /** The path in a values file. */
+  readonly setting: string;
+  readonly requestedMiB: number;
+  readonly estimatedMiB: number;
+  /** With room to grow. */
+  readonly advisedMiB: number;
+}
+
+/** Every node has the attached Vpcs, and some node the largest private one too. */
+function sizesOf({ vpcs, subnets, ipsBySubnet, services }: Census): { readonly all: Size; readonly node: Size } {
+  const attached = new Set(vpcs.filter(({ spec }) => spec?.nodeAttachment).map(({ metadata }) => metadata.name));
+  const [all, shared] = [
+    { ips: 0, subnets: 0 },
+    { ips: 0, subnets: 0 },
+  ];
+  const ofPrivate = new Map<string, typeof all>();
+  for (const {
+    metadata,
+    spec: { vpc = '' },
+  } of subnets) {
+    const own = attached.has(vpc) ? shared : getOrCreate(ofPrivate, vpc, () => ({ ips: 0, subnets: 0 }));
+    for (const size of [all, own]) {
+      size.ips += ipsBySubnet.get(metadata.name) ?? 0;
+      size.subnets += 1;
+    }
+  }
+  const [largest = { ips: 0, subnets: 0 }] = [...ofPrivate.values()].sort((a, b) => b.ips - a.ips);
+  const node = { ips: shared.ips + largest.ips, subnets: shared.subnets + largest.subnets };
+  // Services are taken to be where the IPs are.
+  const balancers = (services * (shared.ips * shared.subnets + largest.ips * largest.subnets)) / Math.max(1, all.ips);
+  return { all: { ...all, balancers }, node: { ...node, balancers } };
+}
+
+/** The containers that probably use more memory than they request. One that requests none is left alone. */
+export function outgrownRequests(workloads: readonly Requester[], census: Census): readonly OutgrownRequest[] {
+  const { all, node } = sizesOf(census);
+  return workloads.flatMap(({ metadata, spec }) =>
+    (spec?.template?.spec?.containers ?? []).flatMap(({ name, resources }) => {
+      const need = needs[`${metadata.name}/${name}`];
+      const amount = amountOf(resources?.requests?.memory ?? '0');
+      const requestedMiB = Math.round(Number.parseInt(amount, 10) / (amount.endsWith('m') ? 1000 : 1) / 2 ** 20);
+      if (!need || !requestedMiB) return [];
+      const size = need.isOnNodes ? node : all;
+      const { base, ips = 0, subnets = 0, balancers = 0, setting } = need;
+      const estimatedMiB = Math.round(base + ips * size.ips + subnets * size.subnets + balancers * size.balancers);
+      if (estimatedMiB <= requestedMiB) return [];
+      const advisedMiB = Math.ceil((estimatedMiB * 1.25) / 50) * 50;
+      return [{ setting: `${setting}.requests.memory`, requestedMiB, estimatedMiB, advisedMiB }];
+    }),
+  );
+}
+
+/** A warning, and a line for each setting. */
+export function outgrownLines(requests: readonly OutgrownRequest[]): readonly string[] {
+  if (requests.length === 0) return [];
+  return [
+    marked(
+      'warning',
+      'the cluster has outgrown its requests of memory: set these values with "subnetes install -f FILE" or Helm',
+    ),
+    ...requests.map(
+      ({ setting, advisedMiB, requestedMiB, estimatedMiB }) =>
+        `    ${setting}: ${advisedMiB}Mi (now ${requestedMiB}Mi, for an estimated use of ${estimatedMiB}Mi)`,
+    ),
+  ];
+}
+
+/** Counts without listing them. */
+export async function countServices(api: Api): Promise<number> {
+  const { items, metadata } = await api.read<{ items: unknown[]; metadata: { remainingItemCount?: number } }>(
+    '/api/v1/services?limit=1',
+  );
+  return items.length + (metadata.remainingItemCount ?? 0);
+}

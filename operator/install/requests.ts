@@ -1,0 +1,35 @@
+/** What the containers request, apart from controller and agent (programs.ts). The defaults fit 1,000 pods. */
+import type { BundledOvnSettings, ContainerResources, OvnContainer } from './settings.ts';
+
+/** Every new pod waits for ovn-northd, and on a crowded node its share of the processors follows its request. */
+export const ovnRequests = {
+  northbound: { cpu: '50m', memory: '130Mi' },
+  southbound: { cpu: '50m', memory: '130Mi' },
+  northd: { cpu: '200m', memory: '130Mi' },
+  relay: { cpu: '50m', memory: '150Mi' },
+  controller: { cpu: '50m', memory: '100Mi' },
+  vswitchd: { cpu: '50m', memory: '100Mi' },
+  ovsdb: { cpu: '50m', memory: '50Mi' },
+  keeper: { cpu: '5m', memory: '60Mi' },
+  certificates: { cpu: '5m', memory: '60Mi' },
+} as const satisfies Record<OvnContainer, object>;
+
+/** By the part of the settings that has their `resources`. */
+export const otherRequests = {
+  bgp: { cpu: '50m', memory: '50Mi' },
+  dpdk: { cpu: '1', memory: '256Mi' },
+  jobs: { cpu: '5m', memory: '50Mi' },
+} as const;
+
+/** The `resources` of a container. Requests that are left out keep their defaults. */
+export const withRequests = (
+  defaults: NonNullable<ContainerResources['requests']>,
+  chosen: ContainerResources | undefined,
+): ContainerResources => ({
+  ...chosen,
+  requests: { ...defaults, ...chosen?.requests },
+});
+
+/** The same for a container of the bundled OVN. */
+export const ovnResources = ({ resources }: BundledOvnSettings, name: OvnContainer): ContainerResources =>
+  withRequests(ovnRequests[name], resources?.[name]);

@@ -1,0 +1,51 @@
+import assert from 'node:assert/strict';
+import {
+  type Census,
+  outgrownLines,
+  outgrownRequests,
+  type Requester,
+} from '../../../../operator/cli/commands/request-advice.ts';
+import { merged } from '../../../../operator/cli/install/values.ts';
+import { installation } from '../../../../operator/install/objects.ts';
+import type { InstallSettings } from '../../../../operator/install/settings.ts';
+import type { Subnet, Vpc } from '../../../../src/api/index.ts';
+
+/** 33 pods and 3 Services for each Subnet. */
+function census(pods: number, vpcOf: (subnet: number) => string = () => 'default'): Census {
+  const names = Array.from({ length: pods * 0.03 }, (_, index) => `s${index}`);
+  return {
+    vpcs: [{ metadata: { name: 'default' }, spec: { nodeAttachment: {} } } as Vpc],
+    subnets: names.map((name, index) => ({ metadata: { name }, spec: { vpc: vpcOf(index) } }) as Subnet),
+    ipsBySubnet: new Map(names.map((name) => [name, pods / names.length])),
+    services: pods / 10,
+  };
+}
+
+const adviceFor = (cluster: Census, ...settings: readonly InstallSettings[]) =>
+  outgrownRequests(
+    installation([], merged({ ovn: { databaseSelector: 'a' } }, ...settings)) as readonly Requester[],
+    cluster,
+  );
+
+describe('the advice on requests', () => {
+  it('is silent for the defaults beside 1,000 pods', () =>
+    assert.deepEqual(outgrownLines(adviceFor(census(1000))), []));
+
+  it('names settings that end it', () => {
+    const advice = adviceFor(census(20_000));
+    assert.equal(advice.length, 9);
+    assert.match(outgrownLines(advice).join('\n'), /ovn\.resources\.controller\.requests\.memory: \d+0Mi \(now 100Mi,/);
+    const cures = advice.map(({ setting, advisedMiB }) =>
+      setting.split('.').reduceRight<unknown>((value, key) => ({ [key]: value }), `${advisedMiB / 1000}Gi`),
+    );
+    assert.deepEqual(adviceFor(census(20_000), ...(cures as InstallSettings[])), []);
+  });
+
+  it("does not charge a node for other nodes' private Vpcs", () => {
+    const settings = adviceFor(census(10_000, (subnet) => `v${subnet % 100}`))
+      .map(({ setting }) => setting)
+      .join();
+    assert.match(settings, /northd/);
+    assert.doesNotMatch(settings, /resources\.(controller|vswitchd)/);
+  });
+});
