@@ -32,6 +32,7 @@ import { sends, watchMirror } from './demo/measurements.ts';
 import { joined } from './demo/peering.ts';
 import { type DemoPod, type Pods, runningPods } from './demo/pods.ts';
 import { admitGroup, closeAndOpen, overrule } from './demo/policies.ts';
+import { privateCloud } from './demo/private-cloud.ts';
 import { prove, refusalOf } from './demo/prove.ts';
 import { Screen } from './demo/screen.ts';
 import { scaleAndServe, withoutLast } from './demo/services.ts';
@@ -106,6 +107,9 @@ async function tell(): Promise<number> {
   const external = await cluster.kubectl('get', ...service, '-o', 'jsonpath={.status.loadBalancer.ingress[0].ip}');
   unmet += await prove(screen, entering(visitor, external));
   unmet += await announced(cluster, screen, bird);
+  screen.heading('a private cloud');
+  screen.command('kubectl get vpcclaims -A', await cluster.kubectl('get', 'vpcclaims', '-A'));
+  unmet += await prove(screen, await privateCloud(bed, pod('branch/desk-0').run));
   unmet += (await failOver(pod)) + (await limit(pod)) + (await mirror(pod));
   unmet += await toldFlows(flows, screen, pod('studio/edit-0'), pod('studio/edit-1'));
   screen.command(
