@@ -4,7 +4,7 @@ import type { Protocol } from '../model/kubernetes/kubernetes.ts';
 import { hairpinAddresses } from '../net/internal-ranges.ts';
 import { hostPort } from '../net/text.ts';
 import type { Uuid } from '../ovsdb/index.ts';
-import type { Output, Owner } from '../reconcile/output.ts';
+import type { Contribution, Output, Owner, Row } from '../reconcile/output.ts';
 import type { World } from '../store/store.ts';
 import { hasStrictDoors } from '../topology/addressing/enforcement.ts';
 import type { NodeDoor } from '../topology/services/node-doors.ts';
@@ -48,11 +48,14 @@ export function doorOutput(
     const columns = { ...columnsOf(protocol), protocol: protocol.toLowerCase(), vips: new Map(vips) };
     return row(context, 'Load_Balancer', owner, `${vpc}/${protocol}/nodes`, columns);
   });
-  const contributions = rows.map(({ uuid }) => ({
+  return { rows, contributions: inDoorGroup(context, vpc, rows) };
+}
+
+/** Adds load balancers to those at the nodes' addresses. */
+export const inDoorGroup = (context: Northbound, vpc: string, rows: readonly Row[]): readonly Contribution[] =>
+  rows.map(({ uuid }) => ({
     table: 'Load_Balancer_Group',
     row: doorGroupOf(context, vpc),
     column: 'load_balancer',
     element: uuid,
   }));
-  return { rows, contributions };
-}

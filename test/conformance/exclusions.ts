@@ -9,12 +9,6 @@ interface Exclusion {
 
 const exclusions: readonly Exclusion[] = [
   {
-    pattern: /session affinity timeout work/,
-    reason:
-      'known to fail, after 22 minutes: affinity does not expire. OVN chooses the endpoint by the MAC of a pod, and a node by the ' +
-      "address of a client. OVN's own affinity_timeout loses the first connection of each client, on every version",
-  },
-  {
     pattern: /should handle load balancer cleanup finalizer/,
     reason:
       "cannot pass: it waits for the finalizer of a cloud's service controller. Subnetes sets none, because a pool has nothing " +
@@ -52,8 +46,12 @@ const sctp = /^Netpol \[Feature:SCTPConnectivity\]|: sctp\b/;
 const fragments =
   /should be able to handle large requests: udp|should function for service endpoints using hostNetwork/;
 
+/** Specs that need OVN to remember clients, which it does only on the kernel's datapath. */
+const affinity = /session affinity timeout work/;
+
 /** Whether a spec runs on the guest kernel. */
-export const needsGuestKernel = (spec: Spec): boolean => [sctp, fragments].some((each) => each.test(shortName(spec)));
+export const needsGuestKernel = (spec: Spec): boolean =>
+  [sctp, fragments, affinity].some((each) => each.test(shortName(spec)));
 
 /** A spec's name without the name of its group, which all have. */
 export const shortName = ({ name }: Spec): string => name.replace(/^\[sig-network\] /, '');

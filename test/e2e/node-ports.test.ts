@@ -105,7 +105,9 @@ describe('Services on node addresses', function () {
       await keptOut(host, here[index]!, 30081);
       await assertSeen(client.from, there[index]!, 30081, client.addresses[index]);
       await assertSeen(two.from, there[index]!, 30081, Object.values(hairpinAddresses)[index]);
-      for (const from of [client.from, two.from]) await keptOut(from, here[index]!, 30081);
+      // A node without an endpoint serves only its own pods.
+      await assertSeen(client.from, here[index]!, 30081, client.addresses[index]);
+      await keptOut(two.from, here[index]!, 30081);
       await assertSeen(cluster.fromNode('n1'), there[index]!, 30081, here[index]);
       await keptOut(cluster.fromNode('n2'), here[index]!, 30081);
       // At its own addresses a node reaches any endpoint, also one on another node.

@@ -103,7 +103,11 @@ export class Inspections {
   async #trace(namespace: string, packet: Packet): Promise<PacketAnswer> {
     const { world } = this.#context.store;
     const { northbound, southbound, southboundAccess, installation } = this.#databases;
-    const node = { name: packet.node, variables: variablesOn(northbound, installation, packet.node) };
+    const node = {
+      name: packet.node,
+      variables: variablesOn(northbound, installation, packet.node),
+      addresses: [packet.from.address, packet.to.address],
+    };
     const text = await ovnTrace(southboundAccess, packet.flow, node);
     const rows = explainingRows(northbound, installation);
     const answer = answerOf(world, namespace, packet, readOvnTrace(text), rows);

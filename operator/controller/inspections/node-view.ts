@@ -1,12 +1,14 @@
 /**
  * The southbound database as one node sees it, for ovn-trace(8). `is_chassis_resident` is true on the node that has the port, but ovn-trace takes
  * it as true everywhere: every node would let its pods out, and reach the pods of all others. Here it is false for the ports of other nodes. ovn-trace
- * knows no template variables either, so their values on the node take their places.
+ * knows no template variables either, so their values on the node take their places. Nor does it know ranges in `port_security`, or the
+ * memory of session affinity.
  */
 import { once } from 'node:events';
 import { createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { pipeline, Transform, type TransformCallback } from 'node:stream';
+import { isInRanges, parseCidr } from '../../../src/net/cidr.ts';
 import { openStream, parseEndpoint, type TlsMaterial } from '../../../src/ovsdb/endpoint.ts';
 
 const connectMs = 10_000;
@@ -15,15 +17,17 @@ const connectMs = 10_000;
 export interface TracedNode {
   readonly name: string | undefined;
   readonly variables: ReadonlyMap<string, string>;
+  /** The addresses of the traced packet. */
+  readonly addresses?: readonly string[];
 }
 
-/** What a match begins with, and one about a node's port (src/model/port-names.ts), as JSON has it. */
-const question = 'is_chassis_resident(';
+/** A match about a node's port (src/model/port-names.ts), as JSON has it. */
 const aboutNode = /is_chassis_resident\(\\"join\/[^"\\]+\/node\/([^"\\]+)\\"\)/g;
 
 /** A variable, named as all rows are (`groupName`). */
 const variable = /\^(s_[0-9a-f]{32})/g;
-const partOfVariable = /\^(?:s(?:_[0-9a-f]{0,31})?)?$/;
+
+const portSecurity = /(?<="port_security":")[^"]*/g;
 
 /** Rewrites what the server sends: a text without frames, cut anywhere. */
 export class NodeView extends Transform {
@@ -38,23 +42,25 @@ export class NodeView extends Transform {
   override _transform(chunk: Buffer, _encoding: BufferEncoding, done: TransformCallback): void {
     // One character for each byte.
     const text = this.#rest + chunk.toString('latin1');
-    const cut = beginOfRest(text);
+    // Each message ends with a brace, and nothing that is replaced has one.
+    const cut = text.lastIndexOf('}') + 1;
     this.#rest = text.slice(cut);
     const seen = text
       .slice(0, cut)
       .replace(aboutNode, (match, node) => (node === this.#node.name ? match : '0'))
-      .replace(variable, (match, name) => this.#node.variables.get(name) ?? match);
+      .replace(variable, (match, name) => this.#node.variables.get(name) ?? match)
+      .replace(portSecurity, (permitted) => withAddressesInRanges(permitted, this.#node.addresses ?? []))
+      // OVN drops the first packet of a client that it does not know yet. The trace is about the second.
+      .replaceAll('chk_lb_aff()', '1');
     done(null, Buffer.from(seen, 'latin1'));
   }
 }
 
-/** Where a question or a variable begins of which the end is still to come. */
-function beginOfRest(text: string): number {
-  const last = text.lastIndexOf(question);
-  if (last >= 0 && !text.includes(')', last)) return last;
-  for (let length = Math.min(question.length - 1, text.length); length > 0; length--)
-    if (text.endsWith(question.slice(0, length))) return text.length - length;
-  return partOfVariable.exec(text)?.index ?? text.length;
+function withAddressesInRanges(permitted: string, addresses: readonly string[]): string {
+  const ranges = permitted.split(' ').flatMap((text) => (text.includes('/') ? (parseCidr(text) ?? []) : []));
+  return ranges.length === 0
+    ? permitted
+    : [permitted, ...addresses.filter((each) => isInRanges(ranges, each))].join(' ');
 }
 
 /** Addresses at which ovn-trace finds the view of a node. */

@@ -8,14 +8,12 @@ import type { Inputs } from '../../model/facts.ts';
 import type { ServiceFacts } from '../../model/kubernetes/kubernetes.ts';
 import { familyOf } from '../../net/address.ts';
 import { formatCidr, parseCidr } from '../../net/cidr.ts';
-import { hairpinAddresses } from '../../net/internal-ranges.ts';
 import { physicalPortName } from '../../northbound/names.ts';
 import { aclPlaces } from '../../northbound/priorities.ts';
 import {
   answeringPodsOf,
   gatewayBalancersOf,
   ipOf,
-  map,
   type Northbound,
   row,
   switchOf,
@@ -25,6 +23,7 @@ import { type Contribution, nothing, type Output, type Row } from '../../reconci
 import type { World } from '../../store/store.ts';
 import { type GatewayRoute, gatewayRoutes } from '../../topology/services/gateway-endpoints.ts';
 import { gatewayServing } from '../../topology/services/gateway-services.ts';
+import { choiceColumns, type Hashes } from './affinity.ts';
 import { fragmentRows } from './fragments.ts';
 import { movedConnectionRows } from './moved-connections.ts';
 
@@ -41,13 +40,8 @@ export function gatewayOutput(context: Northbound, world: World<Inputs>, key: st
       name: `service/${key}/gateway/${gateway}/${protocol}`,
       protocol: protocol.toLowerCase(),
       vips: new Map(own.flatMap((route) => vips(route, addresses))),
-      selection_fields: new Set(selectionFields(world, service, protocol)),
-      // The Vpc's own balancer has the same address. An endpoint that asks itself there may come as what either of them says.
-      options: map({
-        reject: 'true',
-        hairpin_snat_ip: Object.values(hairpinAddresses).join(' '),
-        ct_flush: protocol === 'UDP' ? 'true' : undefined,
-      }),
+      // The Vpc's own balancer has the same address and options. An endpoint that asks itself there may come as what either of them says.
+      ...choiceColumns(world, service, protocol, hashesOf(world, protocol)),
     });
   });
   const matches = world.get('Database', 'northbound')?.features?.includes('nat-match') === true;
@@ -85,15 +79,14 @@ export function gatewayOutput(context: Northbound, world: World<Inputs>, key: st
  * What chooses the endpoint. Without fields the datapath's hash does, which differs between machines: a node that takes the Gateway over would
  * send open connections to other endpoints. Fields cost an upcall for each new connection, which is too much for single datagrams.
  */
-function selectionFields(
-  world: World<Inputs>,
-  { affinitySeconds }: ServiceFacts,
-  protocol: string,
-): readonly ('ip_src' | 'ipv6_src' | 'tp_src')[] {
-  // By the client's address: the MAC is that of the router outside.
-  if (affinitySeconds !== undefined)
-    return world.get('Database', 'northbound')?.features?.includes('ipv6-hash') ? ['ip_src', 'ipv6_src'] : ['ip_src'];
-  return protocol === 'UDP' ? [] : ['ip_src', 'tp_src'];
+function hashesOf(world: World<Inputs>, protocol: string): Hashes {
+  const hashesIPv6 = world.get('Database', 'northbound')?.features?.includes('ipv6-hash');
+  return {
+    place: 'gateway',
+    // By the client's address: the MAC is that of the router outside.
+    client: hashesIPv6 ? ['ip_src', 'ipv6_src'] : ['ip_src'],
+    connection: protocol === 'UDP' ? [] : ['ip_src', 'tp_src'],
+  };
 }
 
 const socketOf = (address: string, port: number): string =>

@@ -8,10 +8,11 @@ import type { World } from '../../store/store.ts';
 import { hasStrictDoors } from '../addressing/enforcement.ts';
 import { configOf, hasNodePorts } from '../addressing/join-network.ts';
 import { governingPolicies } from '../qos/qos.ts';
+import { canRemember } from '../services/affinity.ts';
 import { servedExternalIPs } from '../services/external-ips.ts';
 import { isPastDoorLimit, MAX_NODE_DOORS, placeOfPod } from '../services/node-doors.ts';
 import { vpcsOfService } from '../services/service-vpcs.ts';
-import { endpointsOfService, isForwarded } from '../services/services.ts';
+import { endpointsOfService, isForwarded, isHinted, serviceRoutes } from '../services/services.ts';
 import { limits, setsOfPod } from './pod-set-members.ts';
 
 /** The content of a warning event. */
@@ -59,13 +60,25 @@ export function serviceNotices(world: World<Inputs>, key: string): readonly Noti
       reason: 'ServiceCIDRNotListed',
       message: `Pods on physical networks and nodes without a default route do not reach ${unlisted}. Ask the cluster's admin to add its ServiceCIDR to spec.serviceCidrs of NetworkConfig default.`,
     });
-  if (service.affinitySeconds !== undefined && isForwarded(service))
+  const cause =
+    service.affinitySeconds !== undefined && isForwarded(service) ? whyHashed(world, key, service) : undefined;
+  if (cause !== undefined)
     notices.push({
       reason: 'AffinityNotRemembered',
-      message:
-        'At the ClusterIP, at a Gateway and for pods, a hash of the client chooses the endpoint. A client can get another one there when endpoints come or go, and timeoutSeconds has no effect. Clients outside are remembered at node ports and at the addresses that nodes serve.',
+      message: `OVN can't remember clients ${cause}. There a client can get another endpoint when endpoints come or go, and timeoutSeconds has no effect. Node ports remember clients outside.`,
     });
   return notices;
+}
+
+function whyHashed(world: World<Inputs>, key: string, service: Inputs['Service']): string | undefined {
+  const places = canRemember(world, 'gateway') ? 'inside the cluster' : 'inside the cluster or at a Gateway';
+  const isByNode = service.internalLocal || world.derive(serviceRoutes, key).some(({ cluster }) => isHinted(cluster));
+  const causes = [
+    ...(canRemember(world, 'switch') ? [] : [`${places} while a node has the userspace datapath`]),
+    ...(isByNode ? ['at a ClusterIP with internalTrafficPolicy: Local or trafficDistribution'] : []),
+    ...(service.ports.some(({ protocol }) => protocol !== 'TCP') ? ['on UDP and SCTP ports'] : []),
+  ];
+  return causes.join(', nor ') || undefined;
 }
 
 /** The notices about the host ports of a pod, by its key. */

@@ -1,6 +1,7 @@
-// Session affinity at a Gateway spreads the clients of both families.
+// Session affinity at a Gateway spreads the clients of both families, and remembers them.
 import assert from 'node:assert/strict';
 import { hostPort } from '../../../src/net/text.ts';
+import { kernelDatapath } from '../../support/bed/datapath.ts';
 import { borrowCluster, returnCluster } from '../../support/bed/shared-cluster.ts';
 import { endpointSlices, service } from '../../support/expect/objects.ts';
 import { eventually, fetchTcp } from '../../support/packets/traffic.ts';
@@ -18,12 +19,13 @@ describe('session affinity at a Gateway', function () {
   this.timeout(180_000);
   after(returnCluster);
 
-  it('keeps each client on one pod, uses all pods, and says that it does not remember', async () => {
+  it('keeps each client on one pod, uses all pods, and says where it does not remember', async () => {
     const cluster = await borrowCluster();
     const addresses = Array.from({ length: 10 }, (_, index) => [`192.0.2.${index + 1}/24`, `fd02::${index + 1}/64`]);
     const host = await cluster.bed.external.host({ name: 'campus', vlan: 100, addresses: addresses.flat() });
     const pods = await Promise.all(['a', 'b'].map((name) => cluster.runPod(name, { node: 'n1' })));
-    for (const pod of pods) await cluster.serve(pod, 8080);
+    const late = await cluster.runPod('late', { node: 'n2' });
+    for (const pod of [...pods, late]) await cluster.serve(pod, 8080);
     await cluster.apply(
       ...campus,
       ...endpointSlices('web', 'default', [{ port: 8080 }], pods),
@@ -32,6 +34,14 @@ describe('session affinity at a Gateway', function () {
     await cluster.wait('service/web', 'jsonpath={.status.loadBalancer.ingress[0].ipMode}=VIP', 60);
     const ingress = await cluster.kubectl('get', 'service/web', '-o', 'jsonpath={.status.loadBalancer.ingress[*].ip}');
     assert.equal(ingress.split(' ').length, 2);
+    const setLate = async (isEndpoint: boolean): Promise<void> => {
+      await cluster.apply(...endpointSlices('web', 'default', [{ port: 8080 }], isEndpoint ? [...pods, late] : pods));
+      await eventually('OVN has the endpoints', 30, async () => {
+        const vips = await cluster.bed.nbctl('--columns=vips', 'list', 'Load_Balancer');
+        return [`${late.ipv4}:`, `${late.ipv6}]`].every((text) => vips.includes(text) === isEndpoint);
+      });
+      await cluster.bed.flowsInForce();
+    };
     for (const address of ingress.trim().split(' ')) {
       const isIPv6 = address.includes(':');
       await eventually(`${address} answers`, 30, () => fetchTcp(host.from, address, 80, 1));
@@ -41,10 +51,12 @@ describe('session affinity at a Gateway', function () {
       const first = await Promise.all(clients.map(ask));
       assert.deepEqual(await Promise.all(clients.map(ask)), first);
       assert.equal(new Set(first).size, isIPv6 && cluster.bed.ovn.version === '23.03' ? 1 : 2, address);
+      if (cluster.bed.ovn.version === '23.03' && !kernelDatapath) continue;
+      await setLate(true);
+      assert.deepEqual(await Promise.all(clients.map(ask)), first);
+      await setLate(false);
     }
-    assert.match(
-      await cluster.kubectl('get', 'events', '--field-selector=reason=AffinityNotRemembered'),
-      /service\/web/,
-    );
+    const events = await cluster.kubectl('get', 'events', '--field-selector=reason=AffinityNotRemembered');
+    assert.equal(events.includes('service/web'), !kernelDatapath);
   });
 });

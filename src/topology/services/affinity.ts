@@ -1,0 +1,52 @@
+/**
+ * Where OVN remembers the clients of a Service with session affinity. Its `affinity_timeout` drops the first packet of each new client. Only TCP
+ * survives that, and on a switch only with the kernel's datapath. Elsewhere a hash of the client chooses among the present endpoints.
+ */
+import type { Inputs } from '../../model/facts.ts';
+import type { Protocol, ServiceFacts } from '../../model/kubernetes/kubernetes.ts';
+import type { Derivation, World } from '../../store/store.ts';
+
+/** The longest `affinity_timeout` (ovn-nb(5), Load_Balancer). */
+const MAX_OVN_SECONDS = 65_535;
+
+/** OVN must still know a new client when that repeats its first packet, which takes up to three seconds. */
+const MIN_OVN_SECONDS = 5;
+
+/**
+ * Whether a new client is placed by a hash of it, so that it gets the same endpoint through every node. A timeout below Kubernetes' default asks
+ * for clients to be spread anew, so then they are placed at random.
+ */
+export const isPlacedByHash = (seconds: number): boolean => seconds >= 10_800;
+
+/** Whether there are nodes, and none has the userspace datapath. */
+const hasKernelDatapaths: Derivation<Inputs, boolean> = {
+  name: 'hasKernelDatapaths',
+  compute(world) {
+    const nodes = world.all('NodeNetwork');
+    return nodes.length > 0 && !nodes.some((name) => world.derive(isUserspaceNode, name));
+  },
+};
+
+const isUserspaceNode: Derivation<Inputs, boolean> = {
+  name: 'isUserspaceNode',
+  compute: (world, name) => world.get('NodeNetwork', name)?.isUserspace === true,
+};
+
+/** Where a load balancer is. */
+export type BalancerPlace = 'switch' | 'gateway';
+
+/** Whether a new client's first TCP connection survives. On a router it does with both datapaths since OVN 25.03, which has the hash for IPv6. */
+export const canRemember = (world: World<Inputs>, place: BalancerPlace): boolean =>
+  (place === 'gateway' && world.get('Database', 'northbound')?.features?.includes('ipv6-hash') === true) ||
+  world.derive(hasKernelDatapaths, '');
+
+/** For how many seconds OVN remembers a client; `undefined` if it remembers none. */
+export function rememberedSeconds(
+  world: World<Inputs>,
+  { affinitySeconds }: ServiceFacts,
+  protocol: Protocol,
+  place: BalancerPlace,
+): number | undefined {
+  if (affinitySeconds === undefined || protocol !== 'TCP' || !canRemember(world, place)) return undefined;
+  return Math.min(Math.max(affinitySeconds, MIN_OVN_SECONDS), MAX_OVN_SECONDS);
+}
