@@ -13,9 +13,8 @@ function wanted(cell: Cell): string {
   if (client === 'node' && endpoints === 'none') return 'refused';
   if (door === 'load balancer' && fields === 'other source ranges')
     return client === 'node' ? ofKubeProxy({ ...cell, fields: 'defaults' }) : 'silent';
-  if (door === 'localhost' && endpoints === 'host') return cell.protocol === 'TCP' ? 'silent' : 'refused';
   if (!isPod) return ofKubeProxy(cell);
-  const isLikeOutside = door === 'NodePort of n1' && fields === 'external Local';
+  const isLikeOutside = door === 'NodePort of n1' && fields === 'external Local' && endpoints.includes('near');
   const answering = ofKubeProxy(isLikeOutside ? { ...cell, client: 'outside' } : cell).replace(' hidden', '');
   // A pod keeps its address, unless it reaches itself.
   return answering === client ? `${client} hidden` : answering;

@@ -12,6 +12,9 @@ import { nameHash } from '../../model/name-hash.ts';
 import type { Family } from '../../net/address.ts';
 import { hostPort } from '../../net/text.ts';
 import { equal } from '../../store/equal.ts';
+import { getOrCreate } from '../../store/get-or-create.ts';
+import { isPlacedByHash } from '../../topology/services/affinity.ts';
+import { localhost } from './host-ports.ts';
 import type { Affinity, Forward, Target, Way } from './ways.ts';
 
 /** Whose connections a map of doors is for. `all` has the ports that treat `inside` and `outside` alike. */
@@ -33,12 +36,12 @@ export interface Parts {
 /** A port with more targets gets a chain of its own, so that the number of maps stays small. */
 const MAX_SHARED_TARGETS = 16;
 
-/** Kubernetes' default for `timeoutSeconds`. */
-const DEFAULT_AFFINITY_SECONDS = 10_800;
-
 /** The name of a map or set whose keys are doors. */
 export const doorsName = (purpose: Side | 'refused' | 'guarded', { family, hasAddress }: DoorKind): string =>
   `${purpose}-${family}-${hasAddress ? 'addresses' : 'ports'}`;
+
+/** The set of the node ports with `leadsToHosts`. */
+export const portsToHosts = 'ports-to-hosts';
 
 /** The type of its keys. */
 export const doorType = ({ family, hasAddress }: DoorKind): string =>
@@ -74,6 +77,11 @@ export function partsOf(forward: Forward): Parts {
     parts.sets.push([set, { declaration: `type ${doorType(kindOf(forward))};` }]);
     parts.elements.push({ set, key: doorKey(forward) });
   }
+  if (forward.leadsToHosts && (forward.address ?? localhost) === localhost) {
+    const { protocol, port } = forward;
+    parts.sets.push([portsToHosts, { declaration: 'type inet_proto . inet_service;' }]);
+    parts.elements.push({ set: portsToHosts, key: doorKey({ protocol, port }) });
+  }
   known.set(forward, parts);
   return parts;
 }
@@ -102,17 +110,39 @@ function addChoice(parts: Parts, forward: Forward, doors: string, { to, affine, 
     parts.chains.push([name, { rules }]);
     return name;
   }
-  const kind = kindOf(forward);
-  const declaration = `type ${doorType(kind)} : ${kind.family}_addr . inet_service;`;
-  const translations = to.map(({ address, port }, index) => {
-    const set = `${doors}-target-${index}`;
-    parts.sets.push([set, { declaration }]);
-    parts.elements.push({ set, key: doorKey(forward), value: `${address} . ${port}` });
-    return `dnat ${ipOf(kind.family)} to ${doorOfPacket(kind)} map @${set}`;
-  });
   const name = `${doors}-${hidden ? 'hidden' : 'kept'}-${to.length}`;
-  parts.chains.push([name, { rules: [...hiding, ...atRandom(translations)] }]);
-  return name;
+  const { sets, chain } = getOrCreate(sharedChoices, name, () =>
+    sharedChoice(name, doors, kindOf(forward), to.length, hiding),
+  );
+  const key = doorKey(forward);
+  parts.sets.push(...sets);
+  parts.chains.push(chain);
+  parts.elements.push(
+    ...to.map(({ address, port }, index) => ({ set: sets[index]![0], key, value: `${address} . ${port}` })),
+  );
+  return chain[0];
+}
+
+/** A chain for ports with equally many targets, and its maps. */
+interface SharedChoice {
+  readonly sets: Parts['sets'];
+  readonly chain: Parts['chains'][number];
+}
+
+/** By the name of the chain, which says all about it. Thousands of ports have the same few. */
+const sharedChoices = new Map<string, SharedChoice>();
+
+function sharedChoice(
+  name: string,
+  doors: string,
+  kind: DoorKind,
+  count: number,
+  hiding: readonly string[],
+): SharedChoice {
+  const declaration = `type ${doorType(kind)} : ${kind.family}_addr . inet_service;`;
+  const sets = Array.from({ length: count }, (_, index) => [`${doors}-target-${index}`, { declaration }] as const);
+  const translations = sets.map(([set]) => `dnat ${ipOf(kind.family)} to ${doorOfPacket(kind)} map @${set}`);
+  return { sets, chain: [name, { rules: [...hiding, ...atRandom(translations)] }] };
 }
 
 const translation = ({ family, protocol }: Forward, { address, port }: Target): string =>
@@ -133,10 +163,7 @@ const byClient = (family: Family, statements: readonly string[]): readonly strin
         (each, index) => `jhash ${ipOf(family)} saddr mod ${statements.length} seed 0x5eed ${index} ${each}`,
       );
 
-/**
- * Session affinity: each target has a set of its clients, which goes away with the target. A new client is placed by its address, so that it may
- * come through several nodes. A shortened timeout asks for clients to be spread anew, so then they are placed at random.
- */
+/** Session affinity: each target has a set of its clients, which goes away with the target. */
 function rememberingRules(
   parts: Parts,
   forward: Forward,
@@ -155,7 +182,7 @@ function rememberingRules(
   const unremembered = to.map((target) => translation(forward, target));
   return [
     ...targets.map(({ set, remember }) => `${client} @${set} ${remember}`),
-    ...(seconds < DEFAULT_AFFINITY_SECONDS ? atRandom(placements) : byClient(family, placements)),
+    ...(isPlacedByHash(seconds) ? byClient(family, placements) : atRandom(placements)),
     // A rule whose set is full does not match.
     ...byClient(family, unremembered),
   ];

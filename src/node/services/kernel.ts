@@ -20,6 +20,7 @@ import {
   doorType,
   type Parts,
   partsOf,
+  portsToHosts,
   type Side,
 } from './forward-parts.ts';
 import { isLoopback, localhost } from './host-ports.ts';
@@ -67,6 +68,7 @@ export function servicesTableOf(services: NodeServices, tunnelFamily?: Family): 
     ...translatingChains(services, sets),
     ...guardChain(services, sets),
     ...tunnelMtuChain(services, tunnelFamily),
+    ...loopbackChains(services, sets),
     ...refusingChains(sets),
   };
   for (const [name, each] of Object.entries(common)) chains.set(name, each);
@@ -109,6 +111,30 @@ function translatingChains({ interfaces }: NodeServices, sets: Sets): Chains {
     postrouting: {
       hook: 'type nat hook postrouting priority 95; policy accept;',
       rules: [`oifname != "lo" ${isMarked} ${unmark} masquerade fully-random`],
+    },
+  };
+}
+
+/**
+ * From 127.0.0.1 to another host. Linux routes that source only with route_localnet on the NIC, which opens the node's loopback to its network
+ * whenever the guarding rule is gone. So the source is replaced before connection tracking, and restored in the answers after it. The stand-in is
+ * the node's address in a join network, because clients do bind to its InternalIP.
+ */
+function loopbackChains({ own, nodes }: NodeServices, sets: Sets): Chains {
+  const standIn = own.find((address) => familyOf(address) === 'ipv4' && !nodes.includes(address));
+  if (standIn === undefined || !sets.has(portsToHosts)) return {};
+  return {
+    'from-loopback': {
+      hook: 'type filter hook output priority raw; policy accept;',
+      rules: [
+        `ip saddr ${localhost} ip daddr ${localhost} meta l4proto . th dport @${portsToHosts} ip saddr set ${standIn}`,
+      ],
+    },
+    'to-loopback': {
+      hook: 'type filter hook input priority 200; policy accept;',
+      rules: [
+        `ip saddr ${localhost} ip daddr ${standIn} ct direction reply meta l4proto . th sport @${portsToHosts} ip daddr set ${localhost}`,
+      ],
     },
   };
 }

@@ -82,9 +82,10 @@ export const serviceOnNode: Derivation<AgentInputs, ServiceOnNode, [node: string
 
 /** Clients outside reach a routed Gateway through its node, which must leave their packets alone. */
 function passedOn(world: World<Inputs>, forward: Forward): Forward {
-  const { outside: _outside, ...rest } = forward;
   const ranges = world.derive(routedClaims, '').map(({ range }) => range);
-  return ranges.length > 0 && isInRanges(ranges, forward.address ?? '') ? rest : forward;
+  if (ranges.length === 0 || !isInRanges(ranges, forward.address ?? '')) return forward;
+  const { outside: _outside, ...rest } = forward;
+  return rest;
 }
 
 function forwardsOf(
@@ -132,11 +133,16 @@ function forwardsOf(
   // Behind the node's address OVN sees one client, so with affinity all would get the same endpoint.
   const inside = byOvn && !affine && !service.internalLocal ? hidden([{ address: clusterIP, port }], false) : anywhere;
   const itself = service.internalLocal ? orDropped(hidden(targets(here), affine)) : anywhere;
+  const leadsToHosts =
+    !byOvn &&
+    family === 'ipv4' &&
+    within.some(({ address }) => attachedVpcOf(world, address) === undefined || peerAt(world, address));
+  const outer: readonly Forward[] = service.externalLocal
+    ? localDoors(world, { node, protocol, doors, inside, local: near, affine, onGateway })
+    : doors.map((door) => ({ ...door, inside, outside: inside }));
   return [
     ...(byOvn ? [] : [{ ...common, address: clusterIP, port, inside: itself }]),
-    ...(service.externalLocal
-      ? localDoors(world, { node, protocol, doors, inside, local: near, affine, onGateway })
-      : doors.map((door) => ({ ...door, inside, outside: inside }))),
+    ...outer.map((each) => (leadsToHosts && each.address === undefined ? { ...each, leadsToHosts } : each)),
   ];
 }
 

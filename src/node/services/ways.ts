@@ -52,6 +52,8 @@ export interface Forward {
   readonly pods?: Way;
   /** For connections from outside; absent: the node does not forward them. */
   readonly outside?: Way;
+  /** Present on a node port of IPv4 with a target that is in no Vpc. */
+  readonly leadsToHosts?: true;
 }
 
 /** An address that only some may reach from outside. */

@@ -28,7 +28,7 @@ export function withoutFib(services: NodeServices, hostAddresses: readonly strin
     );
   const onLoopback = services.forwards
     .filter(({ family, address }) => family === 'ipv4' && address === undefined)
-    .map(({ family, protocol, port, inside }) => ({ family, protocol, port, inside, address: localhost }));
+    .map(({ pods: _pods, outside: _outside, ...forward }) => ({ ...forward, address: localhost }));
   // An exact forward may serve only one side. The port of the node then serves the other, as it does with `fib`.
   const byKey = new Map(expanded.map((forward) => [keyOfForward(forward), forward]));
   const completed = exact.map((forward) => ({ ...byKey.get(keyOfForward(forward)), ...forward }));

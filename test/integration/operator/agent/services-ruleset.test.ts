@@ -76,6 +76,46 @@ describe('the packet filter of a node for Services', () => {
     }
   });
 
+  for (const hasFib of [true, false])
+    it(`leads from 127.0.0.1 to another host without route_localnet, ${hasFib ? 'with' : 'without'} fib`, () => {
+      const [node, host] = [makeNetns(), makeNetns()];
+      try {
+        const forwards = ['192.0.2.12', '192.0.2.11'].map(
+          (target, index): Forward => ({
+            ...four,
+            port: 30090 + index,
+            inside: to(false, false, target),
+            leadsToHosts: true,
+          }),
+        );
+        const all = services(forwards, { own: ['100.64.0.2', '192.0.2.11'] });
+        const up = (address: string) => `ip address add ${address}/24 dev nic; ip link set nic up; ip link set lo up`;
+        node.exec(
+          'sh',
+          '-ec',
+          `ip link add nic type veth peer name nic netns ${host.path}; ${up('192.0.2.11')}; ip address add 100.64.0.2 dev lo`,
+        );
+        host.exec('sh', '-ec', up('192.0.2.12'));
+        node.exec(
+          'sh',
+          '-c',
+          'echo "$0" | nft -f -',
+          transactionOf(servicesTableOf(hasFib ? all : withoutFib(all, []))),
+        );
+        const talk = `
+import ctypes, os, socket
+clients, near = [socket.socket(), socket.socket()], socket.create_server(("", 8080))
+assert ctypes.CDLL(None).setns(os.open("${host.path}", 0), 0) == 0
+for index, server in enumerate([socket.create_server(("", 8080)), near]):
+    clients[index].settimeout(10)
+    clients[index].connect(("127.0.0.1", 30090 + index))
+    print(server.accept()[1][0])`;
+        assert.equal(node.exec('python3', '-c', talk), '192.0.2.11\n100.64.0.2\n');
+      } finally {
+        for (const netns of [node, host]) netns.remove();
+      }
+    });
+
   it('is accepted by nftables repeatedly, and the number of rules does not grow with the Services', () => {
     const netns = makeNetns();
     const folder = mkdtempSync(join(tmpdir(), 'services-ruleset-'));
