@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { isOurTable } from '../../../src/kernel/marks.ts';
 import type { KernelObject } from '../../../src/kernel/objects.ts';
 import type { Log } from '../../../src/log.ts';
+import { getOrCreate } from '../../../src/store/get-or-create.ts';
 import { NetlinkMonitor, type NetlinkMonitorOptions } from '../host/netlink-monitor.ts';
 import type { Driver } from './driver.ts';
 import type { Part } from './parts.ts';
@@ -20,6 +21,14 @@ export type KernelEventsOptions = {
 };
 
 type Command = NetlinkMonitorOptions['command'];
+
+interface Watch {
+  readonly monitor: NetlinkMonitor;
+  /** Resolves after its first attempt to listen. */
+  readonly started: Promise<void>;
+}
+
+const tablesKey = 'nft';
 
 /** Milliseconds between two calls of `Driver.poll`. */
 const POLL_MS = 2_000;
@@ -36,7 +45,7 @@ export class KernelEvents {
   /** Runs while the agent has objects behind veth pairs. */
   #inner: NetlinkMonitor | undefined;
   /** The monitor of nftables, and those of tc by their namespaces. */
-  readonly #monitors = new Map<string, { readonly netns: string | undefined; readonly monitor: NetlinkMonitor }>();
+  readonly #monitors = new Map<string, Watch & { readonly netns: string | undefined }>();
   /** The namespace behind each veth pair, by its end on the node. */
   #peers: ReadonlyMap<string, string> = new Map();
   #hasNewPeers = false;
@@ -100,6 +109,9 @@ export class KernelEvents {
       });
       await this.#inner.startSupervised();
     }
+    // What is written before the monitor listens must be listed afterwards. For the table of Services that costs four times as much as writing it.
+    if (this.#timer && this.#parts.flatMap(objectsOf).some((object) => object.kind === 'Table' && object.content))
+      await getOrCreate(this.#monitors, tablesKey, () => ({ netns: undefined, ...this.#watchTables() })).started;
   }
 
   /** Drops what is kept open in a namespace that is no longer wanted, or that may have been replaced. */
@@ -135,19 +147,19 @@ export class KernelEvents {
       const { monitor } = part.driver;
       if (!monitor || !part.place || !objectsOf(part).some((object) => monitor.needs?.(object) ?? true)) continue;
       const netns = monitor.program === 'nft' ? undefined : part.netns;
-      const key = `${monitor.program} ${netns}`;
+      const key = monitor.program === 'nft' ? tablesKey : `tc ${netns}`;
       unwanted.delete(key);
       if (this.#monitors.has(key)) continue;
       this.#monitors.set(key, {
         netns,
-        monitor: monitor.program === 'nft' ? this.#watchTables() : this.#watchTc(part),
+        ...(monitor.program === 'nft' ? this.#watchTables() : this.#watchTc(part)),
       });
     }
     for (const key of unwanted) await this.#stopMonitor(key);
   }
 
   /** Lines such as `[nsid 3]rule inet NAME`. */
-  #watchTables(): NetlinkMonitor {
+  #watchTables(): Watch {
     return this.#startMonitor([plugin, 'monitor'], 'nftables', 12, (line) => {
       const [, number, change = ''] = /^(?:\[nsid (\d+)\])?(.*)/.exec(line) ?? [];
       const netns = this.#numbered.get(Number(number));
@@ -159,7 +171,7 @@ export class KernelEvents {
     });
   }
 
-  #watchTc({ netns, place }: Part): NetlinkMonitor {
+  #watchTc({ netns, place }: Part): Watch {
     const command: Command =
       place?.path === undefined
         ? ['tc', 'monitor']
@@ -169,11 +181,10 @@ export class KernelEvents {
     return this.#startMonitor(command, subject, 0, (line) => this.#tell('tc', netns, line));
   }
 
-  /** No pod waits for its start: the objects are checked once more when it listens. */
-  #startMonitor(command: Command, subject: string, protocol: number, onChange: (line: string) => void): NetlinkMonitor {
+  /** No pass has to wait for its start: the objects are checked once more when it listens. */
+  #startMonitor(command: Command, subject: string, protocol: number, onChange: (line: string) => void): Watch {
     const monitor = new NetlinkMonitor({ command, subject, protocol, onChange, log: this.#options.log });
-    void monitor.startSupervised().then(() => onChange(''));
-    return monitor;
+    return { monitor, started: monitor.startSupervised().then(() => onChange('')) };
   }
 
   #tell(program: 'nft' | 'tc', netns: string | undefined, line: string): void {
