@@ -7,18 +7,21 @@ import { isPhysical } from '../model/addressing/physical.ts';
 import { ownNodes } from '../model/hybrid/own-nodes.ts';
 import type { PodFacts, Protocol, ServiceFacts, ServicePort } from '../model/kubernetes/kubernetes.ts';
 import { selects } from '../model/kubernetes/selector.ts';
+import { type Family, familyOf } from '../net/address.ts';
 import { formatCidr, isWithin } from '../net/cidr.ts';
 import { asNetwork } from '../net/text.ts';
+import { kept } from '../node/services/ways.ts';
 import { equal } from '../store/equal.ts';
 import { joinCidrsOf } from '../topology/addressing/join-network.ts';
 import { candidates } from '../topology/addressing/subnet-selection.ts';
 import { isolatedBy } from '../topology/policies/pod-set-members.ts';
+import { placeOfPod } from '../topology/services/node-doors.ts';
 import { endpointsOfService } from '../topology/services/services.ts';
 import { addressIn, type Block } from './plan/reach-probes.ts';
 import { policyVerdict } from './policy-verdict.ts';
 import type { Simulation } from './simulation.ts';
 
-type Known = Pick<Simulation, 'world' | 'objects'>;
+export type Known = Pick<Simulation, 'world' | 'objects'>;
 type Labels = Readonly<Record<string, string>>;
 
 /** A port of a pod, and where its clients seem to come from. */
@@ -30,6 +33,13 @@ export interface Door {
   readonly clients: readonly Block[];
   /** The key of its Service. */
   readonly service?: string;
+  /** Present if nodes forward clients to it. */
+  readonly atNodes?: {
+    /** What of the door the nodes serve. */
+    readonly name: string;
+    /** Whether they keep the address of a client where they can. */
+    readonly isLocal: boolean;
+  };
 }
 
 /** A port of a Service, with the number that it has at one pod. */
@@ -43,22 +53,19 @@ export interface Served {
 export const joinBlocks = ({ world }: Known, vpc: string): readonly Block[] =>
   joinCidrsOf(world, vpc).map((cidr) => ({ cidr: formatCidr(cidr) }));
 
-export const vpcOfPod = ({ world }: Known, pod: PodFacts): string =>
+export const vpcOfPod = ({ world }: Pick<Known, 'world'>, pod: PodFacts): string =>
   world.get('Subnet', candidates(world, pod)[0] ?? '')?.spec.vpc ?? defaultName;
 
 /** The ports of the Services that lead to a pod, or would if it ran. */
 export function servedBy({ world, objects }: Known, pod: PodFacts): readonly Served[] {
-  const { namespace, name } = pod.meta;
+  const { namespace } = pod.meta;
   return world
     .all('Service')
     .filter((key) => key.startsWith(`${namespace}/`))
     .flatMap((key) => {
       const service = world.get('Service', key)!;
-      const leadsHere = service.hasSelector
-        ? selects({ matchLabels: objects.get(`Service/${key}`)?.spec?.selector as Labels }, pod.labels)
-        : world
-            .derive(endpointsOfService, key)
-            .some((each) => each.pod?.namespace === namespace && each.pod.name === name);
+      if (!service.hasSelector) return servedByHand(world, key, pod);
+      const leadsHere = selects({ matchLabels: objects.get(`Service/${key}`)?.spec?.selector as Labels }, pod.labels);
       return (leadsHere ? service.ports : []).flatMap((entry) => {
         const { targetPort = entry.port } = entry;
         const port =
@@ -66,6 +73,18 @@ export function servedBy({ world, objects }: Known, pod: PodFacts): readonly Ser
         return port === undefined ? [] : [{ service, entry, port }];
       });
     });
+}
+
+/** Without a selector, the EndpointSlices name the pod's ports, and `targetPort` has no effect. */
+function servedByHand(world: Known['world'], key: string, { meta }: PodFacts): readonly Served[] {
+  const service = world.get('Service', key)!;
+  const ports = world
+    .derive(endpointsOfService, key)
+    .flatMap(({ pod, ports }) => (pod?.namespace === meta.namespace && pod.name === meta.name ? ports : []));
+  return service.ports.flatMap((entry) => {
+    const port = ports.find(({ name, protocol }) => name === entry.name && protocol === entry.protocol)?.port;
+    return port === undefined ? [] : [{ service, entry, port }];
+  });
 }
 
 const at = (value: unknown, ...path: readonly string[]): unknown =>
@@ -89,20 +108,59 @@ export function doorsOf(known: Known, pod: PodFacts, called: ReadonlySet<string>
   const ofServices = servedBy(known, pod).flatMap(({ service, entry, port }) => {
     const { type, meta, externalLocal, externalIPs, sourceRanges } = service;
     const key = `${meta.namespace}/${meta.name}`;
+    const isOnGateway = type === 'LoadBalancer' && hasGatewayAddress(known, service);
+    const isAtNodes =
+      type === 'NodePort' ||
+      entry.nodePort !== undefined ||
+      externalIPs.length > 0 ||
+      (type === 'LoadBalancer' && !isOnGateway);
+    const atNodes = { name: `${isOnGateway ? 'the node ports of ' : ''}Service ${key}`, isLocal: externalLocal };
     const door = (what: string, clients: readonly Block[]): readonly Door[] => [
-      { name: `${what} of Service ${key}`, protocol: entry.protocol, port, clients, service: key },
+      {
+        name: `${what} of Service ${key}`,
+        protocol: entry.protocol,
+        port,
+        clients,
+        service: key,
+        ...(isAtNodes && { atNodes }),
+      },
     ];
     // A Gateway keeps the client's address, as externalTrafficPolicy: Local does.
-    if (type === 'LoadBalancer' && (externalLocal || hasGatewayAddress(known, service)))
+    if (type === 'LoadBalancer' && (externalLocal || isOnGateway))
       return door(type, sourceRanges.length > 0 ? [...join, ...sourceRanges.map((cidr) => ({ cidr }))] : anybody);
     if (type === 'LoadBalancer' || type === 'NodePort') return door(type, externalLocal ? anybody : nodes);
     if (externalIPs.length > 0) return door('externalIPs', externalLocal ? anybody : nodes);
     return called.has(`${key}:${entry.port}`) ? door('webhook or API', nodes) : [];
   });
-  const hostPorts = pod.ports.flatMap(({ hostPort, protocol, port }) =>
-    hostPort === undefined ? [] : [{ name: `hostPort ${hostPort}`, protocol, port, clients: anybody }],
-  );
+  const hostPorts = pod.ports.flatMap(({ hostPort, protocol, port }) => {
+    const name = `hostPort ${hostPort}`;
+    return hostPort === undefined ? [] : [{ name, protocol, port, clients: anybody, atNodes: { name, isLocal: true } }];
+  });
   return [...ofServices, ...hostPorts];
+}
+
+/** Whether nodes hide the clients of a family at a door of a running pod. */
+export function hidesClients({ world }: Known, pod: PodFacts, door: Door, family: Family): boolean {
+  const { atNodes, protocol, port, service = '' } = door;
+  const isOfFamily = (address: string): boolean => familyOf(address) === family;
+  const address = placeOfPod(world, pod)?.addresses.find(isOfFamily);
+  if (!atNodes || address === undefined || world.get('Service', service)?.clusterIPs.some(isOfFamily) === false)
+    return false;
+  const way = atNodes.isLocal && kept(world, protocol, [{ address, port }], false);
+  return typeof way !== 'object' || way.hidden;
+}
+
+/** Whether a pod's policies admit a client of a block at a door. @param node the node that the client counts as */
+export function admits(
+  { world }: Known,
+  pod: PodFacts,
+  { protocol, port }: Door,
+  block: Block,
+  node?: string,
+): boolean {
+  const from = { address: addressIn(block) ?? '', node };
+  const to = { address: '', pod: { ...pod, namespace: pod.meta.namespace } };
+  return policyVerdict(world, 'ingress', { from, to, protocol, port }).isAllowed;
 }
 
 /** The doors of a pod at which its policies drop clients that nodes forward. Where a pod sees its real clients, a narrow rule is no mistake. */
@@ -111,15 +169,12 @@ export function closedDoors(known: Known, key: string): readonly Door[] {
   const pod = world.get('Pod', key);
   if (!pod || isolatedBy(world, key, 'ingress').length === 0) return [];
   const join = joinBlocks(known, vpcOfPod(known, pod));
-  const to = { address: '', pod: { ...pod, namespace: pod.meta.namespace } };
   const nodes = world.derive(ownNodes, '');
-  return doorsOf(known, pod, new Set()).filter(({ clients, protocol, port }) => {
-    const admits = (block: Block, node?: string): boolean =>
-      policyVerdict(world, 'ingress', { from: { address: addressIn(block) ?? '', node }, to, protocol, port })
-        .isAllowed;
+  return doorsOf(known, pod, new Set()).filter((door) => {
     const isOpen = (block: Block): boolean =>
-      admits(block) || (nodes.length > 0 && nodes.every((node) => admits(block, node)));
-    return equal(clients, join) && !join.some(isOpen);
+      admits(known, pod, door, block) ||
+      (nodes.length > 0 && nodes.every((node) => admits(known, pod, door, block, node)));
+    return equal(door.clients, join) && !join.some(isOpen);
   });
 }
 

@@ -1,122 +1,104 @@
 /** What a change of `policyEnforcement` closes or opens for a pod. */
 import type { Inputs } from '../../model/facts.ts';
-import type { Protocol } from '../../model/kubernetes/kubernetes.ts';
-import { familyOf, formatAddress } from '../../net/address.ts';
+import { inForce } from '../../model/policies/cluster-network-policies.ts';
+import { podSetKey } from '../../model/policies/pod-sets.ts';
 import { formatCidr } from '../../net/cidr.ts';
-import { kept } from '../../node/services/ways.ts';
-import { getOrCreate } from '../../store/get-or-create.ts';
+import type { Direction } from '../../northbound/policy-view.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { forwardedRanges, hasStrictDoors } from '../../topology/addressing/enforcement.ts';
-import { blockOf, hasAny, hasNode, nodesInVpc } from '../../topology/policies/node-blocks.ts';
-import { isExposed, isProtected } from '../../topology/policies/notices.ts';
+import { blockOf, hasAny, hasNode, type NodeInVpc, nodesInVpc } from '../../topology/policies/node-blocks.ts';
+import { isProtected } from '../../topology/policies/notices.ts';
 import { isolatedBy, limits, setsOfPod } from '../../topology/policies/pod-set-members.ts';
-import { gatewayServing } from '../../topology/services/gateway-services.ts';
 import { placeOfPod } from '../../topology/services/node-doors.ts';
-import { serviceRoutes } from '../../topology/services/services.ts';
-import { policyVerdict } from '../policy-verdict.ts';
+import { admits, type Door, doorsOf, hidesClients, type Known } from '../doors.ts';
 import type { InterfaceChange } from './interface-changes.ts';
 
-/** A port of a pod to which nodes forward clients. */
-interface Door {
-  readonly name: string;
-  readonly protocol: Protocol;
-  readonly address: string;
-  readonly port: number;
-  /** Whether the node keeps the address of a client outside where it can. */
-  readonly isLocal: boolean;
-}
-
-/** The doors of Services, by the key of the pod behind them. */
-const serviceDoors: Derivation<Inputs, ReadonlyMap<string, readonly Door[]>> = {
-  name: 'serviceDoorsOfPods',
-  compute(world) {
-    const doors = new Map<string, Door[]>();
-    for (const key of world.all('Service')) {
-      const service = world.get('Service', key)!;
-      if (!isExposed(world, service)) continue;
-      const isOnGateway = world.derive(gatewayServing, key).state === 'served';
-      const name = `${isOnGateway ? 'the node ports of ' : ''}Service ${key}`;
-      for (const { protocol, nodePort, cluster } of world.derive(serviceRoutes, key))
-        for (const { pod, address, port } of isOnGateway && !nodePort ? [] : cluster) {
-          const door = { name, protocol, address, port, isLocal: service.externalLocal };
-          if (pod) getOrCreate(doors, `${pod.namespace}/${pod.name}`, () => []).push(door);
-        }
-    }
-    return doors;
-  },
-};
-
 /** What changes for one pod, by its key. */
-export function enforcementChanges(
-  before: World<Inputs>,
-  after: World<Inputs>,
-  key: string,
-): readonly InterfaceChange[] {
-  const pod = after.get('Pod', key);
-  const place = pod && placeOfPod(after, pod);
-  if (!place) return [];
-  const { vpc, addresses } = place;
-  const wasAttached = before.get('Vpc', vpc)?.spec.nodeAttachment !== undefined;
-  if (!wasAttached || hasStrictDoors(before, vpc) === hasStrictDoors(after, vpc)) return [];
-  const hostDoors = pod.ports.flatMap(({ protocol, port, hostPort }) =>
-    (hostPort ? addresses : []).map((address) => ({
-      name: `hostPort ${hostPort}`,
-      protocol,
-      address,
-      port,
-      isLocal: true,
-    })),
-  );
-  const doors = isProtected(after, key) ? [...(after.derive(serviceDoors, '').get(key) ?? []), ...hostDoors] : [];
-  const names = [...new Set(doors.map(({ name }) => name))];
-  if (!hasStrictDoors(after, vpc))
+export function enforcementChanges(before: Known, after: Known, key: string): readonly InterfaceChange[] {
+  const { world } = after;
+  const pod = world.get('Pod', key);
+  const vpc = pod && placeOfPod(world, pod)?.vpc;
+  if (!pod || vpc === undefined) return [];
+  const wasAttached = before.world.get('Vpc', vpc)?.spec.nodeAttachment !== undefined;
+  if (!wasAttached || hasStrictDoors(before.world, vpc) === hasStrictDoors(world, vpc)) return [];
+  const doors = isProtected(world, key) ? doorsOf(after, pod, new Set()) : [];
+  const names = [...new Set(doors.flatMap(({ atNodes }) => atNodes?.name ?? []))];
+  if (!hasStrictDoors(world, vpc))
     return names.map((name) => ({ effect: `accept every client that their node hides at ${name}`, loss: false }));
-  const sendsLimited = after.derive(setsOfPod, key).some(({ set }) => limits(after, set, 'egress'));
+  const limited = world.derive(setsOfPod, key).filter(({ set }) => limits(world, set, 'egress'));
   const effects = [
-    ...doors.flatMap((door) => closedDoor(after, pod, vpc, door)),
+    ...doors.flatMap((door) => lostClients(after, pod, vpc, door)),
     ...names.map((name) => `accept pods at ${name} only if their policies allow these pods`),
-    ...(sendsLimited ? ['use node ports and host ports only if their egress rules allow the pods behind them'] : []),
+    ...limited.flatMap(({ set }) => [
+      'use node ports and host ports only if their egress rules allow the pods behind them',
+      ...world.derive(deniedNodes, set, vpc),
+    ]),
     ...(['ingress', 'egress'] as const).flatMap((direction) =>
-      isolatedBy(after, key, direction).flatMap(([kind, policy]) =>
-        kind === 'NetworkPolicy' ? after.derive(lostNodes, policy, vpc, direction) : [],
+      isolatedBy(world, key, direction).flatMap(([kind, policy]) =>
+        kind === 'NetworkPolicy' ? world.derive(exceptedNodes, policy, vpc, direction) : [],
       ),
     ),
   ];
   return [...new Set(effects)].map((effect) => ({ effect, loss: true }));
 }
 
-function closedDoor(world: World<Inputs>, pod: Inputs['Pod'], vpc: string, door: Door): readonly string[] {
-  const { name, protocol, address, port, isLocal } = door;
-  const way = isLocal && kept(world, protocol, [{ address, port }], false);
-  const range = world.derive(forwardedRanges, vpc).find(({ family }) => family === familyOf(address));
-  if (!range || (typeof way === 'object' && !way.hidden)) return [];
-  const from = { address: formatAddress({ family: range.family, value: range.first + 2n }) };
-  const to = { address, pod: { ...pod, namespace: pod.meta.namespace } };
-  if (policyVerdict(world, 'ingress', { from, to, protocol, port }).isAllowed) return [];
-  return [
-    `no longer accept clients outside at ${name}: to keep them, allow ${formatCidr(range)} on ${protocol} ${port}`,
-  ];
+function lostClients(known: Known, pod: Inputs['Pod'], vpc: string, door: Door): readonly string[] {
+  return known.world
+    .derive(forwardedRanges, vpc)
+    .filter(({ family }) => hidesClients(known, pod, door, family))
+    .map(formatCidr)
+    .filter((cidr) => !admits(known, pod, door, { cidr }))
+    .map(
+      (cidr) =>
+        `no longer accept clients outside at ${door.atNodes?.name}: to keep them, allow ${cidr} on ${door.protocol} ${door.port}`,
+    );
+}
+
+/** The nodes that meet a condition, as `node n1, n2`; empty without any. */
+function nodesWith(world: World<Inputs>, vpc: string, condition: (node: NodeInVpc) => boolean): readonly string[] {
+  const nodes = (['ipv4', 'ipv6'] as const).flatMap((family) => world.derive(nodesInVpc, vpc, family));
+  const names = [...new Set(nodes.filter(condition).map(({ name }) => name))];
+  const rest = names.length > 3 ? ` and ${names.length - 3} more` : '';
+  return names.length === 0 ? [] : [`node ${names.slice(0, 3).join(', ')}${rest}`];
 }
 
 /** The nodes that a rule of a NetworkPolicy has by one address and excepts by another, as a sentence. */
-const lostNodes: Derivation<Inputs, readonly string[], [policy: string, vpc: string, direction: 'ingress' | 'egress']> =
-  {
-    name: 'nodesLostByStrictness',
-    compute(world, policy, vpc, direction) {
-      const nodes = (['ipv4', 'ipv6'] as const).flatMap((family) => world.derive(nodesInVpc, vpc, family));
-      const lost = (world.get('NetworkPolicy', policy)?.[direction] ?? []).flatMap(({ peers }) => {
-        const blocks = peers.flatMap(({ ipBlock }) => (ipBlock ? blockOf(ipBlock.cidr, ipBlock.except) : []));
-        return nodes.filter(
-          (node) =>
-            blocks.some(({ networks }) => hasAny(networks, node.known)) &&
-            !blocks.some((block) => hasNode(block, node)),
+const exceptedNodes: Derivation<Inputs, readonly string[], [policy: string, vpc: string, direction: Direction]> = {
+  name: 'nodesExceptedByStrictness',
+  compute(world, policy, vpc, direction) {
+    const rules = (world.get('NetworkPolicy', policy)?.[direction] ?? []).map(({ peers }) =>
+      peers.flatMap(({ ipBlock }) => (ipBlock ? blockOf(ipBlock.cidr, ipBlock.except) : [])),
+    );
+    const isLost = (node: NodeInVpc): boolean =>
+      rules.some(
+        (blocks) =>
+          blocks.some(({ networks }) => hasAny(networks, node.known)) && !blocks.some((block) => hasNode(block, node)),
+      );
+    const verb = direction === 'ingress' ? 'accept' : 'reach';
+    return nodesWith(world, vpc, isLost).map(
+      (nodes) => `no longer ${verb} ${nodes} by NetworkPolicy ${policy}, which excepts an address of each`,
+    );
+  },
+};
+
+/** The nodes of which the ClusterNetworkPolicies of a set of pods deny only some addresses, as sentences. */
+const deniedNodes: Derivation<Inputs, readonly string[], [set: string, vpc: string]> = {
+  name: 'nodesDeniedByStrictness',
+  compute: (world, set, vpc) =>
+    world.all('ClusterNetworkPolicy').flatMap((name) => {
+      const { subject, egress } = world.get('ClusterNetworkPolicy', name)!;
+      if (!subject || podSetKey(subject) !== set) return [];
+      const rules = egress
+        .flatMap((rule) => inForce(rule) ?? [])
+        .filter(({ action }) => action === 'Deny')
+        .map(({ peers }) =>
+          peers.flatMap((peer) => ('networks' in peer ? peer.networks : [])).flatMap((cidr) => blockOf(cidr).networks),
         );
-      });
-      const names = [...new Set(lost.map(({ name }) => name))];
-      const shown = `${names.slice(0, 3).join(', ')}${names.length > 3 ? ` and ${names.length - 3} more` : ''}`;
-      const verb = direction === 'ingress' ? 'accept' : 'reach';
-      return names.length === 0
-        ? []
-        : [`no longer ${verb} node ${shown} by NetworkPolicy ${policy}, which excepts an address of each`];
-    },
-  };
+      const isPartlyDenied = ({ known }: NodeInVpc): boolean =>
+        rules.some((networks) => hasAny(networks, known) && !known.every((address) => hasAny(networks, [address])));
+      return nodesWith(world, vpc, isPartlyDenied).map(
+        (nodes) =>
+          `are denied all addresses of ${nodes} by ClusterNetworkPolicy ${name}, whose networks have one of each`,
+      );
+    }),
+};

@@ -117,11 +117,18 @@ const networksOfBlocks: Derivation<
   },
 };
 
-/** A rule admits hidden clients if it has their whole range. So does one that has every node, which admitted them under the legacy verdict. */
+/**
+ * A rule admits hidden clients if it has their whole range. So does one that admitted them under the legacy verdict: by a network with a node
+ * in it, or by the addresses of all nodes. The single addresses of some nodes mean only those nodes, which no rule could say otherwise.
+ */
 function admitsForwarded(blocks: readonly Block[], nodes: readonly NodeInVpc[], range: Cidr): boolean {
   const named = blocks.flatMap(({ networks }) => networks);
   if (gaps(range, named).length === 0) return true;
   const open = blocks.filter(({ except = [] }) => !except.some((each) => overlaps(each, range)));
   const forwarding = nodes.filter(({ forwards }) => forwards);
+  const wide = open.filter(
+    ({ networks, except = [] }) => except.length > 0 || networks.some(({ first, last }) => first < last),
+  );
+  if (wide.some((block) => forwarding.some((node) => hasNode(block, node)))) return true;
   return forwarding.length > 0 && forwarding.every((node) => open.some((block) => hasNode(block, node)));
 }

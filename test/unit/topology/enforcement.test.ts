@@ -44,6 +44,9 @@ describe('the strict verdict of policies', () => {
     '172.30.0.0/24': 'n1 n2 hidden',
     '172.30.0.11/32 and 100.64.0.3/32': 'n1 n2 hidden',
     '203.0.113.12/32': 'n2',
+    '203.0.113.12/32 and 192.0.2.0/24': 'n2',
+    '172.30.0.12/30': 'n2 hidden',
+    '172.30.0.0/24 except 172.30.0.12/32': 'n1 hidden',
     '100.64.128.0/17': 'hidden',
     '100.64.128.2/32': '',
     '100.64.0.0/16 except 100.64.128.0/17': 'n1 n2',
@@ -71,9 +74,7 @@ describe('the strict verdict of policies', () => {
   it('is planned with what it closes', () => {
     const closed = (...lines: readonly string[]): readonly string[] => {
       const before = legacy.apply(...lines);
-      return enforcementChanges(before.now.world, before.apply(config('Strict')).now.world, 'a/p').map(
-        ({ effect }) => effect,
-      );
+      return enforcementChanges(before.now, before.apply(config('Strict')).now, 'a/p').map(({ effect }) => effect);
     };
     const pods = 'accept pods at Service a/web only if their policies allow these pods';
     assert.deepEqual(closed(), []);
@@ -86,6 +87,12 @@ describe('the strict verdict of policies', () => {
     assert.deepEqual(closed(policy('{from: [{ipBlock: {cidr: 0.0.0.0/0, except: [172.30.0.12/32]}}]}')), [
       pods,
       'no longer accept node n2 by NetworkPolicy a/p, which excepts an address of each',
+    ]);
+    const deny = (network: string): string =>
+      `ClusterNetworkPolicy c {tier: Admin, priority: 1, subject: {namespaces: {}}, egress: [{action: Deny, to: [{networks: [${network}]}]}]}`;
+    assert.deepEqual(closed(deny('0.0.0.0/0')).slice(1), []);
+    assert.deepEqual(closed(deny('203.0.113.0/24')).slice(1), [
+      'are denied all addresses of node n2 by ClusterNetworkPolicy c, whose networks have one of each',
     ]);
   });
 

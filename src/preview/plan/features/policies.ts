@@ -22,7 +22,7 @@ export const rulesPlan: PlanFeature = {
 
 /** A change of `spec.policyEnforcement`. */
 export const enforcementPlan: PlanFeature = {
-  podEffects: ({ before, after }, pod) => enforcementChanges(before.world, after.world, pod),
+  podEffects: ({ before, after }, pod) => enforcementChanges(before, after, pod),
 };
 
 function* isolationEffects(was: PodNetwork, is: PodNetwork): Iterable<Effect> {
