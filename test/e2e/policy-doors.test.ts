@@ -125,6 +125,32 @@ describe('policies at the doors of nodes', function () {
       assert.match(await subnetes('trace', ...question.split(' ')), new RegExp(answer, 's'));
   });
 
+  it('are explained by trace for a CronJob between two runs', async () => {
+    for (const [app, answer] of [
+      ['friend', /The policies allow TCP 8080 .* has no pod now/],
+      ['stranger', /Dropped by the ingress rules of NetworkPolicy default\/rule: they do not allow TCP 8080/],
+    ] as const) {
+      const spec = { restartPolicy: 'Never', containers: [{ name: 'main', image: 'none' }] };
+      await cluster.apply({
+        apiVersion: 'batch/v1',
+        kind: 'CronJob',
+        metadata: { name: app, namespace: 'default' },
+        spec: { schedule: '@daily', jobTemplate: { spec: { template: { metadata: { labels: { app } }, spec } } } },
+      });
+      for (const receiver of ['svc/doors', `node/n1:${hostPort}`])
+        assert.match(await subnetes('trace', `cronjob/${app}`, receiver), answer);
+      await cluster.kubectl('delete', `cronjob/${app}`);
+    }
+  });
+
+  it('admit clients outside at all nodes by a network with one node, but not by its single address', async () => {
+    const [ipv4, ipv6] = at('n2');
+    await setPolicy('server', { ingress: [{ from: blocks(`${ipv4}/31`, `${ipv6}/127`) }] });
+    await assertPaths(doorsOutside(), []);
+    await setPolicy('server', { ingress: [{ from: blocks(`${ipv4}/32`, `${ipv6}/128`) }] });
+    await assertPaths(fromNode('n2'), doorsOutside());
+  });
+
   it('admit clients outside by the forwarded range, which has neither pods nor nodes', async () => {
     await setPolicy('server', {
       ingress: [{ from: blocks(...(await list('vpc/default', '.status.forwardedCidrs'))) }],

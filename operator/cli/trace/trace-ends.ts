@@ -3,14 +3,16 @@
 import { lookup } from 'node:dns/promises';
 import { type IP, kinds, type NodeNames } from '../../../src/api/index.ts';
 import { type SelectingService, serviceMistake } from '../../../src/explain/service-mistakes.ts';
+import { jobLabel } from '../../../src/flows/traffic/workloads.ts';
 import { KubeError, type KubeObject } from '../../../src/kube/index.ts';
-import type { NodeReach } from '../../../src/model/kubernetes/kubernetes.ts';
+import { templatePod } from '../../../src/manifests/templates.ts';
+import type { NodeReach, PodFacts } from '../../../src/model/kubernetes/kubernetes.ts';
 import { canonicalName, isMeant } from '../../../src/model/policies/domain-names.ts';
 import { sources } from '../../../src/model/sources.ts';
 import { familyOf } from '../../../src/net/address.ts';
 import { canonicalAddress } from '../../../src/net/loose.ts';
 import { type Api, unlessForbidden } from '../cluster/api.ts';
-import { isWorkload, podsOfWorkload } from '../cluster/workloads.ts';
+import { isWorkload, podsOfWorkload, workloadTypes } from '../cluster/workloads.ts';
 import { UsageError } from '../errors.ts';
 import { type HostInCluster, hostInCluster, typeOf } from '../object-names.ts';
 import { findImported } from './imported-ends.ts';
@@ -39,6 +41,8 @@ export interface NamedEnd {
   readonly nodeReach?: NodeReach & { readonly namespace: string };
   /** Set for a Service. */
   readonly service?: SelectingService & { readonly hasEndpoints: boolean };
+  /** Set for a workload that has no pod now. */
+  readonly template?: PodFacts;
   /** Set for a node. */
   readonly isNode?: true;
   /** The pods behind a Service. */
@@ -107,8 +111,7 @@ async function find(api: Api, text: string, namespace: string, { beside, isHost 
   const place = written ?? namespace;
   const isBare = parts.length === 1;
   const inNamespace = async (of: string): Promise<NamedEnd | undefined> => {
-    if (kind !== undefined && isWorkload(kind))
-      return findPod(api, of, (await podsOfWorkload(api, kind, of, name))[0]!);
+    if (kind !== undefined && isWorkload(kind)) return findWorkload(api, kind, of, name);
     const pod = async () => (kind === undefined || kind === 'Pod' ? findPod(api, of, name) : undefined);
     const service = async () => (kind === undefined || kind === 'Service' ? findService(api, of, name) : undefined);
     return isHost ? ((await service()) ?? pod()) : ((await pod()) ?? service());
@@ -130,6 +133,20 @@ async function find(api: Api, text: string, namespace: string, { beside, isHost 
   const where = kind === 'Node' || host ? '' : ` in namespace ${place}`;
   const list = kind === 'Node' ? 'nodes' : 'pods,services -A';
   throw new UsageError(`there is no ${kind?.toLowerCase() ?? 'pod or Service'} ${name}${where}: kubectl get ${list}`);
+}
+
+/** A pod of a workload, or else its template. */
+async function findWorkload(api: Api, kind: string, namespace: string, name: string): Promise<NamedEnd | undefined> {
+  try {
+    return await findPod(api, namespace, (await podsOfWorkload(api, kind, namespace, name))[0]!);
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    const workload = await api.find(workloadTypes.find((each) => each.kind === kind)!, name, namespace);
+    const pod = workload && templatePod({ ...workload, kind } as never);
+    if (!pod || pod.hostNetwork) throw error;
+    const template = kind === 'CronJob' ? { ...pod, labels: { ...pod.labels, [jobLabel]: name } } : pod;
+    return { title: `${kind} ${namespace}/${name}`, pod: { namespace, name }, addresses: [], ports: [], template };
+  }
 }
 
 /** What cluster DNS would answer. @param asking the namespace of the pod that asks, in which `db-0.db` is a name too */

@@ -1,9 +1,13 @@
 /** `subnetes trace`: what becomes of a packet between two ends, and who decided it. */
 import { type InspectionPacket, type InspectionStatus, systemNamespace } from '../../../src/api/index.ts';
+import { idleSenderAnswer } from '../../../src/explain/trace/idle-sender.ts';
+import type { PodFacts } from '../../../src/model/kubernetes/kubernetes.ts';
 import { familyOf } from '../../../src/net/address.ts';
+import { observe } from '../../../src/preview/simulation.ts';
 import { Api } from '../cluster/api.ts';
 import { inspect } from '../cluster/inspection.ts';
 import { type ClusterFlags, connectionOf, namespaceOf } from '../cluster/kubeconfig.ts';
+import { readableObjects, tell } from '../cluster/readable-objects.ts';
 import { UsageError } from '../errors.ts';
 import { doing, type Format, marked, result } from '../report.ts';
 import { separateVpcs } from './separate-vpcs.ts';
@@ -26,6 +30,7 @@ export async function trace(from: string, to: string, port: string | undefined, 
     const sender = await findEnd(api, from, namespace);
     const beside = (sender.pod ?? sender.service)?.namespace;
     const receiver = await findEnd(api, target.host, namespace, { beside, isHost: target.isHost });
+    if (receiver.template) throw new UsageError(`${receiver.title} has no pod that could receive: start one first`);
     const { asked, packet } = question(
       sender,
       receiver,
@@ -33,14 +38,7 @@ export async function trace(from: string, to: string, port: string | undefined, 
       flags.ipv6,
       flags.namespace,
     );
-    const vpcs = sender.pod && receiver.pod && (await separateVpcs(api, sender.pod, receiver.pod));
-    const {
-      conditions: _,
-      observedGeneration: __,
-      ...answer
-    } = vpcs
-      ? apart(sender, receiver, vpcs)
-      : (notOffered(sender, receiver) ?? (await inspect(api, asked, { packet })));
+    const { conditions: _, observedGeneration: __, ...answer } = await answerTo(api, sender, receiver, asked, packet);
     const mistake = arrives(answer) ? undefined : await mistakeBehind(api, receiver, packet);
     const { caution, text } = told(answer, mistake === undefined ? receiver : { ...receiver, caution: mistake });
     result(flags.output, { from: sender.title, to: receiver.title, packet, ...answer, caution }, text);
@@ -48,6 +46,41 @@ export async function trace(from: string, to: string, port: string | undefined, 
   } finally {
     api.close();
   }
+}
+
+/** Asks the controller, unless no packet would enter OVN. */
+async function answerTo(
+  api: Api,
+  sender: NamedEnd,
+  receiver: NamedEnd,
+  asked: string,
+  packet: InspectionPacket,
+): Promise<InspectionStatus> {
+  if (sender.template) return byTemplate(api, sender.template, receiver, packet);
+  const vpcs = sender.pod && receiver.pod && (await separateVpcs(api, sender.pod, receiver.pod));
+  return vpcs ? apart(sender, receiver, vpcs) : (notOffered(sender, receiver) ?? inspect(api, asked, { packet }));
+}
+
+async function byTemplate(
+  api: Api,
+  template: PodFacts,
+  { title, pod, service }: NamedEnd,
+  { to: address, protocol, port }: InspectionPacket,
+): Promise<InspectionStatus> {
+  const { objects, hidden } = await readableObjects(api, template.meta.namespace);
+  tell(hidden);
+  const { world } = observe(objects);
+  const object = pod ?? service;
+  const known = object && ({ kind: pod ? 'Pod' : 'Service', key: `${object.namespace}/${object.name}` } as const);
+  // The pods of a headless Service have addresses of their own.
+  const isNamed = known && (pod || world.get('Service', known.key)?.clusterIPs.includes(address));
+  const end = isNamed ? known : ({ kind: 'Outside', domainName: title } as const);
+  return idleSenderAnswer(
+    world,
+    template,
+    { ...end, address, title },
+    { protocol, ...(port !== undefined && { port }) },
+  );
 }
 
 /** The answer about two pods whose Vpcs nothing connects. */

@@ -12,6 +12,7 @@ import { remoteEndpoints } from '../../topology/services/remote-endpoints.ts';
 import { type AgreedPeering, agreedPeering, isLinkUp } from '../../topology/services/remote-peerings.ts';
 import { attachedVpcOf, serviceRoutes } from '../../topology/services/services.ts';
 import { dropReason } from './drops.ts';
+import { forwarderOf } from './ends.ts';
 import { Names } from './names.ts';
 import type { OvnTrace, Step } from './ovn-trace.ts';
 import type { Packet } from './packet.ts';
@@ -66,6 +67,13 @@ function endingOf(story: Story): Ending {
   const allowed = deciding(story, 'allow');
   const thanks = thanksTo(allowed, names);
   const receiver = podOfPort(world, port);
+  if (
+    receiver &&
+    packet.to.kind === 'Outside' &&
+    forwarderOf(world, packet.vpc, packet.to.address) &&
+    !isTranslated(trace)
+  )
+    return left(story, `pod ${names.end(receiver)}`);
   if (receiver) {
     const through =
       packet.to.kind === 'Service' ? `${names.end(packet.to)}, here pod ${names.end(receiver)},` : names.end(packet.to);
@@ -95,6 +103,10 @@ function endingOf(story: Story): Ending {
   if (peer) return left(story, `node ${node} and the hybrid overlay (${describePeer(peer.name)})`);
   return left(story, node === undefined ? wayOutside(story, type) : `node ${node}`);
 }
+
+/** Whether a router has replaced a floating address on the way. */
+const isTranslated = ({ steps }: OvnTrace): boolean =>
+  steps.some(({ actions }) => actions.some((action) => /^ct_dnat\w*\(/.test(action)));
 
 /** Whether the packet ends at the node port of a node that has no endpoint for it. */
 function isLeftWithoutEndpoint({ world, packet: { vpc, to } }: Story, node: string | undefined): boolean {

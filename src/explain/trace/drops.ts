@@ -183,7 +183,7 @@ function bySwitch({ world, names, packet }: Story, step: Step | undefined): Endi
   const receiver = step?.pipeline.side === 'egress' ? podOfPort(world, step.pipeline.outport) : undefined;
   if (receiver && step?.stage.includes('port_sec'))
     return plain(
-      `Dropped: ${names.end(receiver)} may receive packets for its own addresses only, not for ${packet.to.address}.`,
+      `Dropped: ${names.end(receiver)} may receive packets for its own addresses only, not for ${packet.to.address}. To forward them, it needs an IP of its own and a route with forwarding: true.`,
     );
   if (step?.stage.includes('port_sec'))
     return plain(`Dropped: ${names.end(packet.from)} may send from its own addresses only.`);

@@ -3,9 +3,11 @@
 import type { Inputs } from '../../model/facts.ts';
 import { ipsByAddress, subnetsOfVpc } from '../../model/indexes.ts';
 import { familyOf } from '../../net/address.ts';
+import { isInRanges, parseCidr } from '../../net/cidr.ts';
 import { foreignPodAt } from '../../preview/hybrid.ts';
 import type { World } from '../../store/store.ts';
 import { holderOf } from '../../topology/addressing/virtual-ips.ts';
+import { forwardedByHop } from '../../topology/peerings/forwarding.ts';
 import { peersOf, reachesPeer } from '../../topology/peerings/peerings.ts';
 import { clusterServices } from '../../topology/services/cluster-services.ts';
 import { hostPortsAt, serviceWithNodePort } from '../../topology/services/node-doors.ts';
@@ -34,6 +36,15 @@ export function podAt(world: World<Inputs>, vpc: string, address: string): End |
         return { address, kind: 'Pod', key: `${meta?.namespace}/${spec?.target?.name ?? meta?.name}`, ip };
     }
   return undefined;
+}
+
+/** The pod that forwards for an address, as the next hop of the most specific route with `forwarding`. */
+export function forwarderOf(world: World<Inputs>, vpc: string, address: string): End | undefined {
+  return [...world.derive(forwardedByHop, vpc)]
+    .flatMap(([hop, networks]) => networks.flatMap((text) => parseCidr(text) ?? []).map((range) => ({ hop, range })))
+    .filter(({ range }) => isInRanges([range], address))
+    .sort((a, b) => b.range.prefix - a.range.prefix)
+    .flatMap(({ hop }) => podAt(world, vpc, hop) ?? [])[0];
 }
 
 function foreignAt(world: World<Inputs>, vpc: string, address: string): End | undefined {

@@ -30,7 +30,7 @@ import type { GatewayServing } from '../../topology/services/gateway-services.ts
 import { doorAddresses } from '../../topology/services/node-doors.ts';
 import { offeredServices } from '../../topology/services/offered-services.ts';
 import { type AgreedPeering, peeringTowards } from '../../topology/services/remote-peerings.ts';
-import { behindNodePort, type End, endAt, joinAddresses, nodeAt, podAt, sameFamily } from './ends.ts';
+import { behindNodePort, type End, endAt, forwarderOf, joinAddresses, nodeAt, podAt, sameFamily } from './ends.ts';
 import { floatingEntry } from './floating.ts';
 
 /** A packet that can be traced. */
@@ -87,7 +87,7 @@ export function packetOf(
   const to = endAt(world, vpc, address);
   if (end.ip !== undefined && end.ip === to.ip)
     return { reason: 'Unsupported', message: 'A pod reaches its own address without sending a packet.' };
-  const entry = end.ip === undefined ? throughNode(world, vpc, end, to) : fromPod(world, end.ip, to);
+  const entry = entryOf(world, vpc, end, to);
   if (isFinding(entry)) return entry;
   const door = world.derive(doorAddresses, vpc).get(address);
   return {
@@ -99,6 +99,16 @@ export function packetOf(
     node: world.get('IP', end.ip ?? to.ip ?? '')?.bound?.node,
     flow: flowOf(entry, address, protocol, port),
   };
+}
+
+/** A host behind a pod that forwards for it enters through the port of that pod. */
+function entryOf(world: World<Inputs>, vpc: string, from: End, to: End): Entry | Finding {
+  if (from.ip !== undefined) return fromPod(world, from.ip, to);
+  const mayBeBehindPod = from.kind === 'Outside' && sameFamily([from.address], to.address) !== undefined;
+  const forwarder = mayBeBehindPod ? forwarderOf(world, vpc, from.address)?.ip : undefined;
+  if (forwarder === undefined || forwarder === to.ip) return throughNode(world, vpc, from, to);
+  const entry = fromPod(world, forwarder, to);
+  return isFinding(entry) ? entry : { ...entry, source: from.address };
 }
 
 type Connection = Pick<Packet, 'from' | 'to' | 'protocol' | 'port'>;

@@ -23,7 +23,7 @@ function knownIn(world: World<Inputs>, vpc: string): readonly Range[] {
 }
 
 /** The networks that each next hop of a Vpc forwards for. */
-const forwardedByHop: Derivation<Inputs, ReadonlyMap<string, readonly string[]>, [vpc: string]> = {
+export const forwardedByHop: Derivation<Inputs, ReadonlyMap<string, readonly string[]>, [vpc: string]> = {
   name: 'forwardedByHop',
   compute(world, vpc) {
     const forwarded = new Map<string, string[]>();

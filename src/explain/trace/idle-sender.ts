@@ -1,0 +1,102 @@
+/** A workload without a pod, such as a CronJob between two runs, has no port for ovn-trace. The policies can still judge its template. */
+import type { InspectionPacket } from '../../api/index.ts';
+import type { Inputs } from '../../model/facts.ts';
+import type { PodFacts } from '../../model/kubernetes/kubernetes.ts';
+import { familyOf } from '../../net/address.ts';
+import { vpcOfPod } from '../../preview/doors.ts';
+import { addressIn } from '../../preview/plan/reach-probes.ts';
+import { type Party, policyVerdict } from '../../preview/policy-verdict.ts';
+import type { World } from '../../store/store.ts';
+import { candidates } from '../../topology/addressing/subnet-selection.ts';
+import { hostPortsAt } from '../../topology/services/node-doors.ts';
+import { serviceRoutes } from '../../topology/services/services.ts';
+import type { PacketAnswer } from './answer.ts';
+import { behindNodePort, type End, endAt, sameFamily } from './ends.ts';
+
+type Transport = Pick<InspectionPacket, 'protocol' | 'port'>;
+
+/** The receiver as policies see it, after load balancing. */
+interface Target {
+  readonly address: string;
+  readonly port: number | undefined;
+  readonly pod?: PodFacts | undefined;
+}
+
+/** What a pod of the template would meet. @param named the receiver; `Outside` if only its address is known */
+export function idleSenderAnswer(
+  world: World<Inputs>,
+  template: PodFacts,
+  named: End & Pick<Party, 'domainName'>,
+  transport: Transport,
+): PacketAnswer {
+  const sender = `${template.workload?.kind} ${template.meta.namespace}/${template.meta.name}`;
+  const receiver = named.title ?? named.address;
+  const answer = (verdict: PacketAnswer['verdict'], text: string): PacketAnswer => ({
+    verdict,
+    answer: `${text} ${sender} has no pod now, so this is judged by its template, without routes or the isolation of Subnets.`,
+    decidedBy: [],
+    hops: [],
+  });
+  const vpc = vpcOfPod({ world }, template);
+  const seen = endAt(world, vpc, named.address);
+  const target = targetOf(world, named.kind === 'Outside' ? seen : named, transport);
+  if (!target) return answer('Rejected', `Refused by ${receiver}: it has no ready endpoint on that port.`);
+  const pod = target.pod?.hostNetwork ? undefined : target.pod;
+  if (pod && named.key !== undefined && named.key !== seen.key && vpcOfPod({ world }, pod) !== vpc)
+    return answer('Dropped', `Dropped: ${receiver} is in another Vpc. Create a VpcPeering to connect them.`);
+  const ranges = world.get('Subnet', candidates(world, template)[0] ?? '')?.spec.cidrs ?? [];
+  const from = partyOf(
+    sameFamily(
+      ranges.flatMap((cidr) => addressIn({ cidr }) ?? []),
+      named.address,
+    ) ?? '',
+    template,
+  );
+  const host = endAt(world, vpc, target.address);
+  const to = {
+    ...partyOf(target.address, pod),
+    node: host.kind === 'Node' ? host.key : undefined,
+    domainName: named.domainName,
+  };
+  const traffic = `${transport.protocol} ${target.port ?? ''}`.trim();
+  for (const direction of ['egress', 'ingress'] as const) {
+    const { isAllowed, policies } = policyVerdict(world, direction, { from, to, ...transport, port: target.port });
+    if (!isAllowed)
+      return answer(
+        'Dropped',
+        `Dropped by the ${direction} rules of ${policies.join(' and ')}: they do not allow ${traffic} to ${receiver}.`,
+      );
+  }
+  return answer(pod ? 'Delivered' : 'Left', `The policies allow ${traffic} to ${receiver}.`);
+}
+
+const partyOf = (address: string, pod: PodFacts | undefined): Party =>
+  pod ? { address, pod: { ...pod, namespace: pod.meta.namespace } } : { address };
+
+/** `undefined` for a port of a Service without an endpoint. */
+function targetOf(world: World<Inputs>, end: End, { protocol, port }: Transport): Target | undefined {
+  const { address } = end;
+  const behind = end.kind === 'Node' ? behindNodePort(world, end.key ?? '', address, protocol, port ?? 0) : undefined;
+  const { kind, key = '' } = behind ?? end;
+  if (kind !== 'Service') {
+    const pod = kind === 'Pod' ? world.get('Pod', key) : undefined;
+    const doors = behind && pod ? hostPortsAt(world, pod, address) : [];
+    return {
+      address,
+      port,
+      ...doors.find((door) => door.protocol === protocol && door.port === port)?.targets[0],
+      pod,
+    };
+  }
+  const endpoint = world
+    .derive(serviceRoutes, key)
+    .find(
+      (route) =>
+        route.family === familyOf(address) &&
+        route.protocol === protocol &&
+        (behind ? route.nodePort : route.port) === port,
+    )?.cluster[0];
+  return (
+    endpoint && { ...endpoint, pod: endpoint.pod && world.get('Pod', `${endpoint.pod.namespace}/${endpoint.pod.name}`) }
+  );
+}
