@@ -639,6 +639,19 @@ spec:
                       - cidr
                       - use
                   x-kubernetes-list-type: atomic
+                trafficFaults:
+                  type: array
+                  description: Why other nodes should take over this node's Gateways, links to other clusters and announcements.
+                  maxItems: 8
+                  items:
+                    type: string
+                    description: A fault that has lasted; a missing session concerns only routed Gateways.
+                    enum:
+                      - SwitchDown
+                      - TunnelsBroken
+                      - NoIPv4Session
+                      - NoIPv6Session
+                  x-kubernetes-list-type: atomic
                 bgp:
                   type: object
                   description: The node's BGP sessions, while a BGPPeer selects it.
@@ -684,6 +697,9 @@ spec:
                             type: integer
                             description: How many prefixes the router was sent.
                             minimum: 0
+                          yields:
+                            type: boolean
+                            description: Whether the speaker makes its routes a last resort when it loses its agent.
                           learnt:
                             type: integer
                             description: How many of the router's routes were accepted.
@@ -696,6 +712,7 @@ spec:
                               - SpeakerMissing
                               - InterfaceNotFound
                               - BFDPortTaken
+                              - TooManyRoutes
                               - RouterTaken
                               - RefNotFound
                               - PasswordInvalid

@@ -58,6 +58,12 @@ spec:
               type: object
               description: The desired state, written by the network admin.
               properties:
+                staticRoutes:
+                  type: boolean
+                  description: Routers have static routes to the active nodes of routed Gateways, so these are Ready without a BGPPeer.
+                  x-kubernetes-validations:
+                    - rule: self
+                      message: "can only be true: remove the field instead of writing false"
                 uplinks:
                   type: array
                   description: "The nodes' NICs in this network: the first entry that selects a node applies, and a node that no entry selects is not connected."
@@ -166,6 +172,10 @@ spec:
                   maximum: 9216
               required:
                 - uplinks
+              x-kubernetes-validations:
+                - rule: "!has(self.staticRoutes) || self.uplinks.all(u, has(u.routed))"
+                  fieldPath: .staticRoutes
+                  message: "needs routed uplinks: remove it, because routers reach a physical network by themselves"
             status:
               type: object
               description: The observed state, written by the controller.

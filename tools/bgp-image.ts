@@ -1,4 +1,4 @@
-// The container image of the BGP speaker: three daemons of FRR from Debian's package, and the script that starts them.
+// The container image of the BGP speaker: four daemons of FRR from Debian's package, and the script that starts them.
 import { appendFile, chmod, copyFile, mkdir, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { speakerImage, speakerScript } from '../operator/install/speaker.ts';
@@ -11,7 +11,7 @@ import { writeLicences } from './licences.ts';
 
 /** What of the packages is in the image. */
 const programs: Readonly<Record<string, readonly string[]>> = {
-  frr: ['usr/lib/frr/zebra', 'usr/lib/frr/bgpd', 'usr/lib/frr/bfdd', 'usr/bin/vtysh'],
+  frr: ['usr/lib/frr/mgmtd', 'usr/lib/frr/zebra', 'usr/lib/frr/bgpd', 'usr/lib/frr/bfdd', 'usr/bin/vtysh'],
   iproute2: ['usr/bin/ip'],
   'util-linux': ['usr/bin/flock'],
   'busybox-static': ['usr/bin/busybox'],

@@ -9,6 +9,7 @@ import { isHostInterfaceName } from './host/host-interface-name.ts';
 import { gather, Retrigger } from './host/retrigger.ts';
 import { type Server, ServerAddresses } from './host/server-addresses.ts';
 import { readNetwork } from './kernel/drivers/ip.ts';
+import { retryLongListingMs } from './kernel/drivers/route-reading.ts';
 
 /** How a {@link HostState} is set up. */
 export type HostStateOptions = {
@@ -29,6 +30,7 @@ export class HostState {
   readonly #due: Retrigger;
   readonly #servers = new ServerAddresses(() => this.look());
   #facts: HostFacts;
+  #retry: NodeJS.Timeout | undefined;
 
   constructor(options: HostStateOptions) {
     this.#options = options;
@@ -65,7 +67,10 @@ export class HostState {
       !isRoutedDevice(name) &&
       name !== hybridDevice &&
       !attachments.has(name);
-    const { links, routes } = await readNetwork();
+    const { links, routes, isPartial = false } = await readNetwork();
+    // The table may shrink while it is not being read.
+    clearTimeout(this.#retry);
+    if (isPartial) this.#retry = setTimeout(() => this.look(), retryLongListingMs).unref();
     this.set({
       addresses: [...links]
         .filter(([name]) => isOwn(name))
@@ -75,6 +80,7 @@ export class HostState {
         .filter((route) => route.table === undefined && !route.ours && isOwn(route.interface))
         .map(({ ours: _ours, metric: _metric, mtu: _mtu, ...route }) => route)
         .sort((a, b) => (JSON.stringify(a) < JSON.stringify(b) ? -1 : 1)),
+      hasUnreadRoutes: isPartial,
       serverAddresses: this.#servers.of(this.#options.servers()),
     });
   }
@@ -83,5 +89,6 @@ export class HostState {
   async stop(): Promise<void> {
     this.#servers.stop();
     await this.#due.stop();
+    clearTimeout(this.#retry);
   }
 }

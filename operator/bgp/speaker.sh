@@ -1,10 +1,11 @@
 #!/bin/sh
 # Runs each of FRR's daemons while the agent keeps its configuration in the shared folder, and starts it again when it exits.
 folder=/run/frr
-zebra= bfdd= bgpd=
+mgmtd= zebra= bfdd= bgpd=
+last_pulse= silent=0
 
 end_daemons() {
-  kill -KILL $bgpd $bfdd $zebra 2>/dev/null
+  kill -KILL $bgpd $bfdd $zebra $mgmtd 2>/dev/null
   [ -n "$zebra" ] && [ ! -e $folder/bgpd.conf ] || return 0
   # What zebra has added for IPv4 routes on unnumbered links.
   wait $zebra
@@ -20,6 +21,7 @@ stop() {
       usleep $((${interval:-300} < 1000 ? ${interval:-300} * 2000 : 2000000))
   fi
   end_daemons
+  [ -z "$is_speaker" ] || rm -f $folder/watches-agent
   exit 0
 }
 trap stop TERM INT
@@ -29,6 +31,8 @@ exec 9>$folder/lock
 flock 9 &
 wait $! || exit 1
 echo 'this is the speaker of the node now'
+is_speaker=yes
+: >$folder/watches-agent
 
 runs() { [ -n "$1" ] && kill -0 "$1" 2>/dev/null; }
 
@@ -62,16 +66,36 @@ sessions_have_begun() {
     ! echo "$states" | grep -qv Established
 }
 
+# Without its agent nobody would withdraw a route that has become wrong. So routers are told to prefer other nodes, a little sooner than the
+# controller moves Gateways away. No route is withdrawn, because all agents may be lost.
+watch_agent() {
+  pulse=
+  [ ! -e $folder/agent-pulse ] || read -r pulse <$folder/agent-pulse
+  [ "$pulse" = "$last_pulse" ] && silent=$((silent + 1)) || silent=0 yielded=
+  last_pulse=$pulse
+  [ $silent -ge 25 ] && [ "$yielded" != "$bgpd" ] && [ -e $folder/last-resort.conf ] || return 0
+  timeout 3 vtysh --vty_socket $folder -d bgpd -c 'show bgp neighbors' 2>/dev/null | grep -q 'BGP state =' || return 0
+  echo 'the agent is lost: the routes of this node are a last resort now'
+  timeout 10 vtysh --vty_socket $folder -d bgpd --no-fork -f $folder/last-resort.conf
+  # A line can fail for good, as for a session that lacks its password. Only a timeout is tried again.
+  [ $? -ge 124 ] || yielded=$bgpd
+}
+
 while :; do
+  runs "$mgmtd" || mgmtd=
   runs "$zebra" || zebra=
   runs "$bfdd" || bfdd=
   runs "$bgpd" || bgpd=
   if [ ! -e $folder/bgpd.conf ]; then
     end_daemons
   else
+    if [ -z "$mgmtd" ]; then
+      # It configures nothing. Without it, zebra tries every 10 ms to tell it of the node's interfaces.
+      start mgmtd --log-level critical
+      mgmtd=$!
+    fi
     if [ -z "$zebra" ]; then
       copy_learnt_routes
-      # At each change of a link, zebra would log as an error that FRR's mgmtd does not run.
       start zebra -f /etc/frr/zebra.conf --graceful_restart=31000000 --retain --log-level critical
       zebra=$!
       for _ in $(seq 100); do [ -S $folder/zebra.vty ] || usleep 50000; done
@@ -87,6 +111,7 @@ while :; do
       start bgpd -f $folder/bgpd.conf -p 0 --log-level informational
       bgpd=$! waited=0
     fi
+    watch_agent
   fi
   sleep 1 9>&- &
   wait $!

@@ -38,7 +38,7 @@ export const alerts: readonly Alert[] = [
     for: '5m',
     summary: '{{ $labels.pod }} does not answer',
     effect:
-      'Of an agent: its pods stay connected, and new pods on the node wait. Of a controller: nothing, as long as another one leads.',
+      'Of an agent: its pods stay connected, and new pods on the node wait. Its Gateways and links to other clusters move, and BGP routers prefer other nodes. Of a controller: nothing, as long as another one leads.',
     steps: [
       '`kubectl -n subnetes-system get pods -o wide` shows whether the pod runs and where.',
       '`kubectl -n subnetes-system logs POD --previous` shows why it ended.',

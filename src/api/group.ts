@@ -76,3 +76,6 @@ export const backupAnnotation = `${group}/backup`;
 
 /** The label by which a namespace gets its VpcClass. */
 export const classLabel = `${group}/vpc-class`;
+
+/** `reason` of a Node's condition NetworkUnavailable while its agent is lost. It is stored in clusters: never change it. */
+export const agentAwayReason = 'SubnetesAgentAway';

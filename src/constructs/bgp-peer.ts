@@ -40,6 +40,14 @@ export interface BGPPeerSpecProps {
    */
   readonly announce?: readonly BGPAnnouncementProps[];
   /**
+   * A session ends for a minute when it has accepted more routes of one family; absent means 150000.
+   */
+  readonly maxLearnt?: number;
+  /**
+   * The nodes also accept the routes to exactly these networks, so 0.0.0.0/0 means only the default route.
+   */
+  readonly learnExactly?: readonly string[];
+  /**
    * The nodes accept routes inside these networks, for traffic that leaves their Vpcs; absent means none.
    */
   readonly learn?: readonly string[];

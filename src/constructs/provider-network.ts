@@ -10,6 +10,10 @@ import { NetworkResource } from './network-resource.ts';
  */
 export interface ProviderNetworkSpecProps {
   /**
+   * Routers have static routes to the active nodes of routed Gateways, so these are Ready without a BGPPeer.
+   */
+  readonly staticRoutes?: true;
+  /**
    * The nodes' NICs in this network: the first entry that selects a node applies, and a node that no entry selects is not connected.
    */
   readonly uplinks: readonly ProviderNetworkUplinkProps[];

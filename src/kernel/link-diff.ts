@@ -48,6 +48,8 @@ export interface SeenRoute {
 export interface SeenNetwork {
   readonly links: ReadonlyMap<string, SeenLink>;
   readonly routes: readonly SeenRoute[];
+  /** Present if the main table was too large to read all of it. */
+  readonly isPartial?: true;
 }
 
 /** A command of `ip`, word by word. Without an object it removes something that no feature wants. */

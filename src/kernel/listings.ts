@@ -2,7 +2,7 @@
 import type { Family } from '../net/address.ts';
 import { formatCidr, parseCidr } from '../net/cidr.ts';
 import type { SeenLink, SeenNetwork, SeenRoute } from './link-diff.ts';
-import { agentProtocol, isEncryptionTable } from './marks.ts';
+import { agentProtocol, isEncryptionTable, learntRoutesTable } from './marks.ts';
 import { canonicalAddress } from './objects.ts';
 
 /** The parts of `ip -j address show` that are read (iproute2 6.1, 6.15). */
@@ -57,6 +57,17 @@ type NextHopJson = {
   readonly dev?: string;
 };
 
+/** The most routes of one family that the agent reads of a node's main table. */
+export const maxMainRoutes = 20_000;
+
+/** What `ip` has shown. */
+export interface Listing {
+  readonly links: readonly LinkJson[];
+  readonly routes: readonly RouteJson[];
+  /** Present if the main table has more than `maxMainRoutes`. Of other programs' routes it then has only default routes and connected networks. */
+  readonly isPartial?: true;
+}
+
 /** An interface as the kernel has it. */
 export interface ShownDevice {
   readonly link: LinkJson;
@@ -66,16 +77,22 @@ export interface ShownDevice {
   readonly routes: Readonly<Record<Family, readonly RouteJson[]>>;
 }
 
-/** Reads the output of `address show` and `route show table all` for one interface. */
-export function deviceOf(device: string, output: string): ShownDevice | undefined {
+/** Reads the output of a batch of `address show` and `route show table all`, without the routes that the BGP speaker has learnt. */
+export function listingOf(output: string): Listing {
   const [links = '', routes = ''] = output.split('\n');
-  const link = parseList<LinkJson>(links).find(({ ifname }) => ifname === device);
+  return {
+    links: parseList<LinkJson>(links),
+    routes: parseList<RouteJson>(routes).filter(({ table }) => table !== String(learntRoutesTable)),
+  };
+}
+
+/** Interprets the listing of one interface. */
+export function deviceOf(device: string, { links, routes }: Listing): ShownDevice | undefined {
+  const link = links.find(({ ifname }) => ifname === device);
   if (!link) return undefined;
   const global = (link.addr_info ?? []).filter(({ scope }) => scope === 'global');
   // Not the labels of MPLS, nor what multicast routing has learned.
-  const unicast = parseList<RouteJson>(routes).filter(
-    ({ dst = '', type }) => !/^\d+$/.test(dst) && type !== 'multicast',
-  );
+  const unicast = routes.filter(({ dst = '', type }) => !/^\d+$/.test(dst) && type !== 'multicast');
   return {
     link,
     cidrs: global.map(({ local, prefixlen }) => `${local}/${prefixlen}`),
@@ -94,12 +111,12 @@ export function parseList<T>(json: string): readonly T[] {
   return json.trim() === '' ? [] : (JSON.parse(json) as readonly T[]);
 }
 
-/** Reads the output of `address show` and `route show table all` for a namespace. */
-export function networkOf(output: string): SeenNetwork {
-  const [links = '', routes = ''] = output.split('\n');
+/** Interprets the listing of a namespace. */
+export function networkOf({ links, routes, isPartial }: Listing): SeenNetwork {
   return {
-    links: new Map(parseList<LinkJson>(links).map((link) => [link.ifname ?? '', seenLink(link)])),
-    routes: routesOfAllTables(parseList<RouteJson>(routes)),
+    links: new Map(links.map((link) => [link.ifname ?? '', seenLink(link)])),
+    routes: routesOfAllTables(routes),
+    ...(isPartial ? { isPartial } : {}),
   };
 }
 

@@ -1,5 +1,5 @@
 /** Routed ProviderNetworks: their Gateways have no physical network, and use the routing of the node that carries them. */
-import type { World } from '../store/store.ts';
+import type { Derivation, World } from '../store/store.ts';
 import type { Inputs } from './facts.ts';
 import { subnetsOfProviderNetwork } from './indexes.ts';
 
@@ -21,3 +21,16 @@ export const routedSubnets = (world: World<Inputs>): readonly string[] =>
     .all('ProviderNetwork')
     .filter((name) => isRoutedNetwork(world, name))
     .flatMap((name) => world.list(subnetsOfProviderNetwork, name));
+
+/** Whether some BGPPeer announces a routed Subnet, by its name or by a pool of it. */
+export const isSubnetAnnounced: Derivation<Inputs, boolean> = {
+  name: 'isRoutedSubnetAnnounced',
+  compute: (world, name) =>
+    world
+      .all('BGPPeer')
+      .flatMap((peer) => world.get('BGPPeer', peer)?.inForce ?? [])
+      .some(
+        ({ subnet, loadBalancerIPPool: pool }) =>
+          (subnet ?? world.get('LoadBalancerIPPool', pool ?? '')?.spec.subnet) === name,
+      ),
+};

@@ -8,6 +8,7 @@ import { encryptionHealth } from './encryption/report.ts';
 import { evpnHealth } from './evpn/vteps.ts';
 import type { NodeFeature } from './feature.ts';
 import { firewallHealth } from './firewall/firewall.ts';
+import { trafficHealth } from './health/own-fitness.ts';
 import { dpdkHealth } from './host/dpdk.ts';
 import { switchHealth, tunnelEndHealth } from './host/health.ts';
 import { hostNetworksHealth } from './host/host-networks.ts';
@@ -41,4 +42,5 @@ export const nodeFeatures: readonly NodeFeature[] = [
   attachmentsHealth,
   kernelHealth,
   tunnelProbesHealth,
+  trafficHealth,
 ];

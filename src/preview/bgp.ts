@@ -7,6 +7,7 @@ import type { World } from '../store/store.ts';
 import { decidedAnnouncements } from '../topology/bgp/announcements.ts';
 import { nodesOfPeer, reportedBGP, routerName } from '../topology/bgp/peers.ts';
 import { prefixesOfPeer } from '../topology/bgp/prefixes.ts';
+import { fitnessOf } from '../topology/health/fitness.ts';
 import { podNetwork } from './pod-network.ts';
 
 /** What the routers of one BGPPeer begin and cease to hear. A stretched Subnet counts as `VNI 100`. */
@@ -70,7 +71,8 @@ export interface PeerEntry {
 export function peerEntry(world: World<Inputs>, name: string): PeerEntry {
   const routers = (world.get('BGPPeer', name)?.spec.routers ?? []).map(routerName);
   const sessions = world.derive(nodesOfPeer, name).flatMap((node) => {
-    const reported = world.get('Node', node)?.ready ? (world.derive(reportedBGP, node)?.sessions ?? []) : [];
+    const isKnown = world.get('Node', node)?.ready && fitnessOf(world, node).grade !== 'unknown';
+    const reported = isKnown ? (world.derive(reportedBGP, node)?.sessions ?? []) : [];
     return routers.map((router): SessionEntry => {
       const own = reported.find((each) => each.peer === name && each.router === router);
       const { state = 'Unknown', announced = 0, learnt = 0, message } = own ?? {};

@@ -9,6 +9,7 @@ import { underlayHostAddress as outside } from '../support/bed/external.ts';
 import { lastLines } from '../support/bed/program.ts';
 import { addRoutedGateways, addresses, inside, routedGateway, routedSubnet } from '../support/bed/routed-scene.ts';
 import { endpointSlices, namespaceNamed, service, subnet } from '../support/expect/objects.ts';
+import { tcp, untilBlocked } from '../support/packets/blocked.ts';
 import { eventually } from '../support/packets/traffic.ts';
 import { seenAs, serveWhoAsks } from '../support/packets/who-asks.ts';
 
@@ -64,6 +65,12 @@ describe('routed Gateways', function () {
     const attached = scene.pods.flatMap((pod) => pod.addresses);
     const seen = await Promise.all(attached.map((address) => seenAs(plain.from, address, 8080, 1)));
     assert.deepEqual(new Set(seen), new Set([undefined]));
+  });
+
+  it('reach no server of their node at its address in the routed Subnet', async () => {
+    await serveWhoAsks(cluster.bed.manifest, cluster.bed.node('n1').netns, 8081);
+    for (const address of ['192.0.2.1', 'fd02::1'])
+      await untilBlocked('the pod', 20, tcp(plain.from, address, 8081), tcp(cluster.fromNode('n1'), address, 8081));
   });
 
   it('use learnt routes', async () => {

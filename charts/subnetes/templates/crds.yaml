@@ -8279,6 +8279,12 @@ spec:
               type: object
               description: The desired state, written by the network admin.
               properties:
+                staticRoutes:
+                  type: boolean
+                  description: Routers have static routes to the active nodes of routed Gateways, so these are Ready without a BGPPeer.
+                  x-kubernetes-validations:
+                    - rule: self
+                      message: "can only be true: remove the field instead of writing false"
                 uplinks:
                   type: array
                   description: "The nodes' NICs in this network: the first entry that selects a node applies, and a node that no entry selects is not connected."
@@ -8387,6 +8393,10 @@ spec:
                   maximum: 9216
               required:
                 - uplinks
+              x-kubernetes-validations:
+                - rule: "!has(self.staticRoutes) || self.uplinks.all(u, has(u.routed))"
+                  fieldPath: .staticRoutes
+                  message: "needs routed uplinks: remove it, because routers reach a physical network by themselves"
             status:
               type: object
               description: The observed state, written by the controller.
@@ -8810,6 +8820,28 @@ spec:
                   x-kubernetes-validations:
                     - rule: self.all(a, self.exists_one(b, (has(a.loadBalancerIPPool) && has(b.loadBalancerIPPool) && a.loadBalancerIPPool == b.loadBalancerIPPool) || (has(a.subnet) && has(b.subnet) && a.subnet == b.subnet) || (has(a.cidr) && has(b.cidr) && a.cidr == b.cidr)) || !(has(a.loadBalancerIPPool) || has(a.subnet) || has(a.cidr)))
                       message: "names a pool, Subnet or network twice: remove one of the entries"
+                maxLearnt:
+                  type: integer
+                  description: A session ends for a minute when it has accepted more routes of one family; absent means 150000.
+                  minimum: 1
+                  maximum: 10000000
+                learnExactly:
+                  type: array
+                  description: The nodes also accept the routes to exactly these networks, so 0.0.0.0/0 means only the default route.
+                  maxItems: 32
+                  items:
+                    type: string
+                    description: An IPv4 or IPv6 network in canonical form, for example 10.1.0.0/24 or fd00:10:1::/64.
+                    maxLength: 64
+                    x-kubernetes-validations:
+                      - rule: isCIDR(self)
+                        message: "is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64"
+                        messageExpression: "self.matches(r'[\\s,;]') ? \"has a blank, a comma or a semicolon: write one network without blanks, for example 10.1.0.0/24; in a list, write each network as an entry of its own\" : isIP(self) ? \"has no prefix length: write a network, for example 10.1.0.0/24; a single address is 10.1.0.5/32 or fd00:10:1::5/128\" : !self.contains(':') && self.matches('(^|[./-])0[0-9]') ? \"has a number with a leading zero: write it without, for example 10.1.0.0/24 instead of 010.1.0.0/24\" : self.matches('/[0-9]+[.]') ? \"has a netmask: write the prefix length instead, for example /24 instead of /255.255.255.0\" : \"is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64\""
+                      - rule: "!isCIDR(self) || cidr(self) == cidr(self).masked()"
+                        message: "has host bits set: write the network itself, for example 10.1.0.0/24 instead of 10.1.0.5/24"
+                      - rule: "!isCIDR(self) || string(cidr(self)) == self"
+                        message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
+                  x-kubernetes-list-type: set
                 learn:
                   type: array
                   description: The nodes accept routes inside these networks, for traffic that leaves their Vpcs; absent means none.
@@ -9958,6 +9990,19 @@ spec:
                       - cidr
                       - use
                   x-kubernetes-list-type: atomic
+                trafficFaults:
+                  type: array
+                  description: Why other nodes should take over this node's Gateways, links to other clusters and announcements.
+                  maxItems: 8
+                  items:
+                    type: string
+                    description: A fault that has lasted; a missing session concerns only routed Gateways.
+                    enum:
+                      - SwitchDown
+                      - TunnelsBroken
+                      - NoIPv4Session
+                      - NoIPv6Session
+                  x-kubernetes-list-type: atomic
                 bgp:
                   type: object
                   description: The node's BGP sessions, while a BGPPeer selects it.
@@ -10003,6 +10048,9 @@ spec:
                             type: integer
                             description: How many prefixes the router was sent.
                             minimum: 0
+                          yields:
+                            type: boolean
+                            description: Whether the speaker makes its routes a last resort when it loses its agent.
                           learnt:
                             type: integer
                             description: How many of the router's routes were accepted.
@@ -10015,6 +10063,7 @@ spec:
                               - SpeakerMissing
                               - InterfaceNotFound
                               - BFDPortTaken
+                              - TooManyRoutes
                               - RouterTaken
                               - RefNotFound
                               - PasswordInvalid

@@ -54,7 +54,7 @@ spec:
             severity: warning
           annotations:
             summary: "{{ "{{" }} $labels.pod }} does not answer"
-            description: "Of an agent: its pods stay connected, and new pods on the node wait. Of a controller: nothing, as long as another one leads."
+            description: "Of an agent: its pods stay connected, and new pods on the node wait. Its Gateways and links to other clusters move, and BGP routers prefer other nodes. Of a controller: nothing, as long as another one leads."
             runbook: operator/monitoring/README.md#subnetesprogramdown
         - alert: SubnetesBGPSessionDown
           expr: subnetes_bgp_session_up == 0

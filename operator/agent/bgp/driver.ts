@@ -3,7 +3,14 @@ import { readFile } from 'node:fs/promises';
 import type { NodeNetworkBGP } from '../../../src/api/index.ts';
 import type { Log } from '../../../src/log.ts';
 import { changesOf, parseConfig, passwordsIn, prefixesIn } from '../../../src/node/bgp/frr-changes.ts';
-import { bfddConfig, bfddFarewell, bgpdConfig, passwordIn, restartSeconds } from '../../../src/node/bgp/frr-config.ts';
+import {
+  bfddConfig,
+  bfddFarewell,
+  bgpdConfig,
+  lastResortCommands,
+  passwordIn,
+  restartSeconds,
+} from '../../../src/node/bgp/frr-config.ts';
 import { bgpStatus, type Seen, type ShownNeighbour } from '../../../src/node/bgp/sessions.ts';
 import { nameOfNeighbour, type Speaker } from '../../../src/node/bgp/speaker.ts';
 import { equal } from '../../../src/store/equal.ts';
@@ -15,6 +22,8 @@ import type { Vty } from './vty.ts';
 export interface WantedSpeaker {
   readonly speaker: Speaker;
   readonly prefixes: readonly string[];
+  /** Prefixes that other nodes take over. */
+  readonly leaving: readonly string[];
   /** Whether the node's packet filter and ports work. Otherwise it announces nothing new. */
   readonly isServing: boolean;
   readonly isNodeReady: boolean;
@@ -36,6 +45,9 @@ export type SpeakerDriverOptions = {
 /** Milliseconds between two readings of the sessions, two reports that differ in counts only, and two comparisons without a cause. */
 const [readMs, countsMs, compareMs] = [1000, 5000, 30_000];
 
+/** Milliseconds for which a node goes on announcing what others take over, so that routers have the new route before they lose the old one. */
+const HANDOVER_MS = 5_000;
+
 /** The driver. Without a speaker to keep it has no timer. */
 export class SpeakerDriver {
   readonly #options: SpeakerDriverOptions;
@@ -46,6 +58,8 @@ export class SpeakerDriver {
   #bgpd: Vty | undefined;
   #bfdd: Vty | undefined;
   #prefixes: readonly string[] = [];
+  /** When each prefix that is leaving is withdrawn. */
+  #handovers: ReadonlyMap<string, number> = new Map();
   #refusals: ReadonlyMap<string, string> = new Map();
   #status: NodeNetworkBGP | undefined;
   #lastProblem = '';
@@ -152,13 +166,16 @@ export class SpeakerDriver {
     if (performance.now() >= this.#due.read) await this.#read(wanted.speaker);
   }
 
-  async #configure({ speaker, prefixes, isNodeReady }: WantedSpeaker): Promise<void> {
+  async #configure({ speaker, prefixes, leaving, isNodeReady }: WantedSpeaker): Promise<void> {
     const { folder, onCommands } = this.#options;
     const bgpd = this.#bgpd;
     const shown = (await bgpd?.show('running-config'))?.split('\n') ?? (await folder.read('bgpd.conf'));
     const running = parseConfig(shown);
     const announced = prefixesIn(running);
-    this.#prefixes = prefixes.filter((prefix) => announced.has(prefix) || this.#served.has(prefix));
+    this.#prefixes = [
+      ...prefixes.filter((prefix) => announced.has(prefix) || this.#served.has(prefix)),
+      ...this.#handOver(leaving.filter((prefix) => announced.has(prefix))),
+    ];
     // A session keeps its last password while the Secret has no right one.
     const passwords = new Map(passwordsIn(running));
     for (const { neighbour, passwordKey } of speaker.sessions) {
@@ -170,6 +187,7 @@ export class SpeakerDriver {
     await folder.write('node-not-ready', isNodeReady ? undefined : []);
     if (bfd) await folder.write('bfdd.conf', bfd);
     await folder.write('bgpd.conf', lines);
+    await folder.write('last-resort.conf', lastResortCommands(speaker));
     // The values of the profile, again: bfdd does not show those that are its defaults.
     if (this.#bfdd?.isOpen) await this.#bfdd.configure(parseConfig(bfd ?? bfddFarewell));
     const commands = bgpd ? changesOf(running, parseConfig(lines)) : [];
@@ -181,9 +199,19 @@ export class SpeakerDriver {
     this.#warn(refusals[0]?.text ?? '');
   }
 
+  /** Returns the prefixes whose handover is not over yet, and plans a comparison for its end. */
+  #handOver(prefixes: readonly string[]): readonly string[] {
+    const now = performance.now();
+    this.#handovers = new Map(prefixes.map((prefix) => [prefix, this.#handovers.get(prefix) ?? now + HANDOVER_MS]));
+    const kept = [...this.#handovers].filter(([, end]) => end > now);
+    for (const [, end] of kept) this.#due.compare = Math.min(this.#due.compare, end);
+    return kept.map(([prefix]) => prefix);
+  }
+
   async #read(speaker: Speaker): Promise<void> {
-    const { reported, onStatus } = this.#options;
+    const { folder, reported, onStatus } = this.#options;
     this.#due.read = performance.now() + readMs / 2;
+    await folder.write('agent-pulse', [String(performance.now())]);
     const json = await this.#bgpd?.show('bgp neighbors json');
     const neighbours = json === undefined ? undefined : neighboursIn(json);
     const seen: Seen = {
@@ -192,6 +220,7 @@ export class SpeakerDriver {
       secret: this.#secret,
       interfaces: speaker.sessions.some(({ neighbour }) => neighbour?.interface) ? await interfaces() : new Set(),
       isBfdPortTaken: speaker.bfd !== undefined && !this.#bfdd?.isOpen && (await isBfdPortBound()),
+      watchesAgent: folder.watchesAgent,
       prefixes: this.#prefixes,
     };
     const status = bgpStatus(speaker, seen, this.#status ?? reported());
@@ -216,9 +245,10 @@ const neighboursIn = (json: string): ReadonlyMap<string, ShownNeighbour> =>
 const hasSentAll = ({ bgpState, addressFamilyInfo = {}, gracefulRestartInfo }: ShownNeighbour): boolean =>
   bgpState === 'Established' && Object.keys(addressFamilyInfo).every((key) => gracefulRestartInfo?.endOfRibRecv?.[key]);
 
+/** Other nodes wait for the first prefix of a session before they withdraw theirs, so that is more than a count. */
 const withoutCounts = ({ localASN, sessions }: NodeNetworkBGP): unknown => [
   localASN,
-  sessions.map(({ announced: _announced, learnt: _learnt, ...rest }) => rest),
+  sessions.map(({ announced, learnt: _learnt, ...rest }) => [rest, announced === 0]),
 ];
 
 const interfaces = async (): Promise<ReadonlySet<string>> =>

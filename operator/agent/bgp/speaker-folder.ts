@@ -8,7 +8,7 @@ import { speakerFolder } from '../../../src/node/bgp/frr-config.ts';
 import { removeLearntRoutes } from '../kernel/drivers/learnt-routes.ts';
 import { Vty } from './vty.ts';
 
-type File = 'bgpd.conf' | 'bfdd.conf' | 'node-not-ready';
+type File = 'bgpd.conf' | 'bfdd.conf' | 'node-not-ready' | 'last-resort.conf' | 'agent-pulse';
 
 /** One such folder. It is below /run, so after a reboot the node is silent until its agent has decided. */
 export class SpeakerFolder {
@@ -21,6 +21,11 @@ export class SpeakerFolder {
   /** Whether an agent has asked for a speaker. */
   get isInUse(): boolean {
     return existsSync(join(this.#path, 'bgpd.conf'));
+  }
+
+  /** Whether the speaker applies last-resort.conf when agent-pulse stops changing. */
+  get watchesAgent(): boolean {
+    return existsSync(join(this.#path, 'watches-agent'));
   }
 
   /** The lines of a file; none if it is missing. */
@@ -57,6 +62,7 @@ export class SpeakerFolder {
       bgpd?.close();
     }
     await removeLearntRoutes('all');
-    for (const name of ['node-not-ready', 'bfdd.conf', 'bgpd.conf'] as const) await this.write(name, undefined);
+    for (const name of ['last-resort.conf', 'agent-pulse', 'node-not-ready', 'bfdd.conf', 'bgpd.conf'] as const)
+      await this.write(name, undefined);
   }
 }

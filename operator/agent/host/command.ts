@@ -20,6 +20,9 @@ export class CommandError extends Error {
   }
 }
 
+/** A program that was ended because it printed too much. */
+export class OutputLimitError extends CommandError {}
+
 /** Whether a program of iproute2 failed because there is no such interface. */
 export function isMissingDevice(error: unknown): boolean {
   return error instanceof CommandError && /Cannot find device|does not exist|No such device/.test(error.stderr);
@@ -31,6 +34,8 @@ export type CommandOptions = {
   readonly input?: string;
   /** Variables beside the agent's own. */
   readonly env?: Readonly<Record<string, string>>;
+  /** How much it may print, if that is less than usual. */
+  readonly maxBytes?: number;
   /** Ends it (SIGTERM) when it fires. */
   readonly signal?: AbortSignal;
 };
@@ -44,7 +49,7 @@ const outputLimitBytes = 16 * 1024 * 1024;
  * @throws {CommandError} if it can't be started or fails; the signal's reason if that ended it
  */
 export function runCommand(file: string, args: readonly string[], options: CommandOptions = {}): Promise<string> {
-  const { input, signal } = options;
+  const { input, signal, maxBytes = outputLimitBytes } = options;
   return new Promise((resolve, reject) => {
     if (signal?.aborted) {
       reject(signal.reason);
@@ -62,7 +67,7 @@ export function runCommand(file: string, args: readonly string[], options: Comma
     const output = { stdout: [] as Buffer[], stderr: [] as Buffer[], size: 0 };
     const keep = (stream: 'stdout' | 'stderr') => (chunk: Buffer) => {
       output.size += chunk.length;
-      if (output.size > outputLimitBytes) child.kill('SIGKILL');
+      if (output.size > maxBytes) child.kill('SIGKILL');
       else output[stream].push(chunk);
     };
     child.stdout.on('data', keep('stdout'));
@@ -75,6 +80,8 @@ export function runCommand(file: string, args: readonly string[], options: Comma
     child.on('close', (status, killedBy) => {
       signal?.removeEventListener('abort', onAbort);
       if (signal?.aborted && killedBy === 'SIGTERM') reject(signal.reason);
+      else if (output.size > maxBytes)
+        reject(new OutputLimitError([file, ...args], `printed more than ${maxBytes} bytes`, ''));
       else if (status === 0) resolve(Buffer.concat(output.stdout).toString('utf8'));
       else if (killedBy === 'SIGSEGV' && switchNftAfterCrash(command)) resolve(runCommand(file, args, options));
       else {

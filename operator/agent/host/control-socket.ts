@@ -6,6 +6,9 @@ import { access, readFile } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { CommandError } from './command.ts';
 
+/** A program listens on its control socket, and does not answer. */
+export class SilentProgramError extends Error {}
+
 /** Flag of a socket that accepts connections (`__SO_ACCEPTCON`, proc_net(5)). */
 const accepting = 0x10000;
 
@@ -79,11 +82,13 @@ function ask(path: string, command: string, params: readonly string[], timeoutMs
       socket.destroy();
       act();
     };
-    const fail = (why: string) => settle(() => reject(new Error(`${path}, asked for ${command}, ${why}`)));
-    const timer = setTimeout(() => fail('did not answer'), timeoutMs).unref();
+    const fail = (why: string, isSilent = false) =>
+      settle(() => reject(new (isSilent ? SilentProgramError : Error)(`${path}, asked for ${command}, ${why}`)));
+    const timer = setTimeout(() => fail('did not answer', true), timeoutMs).unref();
     socket.setEncoding('utf8');
     socket.on('connect', () => socket.write(JSON.stringify({ id: 0, method: command, params })));
-    socket.on('error', (error) => fail(error.message));
+    // EAGAIN: the connections that it has not accepted have filled its queue.
+    socket.on('error', (error: NodeJS.ErrnoException) => fail(error.message, error.code === 'EAGAIN'));
     socket.on('close', () => fail('closed the connection'));
     socket.on('data', (part: string) => {
       text += part;

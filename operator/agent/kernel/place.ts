@@ -2,6 +2,7 @@
 import type { SeenNetwork } from '../../../src/kernel/link-diff.ts';
 import { networkOf } from '../../../src/kernel/listings.ts';
 import { type CommandOptions, runCommand } from '../host/command.ts';
+import { readListing } from './drivers/route-reading.ts';
 
 /** A network namespace. */
 export class Place {
@@ -41,7 +42,6 @@ export class Place {
   }
 
   async #read(): Promise<SeenNetwork> {
-    // One process, because starting `ip` costs more than its answers. Without "table all", it shows the routes of one family only.
-    return networkOf(await this.run('ip', ['-j', '-batch', '-'], { input: 'address show\nroute show table all\n' }));
+    return networkOf(await readListing(this));
   }
 }

@@ -14,10 +14,12 @@ interface Served {
 /** The servers of a node. */
 export class HealthChecks {
   readonly #log: Log;
+  readonly #reachesOwnPods: () => boolean;
   readonly #served = new Map<number, Served>();
   #stopped = false;
 
-  constructor(log: Log) {
+  constructor(log: Log, reachesOwnPods: () => boolean) {
+    this.#reachesOwnPods = reachesOwnPods;
     this.#log = log;
   }
 
@@ -54,12 +56,13 @@ export class HealthChecks {
   #serve(check: HealthCheck): void {
     const server = createServer((_request, response) => {
       const { service, localEndpoints } = served.check;
-      response.writeHead(localEndpoints > 0 ? 200 : 503, {
+      const serviceProxyHealthy = this.#reachesOwnPods();
+      response.writeHead(localEndpoints > 0 && serviceProxyHealthy ? 200 : 503, {
         'Content-Type': 'application/json',
         'X-Content-Type-Options': 'nosniff',
         'X-Load-Balancing-Endpoint-Weight': String(localEndpoints),
       });
-      response.end(JSON.stringify({ service, localEndpoints, serviceProxyHealthy: true }));
+      response.end(JSON.stringify({ service, localEndpoints, serviceProxyHealthy }));
     });
     const served: Served = { check, server };
     server.on('error', (error) => {

@@ -7,7 +7,10 @@ import { ProxyHealth, type ProxyHealthOptions } from './proxy-health.ts';
 import { endStaleFlows, udpPortsOf } from './stale-flows.ts';
 
 /** How a {@link ServiceProxy} is set up. */
-export type ServiceProxyOptions = Pick<ProxyHealthOptions, 'healthy' | 'eligible'> & { readonly log: Log };
+export type ServiceProxyOptions = Pick<ProxyHealthOptions, 'healthy' | 'eligible'> & {
+  readonly reachesOwnPods: () => boolean;
+  readonly log: Log;
+};
 
 /** Milliseconds for which a closed port is checked after each write. The first writes may be of an older table, which still forwards it. */
 const recentMs = 60_000;
@@ -22,7 +25,7 @@ export class ServiceProxy {
   readonly #recent = new Map<string, number>();
 
   constructor(options: ServiceProxyOptions) {
-    this.#healthChecks = new HealthChecks(options.log);
+    this.#healthChecks = new HealthChecks(options.log, options.reachesOwnPods);
     this.#proxyHealth = new ProxyHealth(options);
     this.#staleFlows = new Retrigger(async () => {
       const recent = [...this.#recent.keys()];

@@ -5,8 +5,9 @@ import { systemNamespace } from '../../../src/api/index.ts';
 import { secrets } from '../../../src/kube/built-in.ts';
 import { type KubeObject, Reflector } from '../../../src/kube/index.ts';
 import { nodeAttachments } from '../../../src/node/attachments/node-attachments.ts';
+import { nodePrefixes } from '../../../src/node/bgp/prefixes.ts';
 import { passwordsSecret } from '../../../src/node/bgp/sessions.ts';
-import { nodePrefixes, nodeSpeaker } from '../../../src/node/bgp/speaker.ts';
+import { nodeSpeaker } from '../../../src/node/bgp/speaker.ts';
 import { type AgentInputs, local } from '../../../src/node/facts.ts';
 import { tablesProblem } from '../../../src/node/kernel-features.ts';
 import { routedPrefixes } from '../../../src/node/routed/routes.ts';
@@ -79,5 +80,6 @@ function wantedOn(world: World<AgentInputs>, node: string): { readonly wanted?: 
       return router !== undefined && router.silent === undefined;
     });
   const isNodeReady = world.get('Node', node)?.ready === true;
-  return { wanted: { speaker, prefixes: world.derive(nodePrefixes, node), isServing, isNodeReady } };
+  const { wanted: prefixes, leaving } = world.derive(nodePrefixes, node);
+  return { wanted: { speaker, prefixes, leaving, isServing, isNodeReady } };
 }

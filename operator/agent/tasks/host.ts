@@ -22,7 +22,8 @@ export function hostWatch({ options: { registry }, node, followed, host }: Core)
     linkChanged(line) {
       // Links of pods change often, and are no addresses of the node.
       const isOurs = line.split(/[\s:@]+/).some((word) => isLinkDevice(word) || isHostInterfaceName(word));
-      if (!isOurs && !line.startsWith('[RULE]')) host.look();
+      const isOtherTable = line.startsWith('[ROUTE]') && line.includes(' table ');
+      if (!isOurs && !isOtherTable && !line.startsWith('[RULE]')) host.look();
     },
     stop: () => host.stop(),
   };

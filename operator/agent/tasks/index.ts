@@ -7,6 +7,7 @@ import { borderKey, borderSessions } from './border.ts';
 import { databaseFacts } from './database-facts.ts';
 import { domainNames } from './domain-names.ts';
 import { encryption } from './encryption.ts';
+import { successors, switchPulse } from './fitness.ts';
 import { dropCounts, flowReports } from './flows.ts';
 import { gateways } from './gateways.ts';
 import { hostWatch, ovnPrograms } from './host.ts';
@@ -37,6 +38,8 @@ export const tasks: readonly ((core: Core) => Task)[] = [
   uplinks,
   routeRescue,
   tunnelProbes,
+  switchPulse,
+  successors,
   flowReports,
   dropCounts,
   blockedReplies,

@@ -21,8 +21,8 @@ export function routedGateways({ node, facts, followed, log }: Core): Task {
     for (const network of timers.keys())
       if (!all.some((each) => each.network === network)) facts('Unannounced')(network, undefined);
     timers.clear();
-    for (const { network, message, patienceMs } of all)
-      timers.set(network, setTimeout(() => facts('Unannounced')(network, { message }), patienceMs).unref());
+    for (const { network, patienceMs, ...silence } of all)
+      timers.set(network, setTimeout(() => facts('Unannounced')(network, silence), patienceMs).unref());
   };
   followed.add('routed uplinks without a session', (world) => world.derive(silences, node), wait);
   return {

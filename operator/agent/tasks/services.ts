@@ -1,4 +1,6 @@
 /** What the node does for Services beside its nftables table. */
+
+import { healthCheckRelief } from '../../../src/node/health/relief.ts';
 import { datapathOf } from '../../../src/node/host/datapath.ts';
 import { tablesProblem } from '../../../src/node/kernel-features.ts';
 import { servicesTable } from '../../../src/node/services/kernel.ts';
@@ -12,9 +14,12 @@ import type { Core, Task } from '../task.ts';
 
 /** The task. */
 export function services({ node, store, followed, kernel, log }: Core): Task {
+  const isRelieved = (policy: 'Cluster' | 'Local'): boolean =>
+    store.world.derive(healthCheckRelief, node, policy).state === 'found';
   const proxy = new ServiceProxy({
     healthy: () => store.world.get('Kernel', 'services') !== undefined && tablesProblem(store.world) === undefined,
-    eligible: () => isEligible(store.raw('Node', node)),
+    eligible: () => isEligible(store.raw('Node', node)) && !isRelieved('Cluster'),
+    reachesOwnPods: () => !isRelieved('Local'),
     log,
   });
   const removed = new RemovedEndpoints((match) => flushConnections(datapathOf(store.world), match), log);

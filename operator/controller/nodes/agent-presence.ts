@@ -6,6 +6,8 @@
  * The state of the agent is that of its pod: the readiness probe fails when the agent crashes, hangs, or can't attach pods. This needs no
  * heartbeats. The controller also writes the state into the NodeNetwork, because the agent can't.
  */
+
+import { agentAwayReason } from '../../../src/api/group.ts';
 import {
   buildConditions,
   defaultName,
@@ -18,12 +20,11 @@ import { KeyedQueue, KubeError, type KubeObject, Reflector } from '../../../src/
 import { sources } from '../../../src/model/sources.ts';
 import { patchAt, type StageContext } from '../stage.ts';
 
-/** `reason` of the condition while this controller keeps pods off the node, and after that. */
-const awayReason = 'SubnetesAgentAway';
+/** `reason` of the condition when the agent is back. */
 const backReason = 'SubnetesAgentReady';
 
 /** The reasons by which the uninstallation knows the condition. */
-export const agentReasons: readonly string[] = [awayReason, backReason];
+export const agentReasons: readonly string[] = [agentAwayReason, backReason];
 
 /** The label of the agents' pods, which operator/install/programs.ts writes. */
 const agentPods = 'app.kubernetes.io/component=agent';
@@ -127,7 +128,7 @@ export class AgentPresence {
       ?.status?.conditions;
     if (!node || !conditions) return false;
     const present = conditions.find(({ type }) => type === 'NetworkUnavailable');
-    const isOurs = present?.status === 'True' && present.reason === awayReason;
+    const isOurs = present?.status === 'True' && present.reason === agentAwayReason;
     // A cloud's route controller uses the condition as well. Its value stays.
     if (isOurs ? away && present.message === this.#explain(name) : !away || present?.status === 'True') return false;
     const now = new Date().toISOString().replace(/\.\d+Z$/, 'Z');
@@ -137,7 +138,7 @@ export class AgentPresence {
       lastHeartbeatTime: now,
       lastTransitionTime: since,
       ...(away
-        ? { status: 'True', reason: awayReason, message: this.#explain(name) }
+        ? { status: 'True', reason: agentAwayReason, message: this.#explain(name) }
         : { status: 'False', reason: backReason, message: 'The Subnetes agent can attach pods.' }),
     };
     const others = conditions.filter(({ type }) => type !== 'NetworkUnavailable');

@@ -4,7 +4,7 @@
  */
 import { existsSync } from 'node:fs';
 import { batchText, type IpCommand } from '../../../src/kernel/batch.ts';
-import { deviceOf } from '../../../src/kernel/listings.ts';
+import { deviceOf, listingOf } from '../../../src/kernel/listings.ts';
 import { uplinkShieldTable } from '../../../src/kernel/marks.ts';
 import { bringUp, type Card, cardOf, merged, takeAway } from '../../../src/kernel/nic.ts';
 import type { UplinkMemory } from '../../../src/node/facts.ts';
@@ -29,10 +29,12 @@ async function observe(device: string): Promise<Card | undefined> {
   if (!existsSync(`/sys/class/net/${device}`)) return undefined;
   const shown = deviceOf(
     device,
-    await ip([
-      ['address', 'show', 'dev', device],
-      ['route', 'show', 'table', 'all', 'dev', device],
-    ]),
+    listingOf(
+      await ip([
+        ['address', 'show', 'dev', device],
+        ['route', 'show', 'table', 'all', 'dev', device],
+      ]),
+    ),
   );
   return shown && cardOf(shown);
 }

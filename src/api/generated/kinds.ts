@@ -381,9 +381,10 @@ export const specFields: { readonly [K in KindName]: string } = {
     'direction erspan expiresAfterSeconds gre index key matchExpressions matchLabels name nodeInterface operator pod podSelector remote sink values',
   LoadBalancerIPPool:
     'addressesPerNamespace cidrs key limits matchExpressions matchLabels namespaceSelector operator ranges serviceSelector subnet values',
-  ProviderNetwork: 'interface key matchExpressions matchLabels mtu nodeSelector operator routed shared uplinks values',
+  ProviderNetwork:
+    'interface key matchExpressions matchLabels mtu nodeSelector operator routed shared staticRoutes uplinks values',
   BGPPeer:
-    'address announce asn bfd cidr communities defaultGateway holdSeconds hostRoutes interface key learn loadBalancerIPPool localASN localPreference matchExpressions matchLabels maxHops nodeSelector operator passwordKey prepend routers subnet values',
+    'address announce asn bfd cidr communities defaultGateway holdSeconds hostRoutes interface key learn learnExactly loadBalancerIPPool localASN localPreference matchExpressions matchLabels maxHops maxLearnt nodeSelector operator passwordKey prepend routers subnet values',
   FlowExport:
     'activeTimeoutSeconds address collectors content key matchExpressions matchLabels nodeSelector operator port protocol sampling values vpcs',
   NodeNetwork:

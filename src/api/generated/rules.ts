@@ -1272,7 +1272,16 @@ const tree124: RuleTree = {
   ],
   items: tree123,
 };
-const tree125: RuleTree = { fields: { uplinks: tree124 } };
+const tree125: RuleTree = {
+  rules: [
+    {
+      rule: '!has(self.staticRoutes) || self.uplinks.all(u, has(u.routed))',
+      fieldPath: '.staticRoutes',
+      message: 'needs routed uplinks: remove it, because routers reach a physical network by themselves',
+    },
+  ],
+  fields: { staticRoutes: tree9, uplinks: tree124 },
+};
 const tree126: RuleTree = {
   rules: [
     {
@@ -1363,6 +1372,7 @@ const tree134: RuleTree = {
     routers: tree128,
     passwordKey: tree129,
     announce: tree133,
+    learnExactly: tree12,
     learn: tree12,
   },
 };

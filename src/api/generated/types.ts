@@ -2478,6 +2478,10 @@ export interface LoadBalancerIPPoolStatus {
  */
 export interface ProviderNetworkSpec {
   /**
+   * Routers have static routes to the active nodes of routed Gateways, so these are Ready without a BGPPeer.
+   */
+  readonly staticRoutes?: true;
+  /**
    * The nodes' NICs in this network: the first entry that selects a node applies, and a node that no entry selects is not connected.
    */
   readonly uplinks: readonly ProviderNetworkUplink[];
@@ -2591,6 +2595,14 @@ export interface BGPPeerSpec {
    * What the nodes announce; the first entry that covers a prefix gives its attributes.
    */
   readonly announce?: readonly BGPAnnouncement[];
+  /**
+   * A session ends for a minute when it has accepted more routes of one family; absent means 150000.
+   */
+  readonly maxLearnt?: number;
+  /**
+   * The nodes also accept the routes to exactly these networks, so 0.0.0.0/0 means only the default route.
+   */
+  readonly learnExactly?: readonly string[];
   /**
    * The nodes accept routes inside these networks, for traffic that leaves their Vpcs; absent means none.
    */
@@ -3026,6 +3038,10 @@ export interface NodeNetworkStatus {
    */
   readonly hostNetworks?: readonly NodeNetworkHostNetwork[];
   /**
+   * Why other nodes should take over this node's Gateways, links to other clusters and announcements.
+   */
+  readonly trafficFaults?: readonly ('SwitchDown' | 'TunnelsBroken' | 'NoIPv4Session' | 'NoIPv6Session')[];
+  /**
    * The node's BGP sessions, while a BGPPeer selects it.
    */
   readonly bgp?: NodeNetworkBGP;
@@ -3328,6 +3344,10 @@ export interface NodeNetworkBGPSession {
    */
   readonly announced?: number;
   /**
+   * Whether the speaker makes its routes a last resort when it loses its agent.
+   */
+  readonly yields?: boolean;
+  /**
    * How many of the router's routes were accepted.
    */
   readonly learnt?: number;
@@ -3339,6 +3359,7 @@ export interface NodeNetworkBGPSession {
     | 'SpeakerMissing'
     | 'InterfaceNotFound'
     | 'BFDPortTaken'
+    | 'TooManyRoutes'
     | 'RouterTaken'
     | 'RefNotFound'
     | 'PasswordInvalid';

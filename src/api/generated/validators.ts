@@ -27871,6 +27871,7 @@ const schema25 = {
     spec: {
       type: 'object',
       properties: {
+        staticRoutes: { type: 'boolean' },
         uplinks: {
           type: 'array',
           minItems: 1,
@@ -28030,7 +28031,7 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
           errors++;
         }
         for (const key1 in data3) {
-          if (!(key1 === 'uplinks' || key1 === 'mtu')) {
+          if (!(key1 === 'staticRoutes' || key1 === 'uplinks' || key1 === 'mtu')) {
             const err6 = {
               instancePath: instancePath + '/spec',
               schemaPath: '#/properties/spec/additionalProperties',
@@ -28046,31 +28047,33 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
+        if (data3.staticRoutes !== undefined) {
+          if (typeof data3.staticRoutes !== 'boolean') {
+            const err7 = {
+              instancePath: instancePath + '/spec/staticRoutes',
+              schemaPath: '#/properties/spec/properties/staticRoutes/type',
+              keyword: 'type',
+              params: { type: 'boolean' },
+              message: 'must be boolean',
+            };
+            if (vErrors === null) {
+              vErrors = [err7];
+            } else {
+              vErrors.push(err7);
+            }
+            errors++;
+          }
+        }
         if (data3.uplinks !== undefined) {
-          const data4 = data3.uplinks;
-          if (Array.isArray(data4)) {
-            if (data4.length > 16) {
-              const err7 = {
+          const data5 = data3.uplinks;
+          if (Array.isArray(data5)) {
+            if (data5.length > 16) {
+              const err8 = {
                 instancePath: instancePath + '/spec/uplinks',
                 schemaPath: '#/properties/spec/properties/uplinks/maxItems',
                 keyword: 'maxItems',
                 params: { limit: 16 },
                 message: 'must NOT have more than 16 items',
-              };
-              if (vErrors === null) {
-                vErrors = [err7];
-              } else {
-                vErrors.push(err7);
-              }
-              errors++;
-            }
-            if (data4.length < 1) {
-              const err8 = {
-                instancePath: instancePath + '/spec/uplinks',
-                schemaPath: '#/properties/spec/properties/uplinks/minItems',
-                keyword: 'minItems',
-                params: { limit: 1 },
-                message: 'must NOT have fewer than 1 items',
               };
               if (vErrors === null) {
                 vErrors = [err8];
@@ -28079,13 +28082,28 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            const len0 = data4.length;
+            if (data5.length < 1) {
+              const err9 = {
+                instancePath: instancePath + '/spec/uplinks',
+                schemaPath: '#/properties/spec/properties/uplinks/minItems',
+                keyword: 'minItems',
+                params: { limit: 1 },
+                message: 'must NOT have fewer than 1 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err9];
+              } else {
+                vErrors.push(err9);
+              }
+              errors++;
+            }
+            const len0 = data5.length;
             for (let i0 = 0; i0 < len0; i0++) {
-              const data5 = data4[i0];
-              if (data5 && typeof data5 == 'object' && !Array.isArray(data5)) {
-                for (const key2 in data5) {
+              const data6 = data5[i0];
+              if (data6 && typeof data6 == 'object' && !Array.isArray(data6)) {
+                for (const key2 in data6) {
                   if (!(key2 === 'nodeSelector' || key2 === 'interface' || key2 === 'routed' || key2 === 'shared')) {
-                    const err9 = {
+                    const err10 = {
                       instancePath: instancePath + '/spec/uplinks/' + i0,
                       schemaPath: '#/properties/spec/properties/uplinks/items/additionalProperties',
                       keyword: 'additionalProperties',
@@ -28093,19 +28111,19 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
-                      vErrors = [err9];
+                      vErrors = [err10];
                     } else {
-                      vErrors.push(err9);
+                      vErrors.push(err10);
                     }
                     errors++;
                   }
                 }
-                if (data5.nodeSelector !== undefined) {
-                  const data6 = data5.nodeSelector;
-                  if (data6 && typeof data6 == 'object' && !Array.isArray(data6)) {
-                    for (const key3 in data6) {
+                if (data6.nodeSelector !== undefined) {
+                  const data7 = data6.nodeSelector;
+                  if (data7 && typeof data7 == 'object' && !Array.isArray(data7)) {
+                    for (const key3 in data7) {
                       if (!(key3 === 'matchLabels' || key3 === 'matchExpressions')) {
-                        const err10 = {
+                        const err11 = {
                           instancePath: instancePath + '/spec/uplinks/' + i0 + '/nodeSelector',
                           schemaPath:
                             '#/properties/spec/properties/uplinks/items/properties/nodeSelector/additionalProperties',
@@ -28114,18 +28132,18 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must NOT have additional properties',
                         };
                         if (vErrors === null) {
-                          vErrors = [err10];
+                          vErrors = [err11];
                         } else {
-                          vErrors.push(err10);
+                          vErrors.push(err11);
                         }
                         errors++;
                       }
                     }
-                    if (data6.matchLabels !== undefined) {
-                      const data7 = data6.matchLabels;
-                      if (data7 && typeof data7 == 'object' && !Array.isArray(data7)) {
-                        if (Object.keys(data7).length > 32) {
-                          const err11 = {
+                    if (data7.matchLabels !== undefined) {
+                      const data8 = data7.matchLabels;
+                      if (data8 && typeof data8 == 'object' && !Array.isArray(data8)) {
+                        if (Object.keys(data8).length > 32) {
+                          const err12 = {
                             instancePath: instancePath + '/spec/uplinks/' + i0 + '/nodeSelector/matchLabels',
                             schemaPath:
                               '#/properties/spec/properties/uplinks/items/properties/nodeSelector/properties/matchLabels/maxProperties',
@@ -28134,17 +28152,17 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 32 properties',
                           };
                           if (vErrors === null) {
-                            vErrors = [err11];
+                            vErrors = [err12];
                           } else {
-                            vErrors.push(err11);
+                            vErrors.push(err12);
                           }
                           errors++;
                         }
-                        for (const key4 in data7) {
-                          const data8 = data7[key4];
-                          if (typeof data8 === 'string') {
-                            if (data8.length > 63) {
-                              const err12 = {
+                        for (const key4 in data8) {
+                          const data9 = data8[key4];
+                          if (typeof data9 === 'string') {
+                            if (data9.length > 63) {
+                              const err13 = {
                                 instancePath:
                                   instancePath +
                                   '/spec/uplinks/' +
@@ -28158,14 +28176,14 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 63 characters',
                               };
                               if (vErrors === null) {
-                                vErrors = [err12];
+                                vErrors = [err13];
                               } else {
-                                vErrors.push(err12);
+                                vErrors.push(err13);
                               }
                               errors++;
                             }
                           } else {
-                            const err13 = {
+                            const err14 = {
                               instancePath:
                                 instancePath +
                                 '/spec/uplinks/' +
@@ -28179,15 +28197,15 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err13];
+                              vErrors = [err14];
                             } else {
-                              vErrors.push(err13);
+                              vErrors.push(err14);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err14 = {
+                        const err15 = {
                           instancePath: instancePath + '/spec/uplinks/' + i0 + '/nodeSelector/matchLabels',
                           schemaPath:
                             '#/properties/spec/properties/uplinks/items/properties/nodeSelector/properties/matchLabels/type',
@@ -28196,18 +28214,18 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be object',
                         };
                         if (vErrors === null) {
-                          vErrors = [err14];
+                          vErrors = [err15];
                         } else {
-                          vErrors.push(err14);
+                          vErrors.push(err15);
                         }
                         errors++;
                       }
                     }
-                    if (data6.matchExpressions !== undefined) {
-                      const data9 = data6.matchExpressions;
-                      if (Array.isArray(data9)) {
-                        if (data9.length > 16) {
-                          const err15 = {
+                    if (data7.matchExpressions !== undefined) {
+                      const data10 = data7.matchExpressions;
+                      if (Array.isArray(data10)) {
+                        if (data10.length > 16) {
+                          const err16 = {
                             instancePath: instancePath + '/spec/uplinks/' + i0 + '/nodeSelector/matchExpressions',
                             schemaPath:
                               '#/properties/spec/properties/uplinks/items/properties/nodeSelector/properties/matchExpressions/maxItems',
@@ -28216,18 +28234,18 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 16 items',
                           };
                           if (vErrors === null) {
-                            vErrors = [err15];
+                            vErrors = [err16];
                           } else {
-                            vErrors.push(err15);
+                            vErrors.push(err16);
                           }
                           errors++;
                         }
-                        const len1 = data9.length;
+                        const len1 = data10.length;
                         for (let i1 = 0; i1 < len1; i1++) {
-                          const data10 = data9[i1];
-                          if (data10 && typeof data10 == 'object' && !Array.isArray(data10)) {
-                            if (data10.key === undefined) {
-                              const err16 = {
+                          const data11 = data10[i1];
+                          if (data11 && typeof data11 == 'object' && !Array.isArray(data11)) {
+                            if (data11.key === undefined) {
+                              const err17 = {
                                 instancePath:
                                   instancePath + '/spec/uplinks/' + i0 + '/nodeSelector/matchExpressions/' + i1,
                                 schemaPath:
@@ -28237,14 +28255,14 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: "must have required property '" + 'key' + "'",
                               };
                               if (vErrors === null) {
-                                vErrors = [err16];
+                                vErrors = [err17];
                               } else {
-                                vErrors.push(err16);
+                                vErrors.push(err17);
                               }
                               errors++;
                             }
-                            if (data10.operator === undefined) {
-                              const err17 = {
+                            if (data11.operator === undefined) {
+                              const err18 = {
                                 instancePath:
                                   instancePath + '/spec/uplinks/' + i0 + '/nodeSelector/matchExpressions/' + i1,
                                 schemaPath:
@@ -28254,15 +28272,15 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: "must have required property '" + 'operator' + "'",
                               };
                               if (vErrors === null) {
-                                vErrors = [err17];
+                                vErrors = [err18];
                               } else {
-                                vErrors.push(err17);
+                                vErrors.push(err18);
                               }
                               errors++;
                             }
-                            for (const key5 in data10) {
+                            for (const key5 in data11) {
                               if (!(key5 === 'key' || key5 === 'operator' || key5 === 'values')) {
-                                const err18 = {
+                                const err19 = {
                                   instancePath:
                                     instancePath + '/spec/uplinks/' + i0 + '/nodeSelector/matchExpressions/' + i1,
                                   schemaPath:
@@ -28272,18 +28290,18 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must NOT have additional properties',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err18];
+                                  vErrors = [err19];
                                 } else {
-                                  vErrors.push(err18);
+                                  vErrors.push(err19);
                                 }
                                 errors++;
                               }
                             }
-                            if (data10.key !== undefined) {
-                              const data11 = data10.key;
-                              if (typeof data11 === 'string') {
-                                if (data11.length > 317) {
-                                  const err19 = {
+                            if (data11.key !== undefined) {
+                              const data12 = data11.key;
+                              if (typeof data12 === 'string') {
+                                if (data12.length > 317) {
+                                  const err20 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/uplinks/' +
@@ -28298,14 +28316,14 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 317 characters',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err19];
+                                    vErrors = [err20];
                                   } else {
-                                    vErrors.push(err19);
+                                    vErrors.push(err20);
                                   }
                                   errors++;
                                 }
                               } else {
-                                const err20 = {
+                                const err21 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/uplinks/' +
@@ -28320,17 +28338,17 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err20];
+                                  vErrors = [err21];
                                 } else {
-                                  vErrors.push(err20);
+                                  vErrors.push(err21);
                                 }
                                 errors++;
                               }
                             }
-                            if (data10.operator !== undefined) {
-                              const data12 = data10.operator;
-                              if (typeof data12 !== 'string') {
-                                const err21 = {
+                            if (data11.operator !== undefined) {
+                              const data13 = data11.operator;
+                              if (typeof data13 !== 'string') {
+                                const err22 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/uplinks/' +
@@ -28345,21 +28363,21 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err21];
+                                  vErrors = [err22];
                                 } else {
-                                  vErrors.push(err21);
+                                  vErrors.push(err22);
                                 }
                                 errors++;
                               }
                               if (
                                 !(
-                                  data12 === 'In' ||
-                                  data12 === 'NotIn' ||
-                                  data12 === 'Exists' ||
-                                  data12 === 'DoesNotExist'
+                                  data13 === 'In' ||
+                                  data13 === 'NotIn' ||
+                                  data13 === 'Exists' ||
+                                  data13 === 'DoesNotExist'
                                 )
                               ) {
-                                const err22 = {
+                                const err23 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/uplinks/' +
@@ -28378,18 +28396,18 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be equal to one of the allowed values',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err22];
+                                  vErrors = [err23];
                                 } else {
-                                  vErrors.push(err22);
+                                  vErrors.push(err23);
                                 }
                                 errors++;
                               }
                             }
-                            if (data10.values !== undefined) {
-                              const data13 = data10.values;
-                              if (Array.isArray(data13)) {
-                                if (data13.length > 32) {
-                                  const err23 = {
+                            if (data11.values !== undefined) {
+                              const data14 = data11.values;
+                              if (Array.isArray(data14)) {
+                                if (data14.length > 32) {
+                                  const err24 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/uplinks/' +
@@ -28404,18 +28422,18 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 32 items',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err23];
+                                    vErrors = [err24];
                                   } else {
-                                    vErrors.push(err23);
+                                    vErrors.push(err24);
                                   }
                                   errors++;
                                 }
-                                const len2 = data13.length;
+                                const len2 = data14.length;
                                 for (let i2 = 0; i2 < len2; i2++) {
-                                  const data14 = data13[i2];
-                                  if (typeof data14 === 'string') {
-                                    if (data14.length > 63) {
-                                      const err24 = {
+                                  const data15 = data14[i2];
+                                  if (typeof data15 === 'string') {
+                                    if (data15.length > 63) {
+                                      const err25 = {
                                         instancePath:
                                           instancePath +
                                           '/spec/uplinks/' +
@@ -28431,14 +28449,14 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                                         message: 'must NOT have more than 63 characters',
                                       };
                                       if (vErrors === null) {
-                                        vErrors = [err24];
+                                        vErrors = [err25];
                                       } else {
-                                        vErrors.push(err24);
+                                        vErrors.push(err25);
                                       }
                                       errors++;
                                     }
                                   } else {
-                                    const err25 = {
+                                    const err26 = {
                                       instancePath:
                                         instancePath +
                                         '/spec/uplinks/' +
@@ -28454,15 +28472,15 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                                       message: 'must be string',
                                     };
                                     if (vErrors === null) {
-                                      vErrors = [err25];
+                                      vErrors = [err26];
                                     } else {
-                                      vErrors.push(err25);
+                                      vErrors.push(err26);
                                     }
                                     errors++;
                                   }
                                 }
                               } else {
-                                const err26 = {
+                                const err27 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/uplinks/' +
@@ -28477,15 +28495,15 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be array',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err26];
+                                  vErrors = [err27];
                                 } else {
-                                  vErrors.push(err26);
+                                  vErrors.push(err27);
                                 }
                                 errors++;
                               }
                             }
                           } else {
-                            const err27 = {
+                            const err28 = {
                               instancePath:
                                 instancePath + '/spec/uplinks/' + i0 + '/nodeSelector/matchExpressions/' + i1,
                               schemaPath:
@@ -28495,15 +28513,15 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be object',
                             };
                             if (vErrors === null) {
-                              vErrors = [err27];
+                              vErrors = [err28];
                             } else {
-                              vErrors.push(err27);
+                              vErrors.push(err28);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err28 = {
+                        const err29 = {
                           instancePath: instancePath + '/spec/uplinks/' + i0 + '/nodeSelector/matchExpressions',
                           schemaPath:
                             '#/properties/spec/properties/uplinks/items/properties/nodeSelector/properties/matchExpressions/type',
@@ -28512,15 +28530,15 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be array',
                         };
                         if (vErrors === null) {
-                          vErrors = [err28];
+                          vErrors = [err29];
                         } else {
-                          vErrors.push(err28);
+                          vErrors.push(err29);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err29 = {
+                    const err30 = {
                       instancePath: instancePath + '/spec/uplinks/' + i0 + '/nodeSelector',
                       schemaPath: '#/properties/spec/properties/uplinks/items/properties/nodeSelector/type',
                       keyword: 'type',
@@ -28528,18 +28546,18 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err29];
+                      vErrors = [err30];
                     } else {
-                      vErrors.push(err29);
+                      vErrors.push(err30);
                     }
                     errors++;
                   }
                 }
-                if (data5.interface !== undefined) {
-                  const data15 = data5.interface;
-                  if (typeof data15 === 'string') {
-                    if (data15.length > 64) {
-                      const err30 = {
+                if (data6.interface !== undefined) {
+                  const data16 = data6.interface;
+                  if (typeof data16 === 'string') {
+                    if (data16.length > 64) {
+                      const err31 = {
                         instancePath: instancePath + '/spec/uplinks/' + i0 + '/interface',
                         schemaPath: '#/properties/spec/properties/uplinks/items/properties/interface/maxLength',
                         keyword: 'maxLength',
@@ -28547,36 +28565,19 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 64 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err30];
+                        vErrors = [err31];
                       } else {
-                        vErrors.push(err30);
+                        vErrors.push(err31);
                       }
                       errors++;
                     }
                   } else {
-                    const err31 = {
+                    const err32 = {
                       instancePath: instancePath + '/spec/uplinks/' + i0 + '/interface',
                       schemaPath: '#/properties/spec/properties/uplinks/items/properties/interface/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err31];
-                    } else {
-                      vErrors.push(err31);
-                    }
-                    errors++;
-                  }
-                }
-                if (data5.routed !== undefined) {
-                  if (typeof data5.routed !== 'boolean') {
-                    const err32 = {
-                      instancePath: instancePath + '/spec/uplinks/' + i0 + '/routed',
-                      schemaPath: '#/properties/spec/properties/uplinks/items/properties/routed/type',
-                      keyword: 'type',
-                      params: { type: 'boolean' },
-                      message: 'must be boolean',
                     };
                     if (vErrors === null) {
                       vErrors = [err32];
@@ -28586,11 +28587,11 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data5.shared !== undefined) {
-                  if (typeof data5.shared !== 'boolean') {
+                if (data6.routed !== undefined) {
+                  if (typeof data6.routed !== 'boolean') {
                     const err33 = {
-                      instancePath: instancePath + '/spec/uplinks/' + i0 + '/shared',
-                      schemaPath: '#/properties/spec/properties/uplinks/items/properties/shared/type',
+                      instancePath: instancePath + '/spec/uplinks/' + i0 + '/routed',
+                      schemaPath: '#/properties/spec/properties/uplinks/items/properties/routed/type',
                       keyword: 'type',
                       params: { type: 'boolean' },
                       message: 'must be boolean',
@@ -28603,8 +28604,25 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
+                if (data6.shared !== undefined) {
+                  if (typeof data6.shared !== 'boolean') {
+                    const err34 = {
+                      instancePath: instancePath + '/spec/uplinks/' + i0 + '/shared',
+                      schemaPath: '#/properties/spec/properties/uplinks/items/properties/shared/type',
+                      keyword: 'type',
+                      params: { type: 'boolean' },
+                      message: 'must be boolean',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err34];
+                    } else {
+                      vErrors.push(err34);
+                    }
+                    errors++;
+                  }
+                }
               } else {
-                const err34 = {
+                const err35 = {
                   instancePath: instancePath + '/spec/uplinks/' + i0,
                   schemaPath: '#/properties/spec/properties/uplinks/items/type',
                   keyword: 'type',
@@ -28612,38 +28630,20 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err34];
+                  vErrors = [err35];
                 } else {
-                  vErrors.push(err34);
+                  vErrors.push(err35);
                 }
                 errors++;
               }
             }
           } else {
-            const err35 = {
+            const err36 = {
               instancePath: instancePath + '/spec/uplinks',
               schemaPath: '#/properties/spec/properties/uplinks/type',
               keyword: 'type',
               params: { type: 'array' },
               message: 'must be array',
-            };
-            if (vErrors === null) {
-              vErrors = [err35];
-            } else {
-              vErrors.push(err35);
-            }
-            errors++;
-          }
-        }
-        if (data3.mtu !== undefined) {
-          const data18 = data3.mtu;
-          if (!(typeof data18 == 'number' && !(data18 % 1) && !isNaN(data18) && isFinite(data18))) {
-            const err36 = {
-              instancePath: instancePath + '/spec/mtu',
-              schemaPath: '#/properties/spec/properties/mtu/type',
-              keyword: 'type',
-              params: { type: 'integer' },
-              message: 'must be integer',
             };
             if (vErrors === null) {
               vErrors = [err36];
@@ -28652,29 +28652,32 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
             }
             errors++;
           }
-          if (typeof data18 == 'number' && isFinite(data18)) {
-            if (data18 > 9216 || isNaN(data18)) {
-              const err37 = {
+        }
+        if (data3.mtu !== undefined) {
+          const data19 = data3.mtu;
+          if (!(typeof data19 == 'number' && !(data19 % 1) && !isNaN(data19) && isFinite(data19))) {
+            const err37 = {
+              instancePath: instancePath + '/spec/mtu',
+              schemaPath: '#/properties/spec/properties/mtu/type',
+              keyword: 'type',
+              params: { type: 'integer' },
+              message: 'must be integer',
+            };
+            if (vErrors === null) {
+              vErrors = [err37];
+            } else {
+              vErrors.push(err37);
+            }
+            errors++;
+          }
+          if (typeof data19 == 'number' && isFinite(data19)) {
+            if (data19 > 9216 || isNaN(data19)) {
+              const err38 = {
                 instancePath: instancePath + '/spec/mtu',
                 schemaPath: '#/properties/spec/properties/mtu/maximum',
                 keyword: 'maximum',
                 params: { comparison: '<=', limit: 9216 },
                 message: 'must be <= 9216',
-              };
-              if (vErrors === null) {
-                vErrors = [err37];
-              } else {
-                vErrors.push(err37);
-              }
-              errors++;
-            }
-            if (data18 < 1280 || isNaN(data18)) {
-              const err38 = {
-                instancePath: instancePath + '/spec/mtu',
-                schemaPath: '#/properties/spec/properties/mtu/minimum',
-                keyword: 'minimum',
-                params: { comparison: '>=', limit: 1280 },
-                message: 'must be >= 1280',
               };
               if (vErrors === null) {
                 vErrors = [err38];
@@ -28683,30 +28686,27 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
+            if (data19 < 1280 || isNaN(data19)) {
+              const err39 = {
+                instancePath: instancePath + '/spec/mtu',
+                schemaPath: '#/properties/spec/properties/mtu/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 1280 },
+                message: 'must be >= 1280',
+              };
+              if (vErrors === null) {
+                vErrors = [err39];
+              } else {
+                vErrors.push(err39);
+              }
+              errors++;
+            }
           }
         }
       } else {
-        const err39 = {
+        const err40 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
-          keyword: 'type',
-          params: { type: 'object' },
-          message: 'must be object',
-        };
-        if (vErrors === null) {
-          vErrors = [err39];
-        } else {
-          vErrors.push(err39);
-        }
-        errors++;
-      }
-    }
-    if (data.status !== undefined) {
-      const data19 = data.status;
-      if (!(data19 && typeof data19 == 'object' && !Array.isArray(data19))) {
-        const err40 = {
-          instancePath: instancePath + '/status',
-          schemaPath: '#/properties/status/type',
           keyword: 'type',
           params: { type: 'object' },
           message: 'must be object',
@@ -28719,8 +28719,26 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
         errors++;
       }
     }
+    if (data.status !== undefined) {
+      const data20 = data.status;
+      if (!(data20 && typeof data20 == 'object' && !Array.isArray(data20))) {
+        const err41 = {
+          instancePath: instancePath + '/status',
+          schemaPath: '#/properties/status/type',
+          keyword: 'type',
+          params: { type: 'object' },
+          message: 'must be object',
+        };
+        if (vErrors === null) {
+          vErrors = [err41];
+        } else {
+          vErrors.push(err41);
+        }
+        errors++;
+      }
+    }
   } else {
-    const err41 = {
+    const err42 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -28728,9 +28746,9 @@ function validate24(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err41];
+      vErrors = [err42];
     } else {
-      vErrors.push(err41);
+      vErrors.push(err42);
     }
     errors++;
   }
@@ -28817,6 +28835,8 @@ const schema26 = {
             additionalProperties: false,
           },
         },
+        maxLearnt: { type: 'integer', minimum: 1, maximum: 10000000 },
+        learnExactly: { type: 'array', maxItems: 32, uniqueItems: true, items: { type: 'string', maxLength: 64 } },
         learn: { type: 'array', maxItems: 32, uniqueItems: true, items: { type: 'string', maxLength: 64 } },
       },
       required: ['localASN', 'routers', 'bfd', 'holdSeconds'],
@@ -28980,18 +29000,7 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
           errors++;
         }
         for (const key1 in data3) {
-          if (
-            !(
-              key1 === 'nodeSelector' ||
-              key1 === 'localASN' ||
-              key1 === 'routers' ||
-              key1 === 'passwordKey' ||
-              key1 === 'bfd' ||
-              key1 === 'holdSeconds' ||
-              key1 === 'announce' ||
-              key1 === 'learn'
-            )
-          ) {
+          if (!func2.call(schema26.properties.spec.properties, key1)) {
             const err9 = {
               instancePath: instancePath + '/spec',
               schemaPath: '#/properties/spec/additionalProperties',
@@ -30255,81 +30264,131 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
-        if (data3.learn !== undefined) {
-          const data34 = data3.learn;
-          if (Array.isArray(data34)) {
-            if (data34.length > 32) {
-              const err80 = {
-                instancePath: instancePath + '/spec/learn',
-                schemaPath: '#/properties/spec/properties/learn/maxItems',
+        if (data3.maxLearnt !== undefined) {
+          const data34 = data3.maxLearnt;
+          if (!(typeof data34 == 'number' && !(data34 % 1) && !isNaN(data34) && isFinite(data34))) {
+            const err80 = {
+              instancePath: instancePath + '/spec/maxLearnt',
+              schemaPath: '#/properties/spec/properties/maxLearnt/type',
+              keyword: 'type',
+              params: { type: 'integer' },
+              message: 'must be integer',
+            };
+            if (vErrors === null) {
+              vErrors = [err80];
+            } else {
+              vErrors.push(err80);
+            }
+            errors++;
+          }
+          if (typeof data34 == 'number' && isFinite(data34)) {
+            if (data34 > 10000000 || isNaN(data34)) {
+              const err81 = {
+                instancePath: instancePath + '/spec/maxLearnt',
+                schemaPath: '#/properties/spec/properties/maxLearnt/maximum',
+                keyword: 'maximum',
+                params: { comparison: '<=', limit: 10000000 },
+                message: 'must be <= 10000000',
+              };
+              if (vErrors === null) {
+                vErrors = [err81];
+              } else {
+                vErrors.push(err81);
+              }
+              errors++;
+            }
+            if (data34 < 1 || isNaN(data34)) {
+              const err82 = {
+                instancePath: instancePath + '/spec/maxLearnt',
+                schemaPath: '#/properties/spec/properties/maxLearnt/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 1 },
+                message: 'must be >= 1',
+              };
+              if (vErrors === null) {
+                vErrors = [err82];
+              } else {
+                vErrors.push(err82);
+              }
+              errors++;
+            }
+          }
+        }
+        if (data3.learnExactly !== undefined) {
+          const data35 = data3.learnExactly;
+          if (Array.isArray(data35)) {
+            if (data35.length > 32) {
+              const err83 = {
+                instancePath: instancePath + '/spec/learnExactly',
+                schemaPath: '#/properties/spec/properties/learnExactly/maxItems',
                 keyword: 'maxItems',
                 params: { limit: 32 },
                 message: 'must NOT have more than 32 items',
               };
               if (vErrors === null) {
-                vErrors = [err80];
+                vErrors = [err83];
               } else {
-                vErrors.push(err80);
+                vErrors.push(err83);
               }
               errors++;
             }
-            const len5 = data34.length;
+            const len5 = data35.length;
             for (let i6 = 0; i6 < len5; i6++) {
-              const data35 = data34[i6];
-              if (typeof data35 === 'string') {
-                if (data35.length > 64) {
-                  const err81 = {
-                    instancePath: instancePath + '/spec/learn/' + i6,
-                    schemaPath: '#/properties/spec/properties/learn/items/maxLength',
+              const data36 = data35[i6];
+              if (typeof data36 === 'string') {
+                if (data36.length > 64) {
+                  const err84 = {
+                    instancePath: instancePath + '/spec/learnExactly/' + i6,
+                    schemaPath: '#/properties/spec/properties/learnExactly/items/maxLength',
                     keyword: 'maxLength',
                     params: { limit: 64 },
                     message: 'must NOT have more than 64 characters',
                   };
                   if (vErrors === null) {
-                    vErrors = [err81];
+                    vErrors = [err84];
                   } else {
-                    vErrors.push(err81);
+                    vErrors.push(err84);
                   }
                   errors++;
                 }
               } else {
-                const err82 = {
-                  instancePath: instancePath + '/spec/learn/' + i6,
-                  schemaPath: '#/properties/spec/properties/learn/items/type',
+                const err85 = {
+                  instancePath: instancePath + '/spec/learnExactly/' + i6,
+                  schemaPath: '#/properties/spec/properties/learnExactly/items/type',
                   keyword: 'type',
                   params: { type: 'string' },
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err82];
+                  vErrors = [err85];
                 } else {
-                  vErrors.push(err82);
+                  vErrors.push(err85);
                 }
                 errors++;
               }
             }
-            let i7 = data34.length;
+            let i7 = data35.length;
             let j1;
             if (i7 > 1) {
               const indices1 = {};
               for (; i7--; ) {
-                const item1 = data34[i7];
+                const item1 = data35[i7];
                 if (typeof item1 !== 'string') {
                   continue;
                 }
                 if (typeof indices1[item1] == 'number') {
                   j1 = indices1[item1];
-                  const err83 = {
-                    instancePath: instancePath + '/spec/learn',
-                    schemaPath: '#/properties/spec/properties/learn/uniqueItems',
+                  const err86 = {
+                    instancePath: instancePath + '/spec/learnExactly',
+                    schemaPath: '#/properties/spec/properties/learnExactly/uniqueItems',
                     keyword: 'uniqueItems',
                     params: { i: i7, j: j1 },
                     message: 'must NOT have duplicate items (items ## ' + j1 + ' and ' + i7 + ' are identical)',
                   };
                   if (vErrors === null) {
-                    vErrors = [err83];
+                    vErrors = [err86];
                   } else {
-                    vErrors.push(err83);
+                    vErrors.push(err86);
                   }
                   errors++;
                   break;
@@ -30338,7 +30397,105 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
               }
             }
           } else {
-            const err84 = {
+            const err87 = {
+              instancePath: instancePath + '/spec/learnExactly',
+              schemaPath: '#/properties/spec/properties/learnExactly/type',
+              keyword: 'type',
+              params: { type: 'array' },
+              message: 'must be array',
+            };
+            if (vErrors === null) {
+              vErrors = [err87];
+            } else {
+              vErrors.push(err87);
+            }
+            errors++;
+          }
+        }
+        if (data3.learn !== undefined) {
+          const data37 = data3.learn;
+          if (Array.isArray(data37)) {
+            if (data37.length > 32) {
+              const err88 = {
+                instancePath: instancePath + '/spec/learn',
+                schemaPath: '#/properties/spec/properties/learn/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 32 },
+                message: 'must NOT have more than 32 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err88];
+              } else {
+                vErrors.push(err88);
+              }
+              errors++;
+            }
+            const len6 = data37.length;
+            for (let i8 = 0; i8 < len6; i8++) {
+              const data38 = data37[i8];
+              if (typeof data38 === 'string') {
+                if (data38.length > 64) {
+                  const err89 = {
+                    instancePath: instancePath + '/spec/learn/' + i8,
+                    schemaPath: '#/properties/spec/properties/learn/items/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 64 },
+                    message: 'must NOT have more than 64 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err89];
+                  } else {
+                    vErrors.push(err89);
+                  }
+                  errors++;
+                }
+              } else {
+                const err90 = {
+                  instancePath: instancePath + '/spec/learn/' + i8,
+                  schemaPath: '#/properties/spec/properties/learn/items/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err90];
+                } else {
+                  vErrors.push(err90);
+                }
+                errors++;
+              }
+            }
+            let i9 = data37.length;
+            let j2;
+            if (i9 > 1) {
+              const indices2 = {};
+              for (; i9--; ) {
+                const item2 = data37[i9];
+                if (typeof item2 !== 'string') {
+                  continue;
+                }
+                if (typeof indices2[item2] == 'number') {
+                  j2 = indices2[item2];
+                  const err91 = {
+                    instancePath: instancePath + '/spec/learn',
+                    schemaPath: '#/properties/spec/properties/learn/uniqueItems',
+                    keyword: 'uniqueItems',
+                    params: { i: i9, j: j2 },
+                    message: 'must NOT have duplicate items (items ## ' + j2 + ' and ' + i9 + ' are identical)',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err91];
+                  } else {
+                    vErrors.push(err91);
+                  }
+                  errors++;
+                  break;
+                }
+                indices2[item2] = i9;
+              }
+            }
+          } else {
+            const err92 = {
               instancePath: instancePath + '/spec/learn',
               schemaPath: '#/properties/spec/properties/learn/type',
               keyword: 'type',
@@ -30346,15 +30503,15 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err84];
+              vErrors = [err92];
             } else {
-              vErrors.push(err84);
+              vErrors.push(err92);
             }
             errors++;
           }
         }
       } else {
-        const err85 = {
+        const err93 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -30362,17 +30519,17 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err85];
+          vErrors = [err93];
         } else {
-          vErrors.push(err85);
+          vErrors.push(err93);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data36 = data.status;
-      if (!(data36 && typeof data36 == 'object' && !Array.isArray(data36))) {
-        const err86 = {
+      const data39 = data.status;
+      if (!(data39 && typeof data39 == 'object' && !Array.isArray(data39))) {
+        const err94 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -30380,15 +30537,15 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err86];
+          vErrors = [err94];
         } else {
-          vErrors.push(err86);
+          vErrors.push(err94);
         }
         errors++;
       }
     }
   } else {
-    const err87 = {
+    const err95 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -30396,9 +30553,9 @@ function validate25(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err87];
+      vErrors = [err95];
     } else {
-      vErrors.push(err87);
+      vErrors.push(err95);
     }
     errors++;
   }

@@ -5,7 +5,8 @@ import { type Finding, verdict } from '../../model/verdict.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { decidedAnnouncements } from '../../topology/bgp/announcements.ts';
 import { nodesOfPeer, peersOfNode, reportedBGP, routerName } from '../../topology/bgp/peers.ts';
-import { prefixesOfPeer } from '../../topology/bgp/prefixes.ts';
+import { leftOutAddresses, prefixesOfPeer } from '../../topology/bgp/prefixes.ts';
+import { fitnessOf, impairedVerdict } from '../../topology/health/fitness.ts';
 import type { Report } from '../kind.ts';
 import { programmed } from '../programmed.ts';
 
@@ -36,6 +37,9 @@ const sessionsOn: Derivation<Inputs, readonly Session[], [peer: string, node: st
         const message = `Node ${node} is not ready, so its session with ${router} is unknown.`;
         return { node, router, isUp: false, learnt: 0, finding: conflict ?? { reason: 'NoSession', message } };
       }
+      const impaired = impairedVerdict(node, fitnessOf(world, node));
+      if (impaired?.status === 'Unknown')
+        return { node, router, isUp: false, learnt: 0, finding: conflict ?? impaired };
       const {
         state,
         learnt = 0,
@@ -43,7 +47,7 @@ const sessionsOn: Derivation<Inputs, readonly Session[], [peer: string, node: st
         message,
       } = world.derive(reportedBGP, node)?.sessions.find(isOwn(router)) ?? {};
       const reported = reason && { reason, message: `Node ${node}, router ${router}: ${message ?? reason}` };
-      return { node, router, isUp: state === 'Established', learnt, finding: conflict ?? reported };
+      return { node, router, isUp: state === 'Established', learnt, finding: conflict ?? reported ?? impaired };
     });
   },
 };
@@ -65,7 +69,7 @@ export function report(world: World<Inputs>, name: string): Report | undefined {
       Accepted: verdict('Accepted', first('ASNConflict', 'RouterTaken')),
       ResolvedRefs: verdict('ResolvedRefs', finding ?? first('RefNotFound', 'PasswordInvalid')),
       Programmed: rows,
-      Ready: ready(sessions, failing),
+      Ready: ready(sessions, failing, world.derive(leftOutAddresses, name)),
     },
     status: {
       nodes: nodes.length,
@@ -85,7 +89,7 @@ export function report(world: World<Inputs>, name: string): Report | undefined {
 
 const orAbsent = <T>(list: readonly T[]): readonly T[] | undefined => (list.length > 0 ? list : undefined);
 
-function ready(sessions: readonly Session[], failing: readonly Session[]): Verdict {
+function ready(sessions: readonly Session[], failing: readonly Session[], leftOut: Finding | undefined): Verdict {
   if (sessions.length === 0)
     return {
       status: 'True',
@@ -93,12 +97,13 @@ function ready(sessions: readonly Session[], failing: readonly Session[]): Verdi
       message: 'No node matches spec.nodeSelector. Change it, or label nodes: kubectl get nodes --show-labels',
     };
   const [first] = failing;
-  if (!first) return verdict('Established', undefined);
+  if (!first) return verdict(leftOut?.reason ?? 'Established', undefined, leftOut?.message);
   const { reason, message }: Finding = failing.find(({ finding }) => finding)?.finding ?? {
     reason: 'NodesPending',
     message: `Node ${first.node} has not reported yet. Check that its Subnetes agent runs.`,
   };
-  if (failing.length === sessions.length) return { status: 'False', reason, message };
+  if (failing.length === sessions.length)
+    return { status: reason === 'AgentLost' ? 'Unknown' : 'False', reason, message };
   const count = `${failing.length} of ${sessions.length} sessions ${failing.length === 1 ? 'has' : 'have'} a problem.`;
   return { status: 'True', reason: 'SessionsDown', message: `${count} ${message}` };
 }

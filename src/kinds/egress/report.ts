@@ -8,6 +8,7 @@ import type { World } from '../../store/store.ts';
 import { acceptedSubnetsOf, subnetNetwork } from '../../topology/addressing/subnets.ts';
 import { sourceAddress } from '../../topology/egress/carriers.ts';
 import { type EgressWay, egressWay } from '../../topology/egress/egress-gateways.ts';
+import { carriersTrouble } from '../../topology/egress/gateway-health.ts';
 import { type PodCount, podsOfEgress } from '../../topology/egress/selected-pods.ts';
 import type { Report } from '../kind.ts';
 import { programmed, realised } from '../programmed.ts';
@@ -55,6 +56,8 @@ function ready(
   if (way.finding) return { status: 'False', ...way.finding };
   if (way.state !== 'inForce')
     return { status: 'False', reason: 'NodesPending', message: 'The Gateways take over in a moment.' };
+  const trouble = carriersTrouble(world, way.carriers);
+  if (trouble) return trouble;
   const note = lackingFamily(world, egress, way);
   const owner = `Egress/${egress.meta.name}`;
   if (selected === 0) {

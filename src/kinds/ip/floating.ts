@@ -31,6 +31,7 @@ import { ipReferences } from '../../topology/addressing/ip-references.ts';
 import { sharedAddressFinding } from '../../topology/addressing/shared-addresses.ts';
 import { subnetNetwork } from '../../topology/addressing/subnets.ts';
 import { floatingWay, type Translated } from '../../topology/egress/floating-addresses.ts';
+import { gatewayTrouble } from '../../topology/egress/gateway-health.ts';
 import { natPriority } from '../../topology/egress/priorities.ts';
 import { peersOf, reachesPeer } from '../../topology/peerings/peerings.ts';
 import { translatingNode } from '../../topology/services/distributed-addresses.ts';
@@ -164,6 +165,13 @@ function ready(world: World<Inputs>, key: string, ip: IPFacts): Verdict {
       message: `No node carries Gateway ${name}, which translates this address. Ask the network admin to check it.`,
     };
   const node = translatingNode(world, way);
+  const trouble = gatewayTrouble(world, name, node);
+  if (trouble)
+    return {
+      status: trouble.status,
+      reason: trouble.status === 'False' ? 'GatewayNotReady' : trouble.reason,
+      message: `Packets may not reach this address through Gateway ${name}${node === undefined ? '' : ` on node ${node}`} (${trouble.reason}). Ask the network admin to check it.`,
+    };
   const place = node === undefined ? `Through Gateway ${name}.` : `Through Gateway ${name}, on the pod's node ${node}.`;
   const message = `${place}${idleFamily(world, ip, way.translations)}`;
   return realised(world, `IP/${key}`, { status: 'True', reason: 'Reachable', message });

@@ -11,7 +11,7 @@ import { macOf } from '../../net/mac.ts';
 import { ipOf, map, type Northbound, routerOf, row, uuidOf } from '../../northbound/rows.ts';
 import type { Row } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
-import { type ClusterLink, carriers, clusterLink } from '../../topology/clusters/links.ts';
+import { type ClusterLink, clusterLink, groupMembers } from '../../topology/clusters/links.ts';
 import { hasWayOut } from '../../topology/egress/egress.ts';
 import { borderRouterPriority, routerPriority } from '../../topology/egress/priorities.ts';
 import type { RemotePeering } from '../../topology/peerings/remote.ts';
@@ -164,11 +164,8 @@ function groupRows(context: Northbound, world: World<Inputs>, peering: RemotePee
   const group = uuidOf(context, 'HA_Chassis_Group', owner);
   return [
     row(context, 'HA_Chassis_Group', owner, '', { name: borderName(peering.name) }),
-    ...world
-      .derive(carriers, peering.name)
-      .filter(({ state }) => state)
-      .map(({ name, chassis }, index) =>
-        row(context, 'HA_Chassis', owner, name, { chassis_name: chassis, priority: FIRST - index }, group),
-      ),
+    ...groupMembers(world, peering.name).map(({ name, chassis }, index) =>
+      row(context, 'HA_Chassis', owner, name, { chassis_name: chassis, priority: FIRST - index }, group),
+    ),
   ];
 }

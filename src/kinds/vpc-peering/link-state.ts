@@ -9,6 +9,7 @@ import { borderFinding } from '../../topology/clusters/border-nodes.ts';
 import { type ClusterLink, carriers, clusterLink, linkActivity } from '../../topology/clusters/links.ts';
 import { agreement, type Remote, remote, remoteFinding } from '../../topology/clusters/remote-clusters.ts';
 import { remoteNodes } from '../../topology/clusters/remote-nodes.ts';
+import { fitnessOf, impairedVerdict } from '../../topology/health/fitness.ts';
 import { remotePeeringsWith } from '../../topology/peerings/peerings.ts';
 import { clusterName, type RemotePeering } from '../../topology/peerings/remote.ts';
 
@@ -38,6 +39,9 @@ export function clusterReference(world: World<Inputs>, cluster: string): Finding
 export function linkReady(world: World<Inputs>, peering: RemotePeering, unknownRange: string | undefined): Verdict {
   const link = world.derive(clusterLink, peering.name);
   if (!link) return verdict('Ready', lackOfConsent(world, peering));
+  const { node } = world.derive(linkActivity, peering.name);
+  const impaired = node === undefined ? undefined : impairedVerdict(node, fitnessOf(world, node));
+  if (impaired) return impaired;
   const down = borderFinding(world, peering.cluster) ?? linkFinding(world, link);
   if (down) return verdict('Ready', down);
   const { vpc, peer, cluster, cidrs, peerCidrs, leftOut } = peering;
@@ -126,6 +130,11 @@ function linkFinding(world: World<Inputs>, { peering, own, isEncrypted }: Cluste
       `No border node has taken the link yet. If this stays, see the log of ovn-controller on node ${first.name}.`,
     );
   const addresses = usable.map(({ address }) => address).join(' or ');
+  const unheard = world.get('RemoteCluster', cluster)?.lastFailure;
+  if (unheard)
+    return down(
+      `Node ${node} has no BFD session with ${addresses} of cluster ${cluster}. These addresses may be outdated, because that cluster cannot be read (${unheard.reason}). Repair that first: kubectl describe vclus ${cluster}`,
+    );
   return down(
     `Node ${node} (${first.address}) has no BFD session with ${addresses} of cluster ${cluster}. Open UDP ${linkPorts[isEncrypted ? 'encrypted' : 'clear']} between them in both directions. Behind NAT, write spec.tunnel.externalAddress of the NodeNetworks.`,
   );

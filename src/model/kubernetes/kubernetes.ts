@@ -3,7 +3,7 @@
  * NetworkPolicies. Field names and meanings are those of the Kubernetes API reference (core/v1, discovery.k8s.io/v1, networking.k8s.io/v1).
  */
 
-import { balancedLabel } from '../../api/group.ts';
+import { agentAwayReason, balancedLabel } from '../../api/group.ts';
 import type { LabelSelector } from '../../api/index.ts';
 import { canonicalAddress, canonicalCidr, parseLooseAddress } from '../../net/loose.ts';
 import type { BackupFacts } from '../backup-note.ts';
@@ -74,8 +74,10 @@ export interface PodFacts {
   readonly statefulSet?: StatefulSetReference;
   /** The virtual machine that runs in it. */
   readonly virtualMachine?: VirtualMachineReference;
-  /** The address that its kubelet reports. It counts only on foreign nodes, where pods have no IP. */
+  /** The address that its kubelet reports. It stands in for the IP only on foreign nodes. */
   readonly ipv4?: string;
+  /** The reported address of a pod without IPv4. */
+  readonly ipv6?: string;
 }
 
 /** A namespace. */
@@ -98,6 +100,8 @@ export interface NodeFacts {
   readonly outOfService: boolean;
   /** Cordoned, as before a drain. */
   readonly cordoned?: true;
+  /** Present if the pod of its agent has not been ready for half a minute. */
+  readonly isAgentAway?: true;
   /** Its IPv4 range, and its annotations of the hybrid overlay. */
   readonly podCidr?: string;
   readonly hybridAnnotations?: Annotations;
@@ -263,6 +267,7 @@ export function podFacts(pod: CoreObject): PodFacts {
     ...(statefulSet ? { statefulSet } : {}),
     ...(virtualMachine ? { virtualMachine } : {}),
     ...(ipv4 ? { ipv4 } : {}),
+    ...(!ipv4 && !pod.spec?.hostNetwork && pod.status?.podIP ? { ipv6: canonicalAddress(pod.status.podIP) } : {}),
   };
 }
 
@@ -310,6 +315,7 @@ export function nodeFacts(node: CoreObject): NodeFacts {
     ready: ready !== 'Unknown' && ready !== 'False',
     outOfService: (node.spec?.taints ?? []).some(({ key }) => key === 'node.kubernetes.io/out-of-service'),
     ...(node.spec?.unschedulable ? { cordoned: true } : {}),
+    ...(node.status?.conditions?.some(({ reason }) => reason === agentAwayReason) ? { isAgentAway: true } : {}),
     ...(podCidr ? { podCidr } : {}),
     ...(hybridAnnotations ? { hybridAnnotations } : {}),
     ...(hugePagesOf(node).length > 0 ? { hasHugePages: true } : {}),

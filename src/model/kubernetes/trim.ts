@@ -1,4 +1,6 @@
 /** Removes the unused fields of pods, namespaces, nodes and StatefulSets as they arrive, to save memory. */
+
+import { agentAwayReason } from '../../api/group.ts';
 import type { KubeObject } from '../../kube/resource.ts';
 import { hybridAnnotationsOf } from '../hybrid/hybrid-annotations.ts';
 import { bandwidthAnnotationsOf } from './bandwidth.ts';
@@ -14,7 +16,8 @@ const mirrorMark = 'kubernetes.io/config.mirror';
 export function trimmed(object: KubeObject): KubeObject {
   const { apiVersion, kind, spec, status } = object as KubeObject & CoreObject;
   const containers = (list: readonly Container[] | undefined) => list?.map(readFields);
-  const [podCIDR, podIP] = [podCidrOf(object as CoreObject), podIPv4Of(object as CoreObject)];
+  const podCIDR = podCidrOf(object as CoreObject);
+  const podIP = podIPv4Of(object as CoreObject) ?? (spec?.hostNetwork ? undefined : status?.podIP);
   const hugePages = hugePagesOf(object as CoreObject);
   const small = {
     apiVersion,
@@ -36,7 +39,7 @@ export function trimmed(object: KubeObject): KubeObject {
       addresses: status?.addresses,
       daemonEndpoints: status?.daemonEndpoints,
       ...(hugePages.length > 0 ? { allocatable: Object.fromEntries(hugePages) } : {}),
-      conditions: status?.conditions?.filter(({ type }) => type === 'Ready'),
+      conditions: status?.conditions?.filter(({ type, reason }) => type === 'Ready' || reason === agentAwayReason),
       ...(podIP ? { podIP } : {}),
     },
   };

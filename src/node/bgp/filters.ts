@@ -71,7 +71,10 @@ export function inboundMap(speaker: Speaker, session: Session, family: Family): 
   return routeMap(family, [
     {
       deny: [...inFamily(speaker.own, family).map(within), ...announced],
-      permit: inFamily(session.learn, family).map(within),
+      permit: [
+        ...inFamily(session.learn, family).map(within),
+        ...inFamily(session.learnExactly, family).map(formatCidr),
+      ],
       set: ['community no-advertise', `table ${learntRoutesTable}`],
     },
   ]);
@@ -96,6 +99,19 @@ export function outboundMap(speaker: Speaker, session: Session, family: Family):
     return { deny: pods.map(within), permit: networks.map(hostsOf), set };
   });
   return routeMap(family, clauses);
+}
+
+/** How much longer the path of a last resort is. That is more than the detour to another rack adds. */
+const LAST_RESORT_PREPEND = 6;
+
+/** The same prefixes with attributes for which routers prefer any other node. */
+export function lastResortMap(speaker: Speaker, session: Session, family: Family): Filter {
+  const entries = session.entries.map((entry) => ({
+    ...entry,
+    localPreference: 0,
+    prepend: (entry.prepend ?? 0) + LAST_RESORT_PREPEND,
+  }));
+  return outboundMap(speaker, { ...session, entries }, family);
 }
 
 function attributesOf({ asn, node }: Speaker, session: Session, entry: Entry, family: Family): readonly string[] {

@@ -30,7 +30,8 @@ const identityOf = ({ path, text }: ConfigLine): string =>
 
 /** What a line sets. A line with another value replaces it, and removing it afterwards would remove the new one. */
 function settingOf(line: ConfigLine): string {
-  const pattern = /^(neighbor \S+ (?:interface|remote-as|password|ebgp-multihop|timers connect|timers|bfd profile))/;
+  const pattern =
+    /^(neighbor \S+ (?:interface|remote-as|password|ebgp-multihop|timers connect|timers|bfd profile|maximum-prefix))/;
   const map = /^(neighbor \S+ route-map) \S+ (in|out)$/.exec(line.text);
   return identityOf({
     path: line.path,

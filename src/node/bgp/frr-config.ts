@@ -4,8 +4,8 @@
  */
 import type { NetworkConfigBfd } from '../../api/index.ts';
 import type { Family } from '../../net/address.ts';
-import { evpnMaps, inboundMap, outboundMap } from './filters.ts';
-import { type Neighbour, nameOfNeighbour, type Session, type Speaker } from './speaker.ts';
+import { evpnMaps, inboundMap, lastResortMap, outboundMap } from './filters.ts';
+import { learnsFamily, type Neighbour, nameOfNeighbour, type Session, type Speaker } from './speaker.ts';
 
 /** The folder that the speaker shares with the agent, within the agent's own. */
 export const speakerFolder = 'bgp';
@@ -36,7 +36,7 @@ export function bgpdConfig(speaker: Speaker, prefixes: readonly string[], passwo
     }));
     const evpn = evpnMaps(session);
     const maps = [...unicast, ...(evpn ? [{ family: 'evpn', ...evpn }] : [])];
-    return [{ name, maps, lines: neighbourLines(speaker, session, session.neighbour, password) }];
+    return [{ name, session, maps, lines: neighbourLines(speaker, session, session.neighbour, password) }];
   });
   const filters = sessions.flatMap(({ maps }) => maps).flatMap(({ inbound, outbound }) => [inbound, outbound]);
   const familyLines = (family: Family | 'evpn'): readonly string[] => [
@@ -44,12 +44,15 @@ export function bgpdConfig(speaker: Speaker, prefixes: readonly string[], passwo
     ...prefixes
       .filter((prefix) => (prefix.includes(':') ? 'ipv6' : 'ipv4') === family)
       .map((prefix) => `  network ${prefix}`),
-    ...sessions.flatMap(({ name, maps }) =>
+    ...sessions.flatMap(({ name, session, maps }) =>
       maps
         .filter((each) => each.family === family)
         .flatMap(({ inbound, outbound }) => [
           `  neighbor ${name} route-map ${inbound.name} in`,
           `  neighbor ${name} route-map ${outbound.name} out`,
+          ...(family === 'evpn' || learnsFamily(session, family)
+            ? [`  neighbor ${name} maximum-prefix ${Number(session.maxLearnt)} restart 1`]
+            : []),
           // Last: the session begins with it.
           `  neighbor ${name} activate`,
         ]),
@@ -77,6 +80,25 @@ export function bgpdConfig(speaker: Speaker, prefixes: readonly string[], passwo
     ...(sessions.some(({ maps }) => maps.some(({ family }) => family === 'evpn')) ? familyLines('evpn') : []),
     'exit',
   ];
+}
+
+/** The commands that the speaker gives bgpd when its agent is lost. They need the prefix lists of {@link bgpdConfig}. The next agent undoes them. */
+export function lastResortCommands(speaker: Speaker): readonly string[] {
+  return speaker.sessions.flatMap((session) => {
+    const { neighbour } = session;
+    if (!neighbour) return [];
+    return session.families.flatMap((family) => {
+      const { name, lines } = lastResortMap(speaker, session, family);
+      return [
+        ...lines.filter((line) => !/^ip(v6)? prefix-list /.test(line)),
+        `router bgp ${Number(speaker.asn)}`,
+        ` address-family ${family} unicast`,
+        `  neighbor ${nameOfNeighbour(neighbour)} route-map ${name} out`,
+        ' exit-address-family',
+        'exit',
+      ];
+    });
+  });
 }
 
 function neighbourLines(

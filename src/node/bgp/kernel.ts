@@ -9,7 +9,7 @@ import { offersOf } from '../../topology/bgp/prefixes.ts';
 import { nodeAttachments } from '../attachments/node-attachments.ts';
 import type { AgentInputs } from '../facts.ts';
 import { routedDevices } from '../routed/uplinks.ts';
-import { entriesOfSpeaker, nodeSpeaker, type Speaker } from './speaker.ts';
+import { entriesOfSpeaker, learnsFamily, nodeSpeaker, type Speaker } from './speaker.ts';
 
 const families = ['ipv4', 'ipv6'] as const;
 
@@ -61,7 +61,7 @@ function loopGuard(
 export function learntRules({ sessions }: Speaker, interfaces: readonly string[]): readonly Rule[] {
   const { own, learnt } = learntRulePriorities;
   return families
-    .filter((family) => sessions.some(({ learn }) => learn.some((each) => each.family === family)))
+    .filter((family) => sessions.some((session) => learnsFamily(session, family)))
     .flatMap((family) =>
       interfaces.flatMap((from): readonly Rule[] => [
         { kind: 'Rule', family, priority: own, from, table: 'main' },

@@ -15,6 +15,7 @@ export interface ShownNeighbour {
   readonly bgpState?: string;
   readonly bgpTimerUpEstablishedEpoch?: number;
   readonly lastResetDueTo?: string;
+  readonly prefixesConfigExceedMax?: boolean;
   readonly lastNotificationReason?: string;
   readonly gracefulRestartInfo?: { readonly endOfRibRecv?: Readonly<Record<string, boolean>> };
   readonly peerBfdInfo?: { readonly status?: string };
@@ -34,6 +35,8 @@ export interface Seen {
   /** The node's interfaces. */
   readonly interfaces: ReadonlySet<string>;
   readonly isBfdPortTaken: boolean;
+  /** Whether the speaker is of a release that notices the loss of its agent. */
+  readonly watchesAgent?: boolean;
   readonly prefixes: readonly string[];
 }
 
@@ -73,6 +76,7 @@ function sessionStatus(session: Session, seen: Seen, since: string | undefined):
         ? since
         : new Date(began).toISOString().replace('.000', ''),
     ...(session.hasBfd ? { bfd: shown.peerBfdInfo?.status === 'Up' ? 'Up' : 'Down' } : {}),
+    ...(seen.watchesAgent ? { yields: true } : {}),
     announced: families.reduce((sum, each) => sum + (each.sentPrefixCounter ?? 0), 0),
     learnt: families.reduce((sum, each) => sum + (each.acceptedPrefixCounter ?? 0), 0),
   };
@@ -95,6 +99,11 @@ function problemOf(session: Session, seen: Seen, shown: ShownNeighbour | undefin
     return {
       reason: 'InterfaceNotFound',
       message: `The node has no NIC ${neighbour.interface}. Correct spec.routers, or select other nodes.`,
+    };
+  if (shown?.prefixesConfigExceedMax)
+    return {
+      reason: 'TooManyRoutes',
+      message: `The router has sent more than ${session.maxLearnt} routes of one family, so the session has ended. It is tried again every minute. Narrow spec.learn, use spec.learnExactly, or raise spec.maxLearnt.`,
     };
   if (shown?.bgpState !== 'Established') {
     const refusal = seen.refusals.get(nameOfNeighbour(neighbour));

@@ -9,10 +9,8 @@ import type { Derivation, World } from '../../store/store.ts';
 import { configOf } from '../../topology/addressing/join-network.ts';
 import { type Entry, entriesInForce } from '../../topology/bgp/announcements.ts';
 import { type PeerSession, peersOfNode, routerName, routerTaken } from '../../topology/bgp/peers.ts';
-import { prefixesFrom } from '../../topology/bgp/prefixes.ts';
 import { nodeAttachments } from '../attachments/node-attachments.ts';
 import { type AgentInputs, local } from '../facts.ts';
-import { routedPrefixesFor } from '../routed/routes.ts';
 
 /** The other end of a session: an address, a NIC (unnumbered), or a link-local address on a NIC. */
 export type Neighbour =
@@ -21,6 +19,9 @@ export type Neighbour =
 
 /** What FRR calls a neighbour. */
 export const nameOfNeighbour = (neighbour: Neighbour): string => neighbour.address ?? neighbour.interface;
+
+/** Below the Internet's table in either family, and above the 140,000 routes with which nodes worked before there was a limit. */
+const DEFAULT_MAX_LEARNT = 150_000;
 
 /** One session of a node. */
 export interface Session {
@@ -38,6 +39,8 @@ export interface Session {
   readonly families: readonly Family[];
   readonly entries: readonly Entry[];
   readonly learn: readonly Cidr[];
+  readonly learnExactly: readonly Cidr[];
+  readonly maxLearnt: number;
 }
 
 /** The speaker of a node that has sessions. */
@@ -98,6 +101,8 @@ function sessionOf(
     families: family ? [family] : (['ipv4', 'ipv6'] as const),
     entries: world.derive(entriesInForce, peer),
     learn: (spec.learn ?? []).flatMap((text) => parseCidr(text) ?? []),
+    learnExactly: (spec.learnExactly ?? []).flatMap((text) => parseCidr(text) ?? []),
+    maxLearnt: spec.maxLearnt ?? DEFAULT_MAX_LEARNT,
   };
   if (name !== undefined && holder) return { ...common, finding: routerTaken(node, name, holder.peer) };
   if (neighbour) return { ...common, neighbour };
@@ -144,16 +149,6 @@ function routerIdOf(world: World<AgentInputs>, node: string): string {
 export const entriesOfSpeaker = ({ sessions }: Speaker): readonly Entry[] =>
   [...new Map(sessions.map(({ peer, entries }) => [peer, entries])).values()].flat();
 
-/** The prefixes that a node announces in any session, sorted. None while its Open vSwitch has ended. */
-export const nodePrefixes: Derivation<AgentInputs, readonly string[]> = {
-  name: 'nodePrefixes',
-  compute(world, node) {
-    const speaker = world.derive(nodeSpeaker, node);
-    if (!speaker || world.get('OpenVSwitch', local)?.switchEnded) return [];
-    const all = entriesOfSpeaker(speaker).flatMap((entry) => [
-      ...prefixesFrom(world, node, entry),
-      ...routedPrefixesFor(world, node, entry),
-    ]);
-    return [...new Set(all)].sort();
-  },
-};
+/** Whether a session accepts any route of a family. */
+export const learnsFamily = ({ learn, learnExactly }: Session, family: Family): boolean =>
+  [...learn, ...learnExactly].some((each) => each.family === family);

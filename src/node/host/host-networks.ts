@@ -3,6 +3,7 @@
  * agent reports them, and installs no route into a Vpc that overlaps one of them.
  */
 import type { NodeNetworkHostNetwork } from '../../api/index.ts';
+import { maxMainRoutes } from '../../kernel/listings.ts';
 import { type HostNetwork, parseHostNetworks, wouldCut } from '../../model/addressing/host-networks.ts';
 import { parseCidr } from '../../net/cidr.ts';
 import type { Derivation } from '../../store/store.ts';
@@ -57,6 +58,13 @@ const MOST_HOST_NETWORKS = 128;
 
 /** Reports what the node uses itself, so that the controller keeps Subnets away from it. */
 export const hostNetworksHealth: NodeFeature = {
+  *findings(world, node) {
+    if (world.get('Host', local)?.hasUnreadRoutes)
+      yield {
+        reason: 'RoutesUnread',
+        message: `The main routing table of node ${node} has more than ${maxMainRoutes} routes of one family. Subnets are checked for overlaps only with its connected networks, default gateways and servers. Move the other routes into another table.`,
+      };
+  },
   status(world, node) {
     const known = world.get('Host', local)?.routes && world.derive(hostNetworks, node);
     return { hostNetworks: known?.slice(0, MOST_HOST_NETWORKS).map(({ range: _range, ...network }) => network) };

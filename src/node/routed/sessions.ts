@@ -1,20 +1,26 @@
 /** A routed Gateway on a node without a BGP session is unreachable. The node then reports its uplink as down, and the Gateway moves. */
 import type { NodeNetworkProviderNetwork } from '../../api/index.ts';
-import { parseAddress } from '../../net/address.ts';
+import { type Family, parseAddress } from '../../net/address.ts';
 import { contains } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { entriesInForce } from '../../topology/bgp/announcements.ts';
-import { isSelected } from '../../topology/bgp/peers.ts';
+import { carriesFamily, isSelected } from '../../topology/bgp/peers.ts';
+import { sessionFaults } from '../../topology/health/fitness.ts';
 import { type AgentInputs, local } from '../facts.ts';
 import { type RoutedUplink, routedUplinks } from './uplinks.ts';
 
 /** A routed uplink whose Gateways no router hears of. */
 export interface Silence {
   readonly network: string;
-  readonly message: string;
+  /** The families without a session, if another family has one. The uplink then stays up, and only better nodes take the Gateways. */
+  readonly families: readonly Family[];
+  /** Why the uplink is down, if no family has a session. */
+  readonly message: string | undefined;
   /** How long that may last, in milliseconds. */
   readonly patienceMs: number;
 }
+
+const families = ['ipv4', 'ipv6'] as const;
 
 /** Routers keep the routes of a speaker that restarts for a minute. */
 const patience = { session: 10_000, speaker: 60_000 } as const;
@@ -27,20 +33,35 @@ export const silences: Derivation<AgentInputs, readonly Silence[] | undefined> =
     if (uplinks.length === 0) return [];
     const speaker = world.get('BGP', local);
     if (!speaker) return undefined;
-    return uplinks.flatMap((uplink) => {
+    return uplinks.flatMap((uplink): readonly Silence[] => {
       const { network } = uplink;
       const peers = announcersOf(world, uplink);
       const sessions = (speaker.status?.sessions ?? []).filter(({ peer }) => peers.includes(peer));
-      if (peers.length === 0 || sessions.some(({ state }) => state === 'Established')) return [];
+      if (peers.length === 0) return [];
+      const up = sessions.filter(({ state }) => state === 'Established');
+      if (up.length > 0) {
+        const isIn = (some: typeof sessions, family: Family) => some.some((each) => carriesFamily(world, each, family));
+        const silent = families.filter((family) => isIn(sessions, family) && !isIn(up, family));
+        const before = world.get('NodeNetwork', node)?.trafficFaults ?? [];
+        const patienceMs = silent.some((family) => before.includes(sessionFaults[family])) ? 0 : patience.session;
+        return silent.length === 0 ? [] : [{ network, families: silent, message: undefined, patienceMs }];
+      }
       const own = peers.find((peer) => world.derive(isSelected, peer, node));
       if (own === undefined) {
         const message = `No BGPPeer that announces its Subnets selects this node. Change the nodeSelector of BGPPeer ${peers[0]}, or leave the node out of spec.uplinks.`;
-        return [{ network, message, patienceMs: 0 }];
+        return [{ network, families: [], message, patienceMs: 0 }];
       }
       const message = `The node has no BGP session that announces its Subnets. See kubectl describe vbgp ${own}`;
       const isRestarting = sessions.every(({ reason }) => reason === 'SpeakerMissing');
       const wasDown = reported(world, node, network)?.state === 'LinkDown';
-      return [{ network, message, patienceMs: wasDown ? 0 : isRestarting ? patience.speaker : patience.session }];
+      return [
+        {
+          network,
+          families: [],
+          message,
+          patienceMs: wasDown ? 0 : isRestarting ? patience.speaker : patience.session,
+        },
+      ];
     });
   },
 };

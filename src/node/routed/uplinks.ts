@@ -96,7 +96,10 @@ function uplinkObjects({ network, mtu, subnets }: RoutedUplink, isUserspace: boo
   const mac = `0a:5b:${createHash('sha256').update(network).digest('hex').slice(0, 8).match(/../g)!.join(':')}`;
   return [
     { kind: 'Veth', name: own, peer: port, mac },
-    guardOf(own),
+    guardOf(
+      own,
+      subnets.flatMap(({ addresses }) => addresses),
+    ),
     ...forwarding,
     // A Gateway answers before the node has a route to it.
     sysctl(`net/ipv4/conf/${own}/rp_filter`, 2),
@@ -110,7 +113,7 @@ function uplinkObjects({ network, mtu, subnets }: RoutedUplink, isUserspace: boo
 }
 
 /** The uplink leads into the node's routing, which has routes into Vpcs. Pods behind a Gateway must use them only for Services. */
-function guardOf(device: string): Table {
+function guardOf(device: string, addresses: readonly string[]): Table {
   const from = `iifname "${device}"`;
   return table(`subnetes-${device}`, [
     ...chain('forward', 'type filter hook forward priority filter; policy accept;', [
@@ -118,6 +121,14 @@ function guardOf(device: string): Table {
       `${from} ct status dnat accept`,
       `${from} oifname "ovn*" drop`,
       `${from} oifname ${cables} drop`,
+    ]),
+    // The node has these addresses only as a router. No firewall of the fabric would see connections to its servers there.
+    ...chain('input', 'type filter hook input priority filter; policy accept;', [
+      `${from} ct state { established, related } accept`,
+      `${from} meta l4proto { icmp, ipv6-icmp } accept`,
+      ...addresses.map(
+        (address) => `${from} ${address.includes(':') ? 'ip6' : 'ip'} daddr ${hostPrefix(address)} drop`,
+      ),
     ]),
     // Two Gateways on one node talk through it. A redirect would reach their pods.
     ...chain('output', 'type filter hook output priority filter; policy accept;', [

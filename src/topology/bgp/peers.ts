@@ -2,13 +2,14 @@
  * Which sessions a node has. A node has one AS number, and one session with a router. Conflicts are decided node by node, and what the node's
  * status lists is the incumbent. So a wrong BGPPeer, or a wrong edit of one, ends no session.
  */
-import type { BGPRouter, NodeNetworkBGP } from '../../api/index.ts';
+import type { BGPRouter, NodeNetworkBGP, NodeNetworkBGPSession } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { hasForeignLabels } from '../../model/hybrid/foreign-nodes.ts';
 import { selects } from '../../model/kubernetes/selector.ts';
 import { precedes } from '../../model/precedence.ts';
 import type { Finding } from '../../model/verdict.ts';
-import type { Derivation } from '../../store/store.ts';
+import { type Family, familyOf } from '../../net/address.ts';
+import type { Derivation, World } from '../../store/store.ts';
 
 /** One router of one BGPPeer, on one node. */
 export interface PeerSession {
@@ -28,6 +29,13 @@ export interface NodePeers {
 /** A router as statuses and messages name it. It is stored in clusters: never change it. */
 export const routerName = ({ address, interface: device, defaultGateway }: BGPRouter): string =>
   address ?? device ?? `default gateway (${defaultGateway})`;
+
+/** Whether a reported session is one for routes of a family. An unnumbered session carries both. */
+export function carriesFamily(world: World<Inputs>, session: NodeNetworkBGPSession, family: Family): boolean {
+  const router = world.get('BGPPeer', session.peer)?.spec.routers.find((each) => routerName(each) === session.router);
+  if (router?.address !== undefined) return familyOf(router.address) === family;
+  return router !== undefined && (router.defaultGateway?.toLowerCase() ?? family) === family;
+}
 
 /** Whether a BGPPeer selects a node. */
 export const isSelected: Derivation<Inputs, boolean, [peer: string, node: string]> = {

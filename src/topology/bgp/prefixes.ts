@@ -2,8 +2,8 @@
 
 import type { Inputs } from '../../model/facts.ts';
 import { gatewaysOfSubnet, ipsByGateway, ipsOfSubnet } from '../../model/indexes.ts';
-import { labelOf } from '../../model/kubernetes/selector.ts';
-import { parseAddress } from '../../net/address.ts';
+import type { Finding } from '../../model/verdict.ts';
+import { formatAddress, parseAddress } from '../../net/address.ts';
 import { type Cidr, formatCidr, networkOfOne, overlaps, parseCidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { gatewayWay } from '../egress/gateways.ts';
@@ -11,13 +11,18 @@ import { ofBalancedServices } from '../services/balanced-shards.ts';
 import { endpointsOfService, isForwarded } from '../services/services.ts';
 import { decidedAnnouncements, type Entry, entriesInForce, entriesOf } from './announcements.ts';
 import { nodesOfPeer } from './peers.ts';
+import { otherHolder } from './taken-addresses.ts';
 
 /** A prefix, and the nodes at which its packets should arrive. */
 export interface Offer {
   readonly prefix: string;
   readonly network: Cidr;
-  /** Absent: any node that is not drained. */
+  /** Absent: any node. */
   readonly nodes?: readonly string[];
+  /** The nodes that can still serve it, because their terminating endpoints do. */
+  readonly leaving?: readonly string[];
+  /** Present if the address is somebody else's: why it is not announced. */
+  readonly refusal?: string;
 }
 
 const offer = (network: Cidr, nodes?: readonly string[]): Offer => ({
@@ -47,11 +52,21 @@ const offersOfService: Derivation<Inputs, readonly Offer[]> = {
       if (!address) return [];
       const network = networkOfOne(address);
       if (service.pooled && world.derive(externalNetworks, '').some((each) => overlaps(each, network))) return [];
+      const holder = otherHolder(world, service, formatAddress(address));
+      if (holder !== undefined)
+        return [
+          {
+            ...offer(network),
+            refusal: `The address ${formatAddress(address)} of Service ${key} belongs to ${holder}, so it is not announced.`,
+          },
+        ];
       if (!service.externalLocal) return [offer(network)];
       const endpoints = world.derive(endpointsOfService, key).filter(({ family }) => family === address.family);
-      const ready = endpoints.filter((each) => each.ready);
-      const chosen = ready.length > 0 ? ready : endpoints.filter(({ serving, terminating }) => serving && terminating);
-      return [offer(network, [...new Set(chosen.flatMap(({ node }) => node ?? []))].sort())];
+      const nodesOf = (some: typeof endpoints): readonly string[] =>
+        [...new Set(some.flatMap(({ node }) => node ?? []))].sort();
+      const ready = nodesOf(endpoints.filter((each) => each.ready));
+      const leaving = nodesOf(endpoints.filter(({ serving, terminating }) => serving && terminating));
+      return [ready.length > 0 ? { ...offer(network, ready), leaving } : offer(network, leaving)];
     });
   },
 };
@@ -74,7 +89,8 @@ export function offersOf(world: World<Inputs>, entry: Entry): readonly Offer[] {
   const { subnet, networks, hostRoutes, nextHops, from } = entry;
   if (from === 'Gateways') return [];
   const isInside = ({ network }: Offer): boolean => networks.some((each) => overlaps(each, network));
-  if (subnet === undefined) return offersOfServices(world).filter(isInside);
+  if (subnet === undefined)
+    return offersOfServices(world).filter((each) => each.refusal === undefined && isInside(each));
   const hasNextHop = ({ family }: Cidr) => nextHops?.some((text) => parseAddress(text)?.family === family) ?? true;
   const ips = hostRoutes && !nextHops ? world.list(ipsOfSubnet, subnet) : [];
   return [
@@ -109,34 +125,26 @@ function routedOffersOf(
   return world.list(gatewaysOfSubnet, external).flatMap((name) => world.derive(offersOfGateway, name));
 }
 
-/** Whether a node should get no traffic that other nodes can take. */
-const isDrained: Derivation<Inputs, boolean> = {
-  name: 'isDrainedForBGP',
+/** For the controller: the addresses of Services that a BGPPeer would announce if they were not somebody else's. */
+export const leftOutAddresses: Derivation<Inputs, Finding | undefined> = {
+  name: 'leftOutAddresses',
   compute(world, name) {
-    const node = world.get('Node', name);
-    if (!node?.ready || node.cordoned) return true;
-    return labelOf(node.labels, 'node.kubernetes.io/exclude-from-external-load-balancers') !== undefined;
+    const entries = world
+      .derive(entriesInForce, name)
+      .filter(({ subnet, from }) => subnet === undefined && from === 'Nodes');
+    const networks = entries.flatMap((entry) => entry.networks);
+    const [first, ...others] = (networks.length === 0 ? [] : offersOfServices(world))
+      .filter(({ refusal, network }) => refusal !== undefined && networks.some((each) => overlaps(each, network)))
+      .map(({ refusal }) => refusal)
+      .sort();
+    if (first === undefined) return undefined;
+    const more = others.length === 0 ? '' : ` The same holds for ${others.length} more.`;
+    return {
+      reason: 'AddressesLeftOut',
+      message: `${first}${more} Give the Service another address, or narrow the entry of announce.`,
+    };
   },
 };
-
-/** Whether a node that is not drained announces an entry, for any BGPPeer. */
-const hasAnnouncer: Derivation<Inputs, boolean, [entry: string]> = {
-  name: 'hasAnnouncer',
-  compute: (world, id) =>
-    world
-      .all('BGPPeer')
-      .filter((name) => world.get('BGPPeer', name)?.accepted)
-      .filter((name) => world.derive(entriesInForce, name).some((entry) => entry.id === id))
-      .some((name) => world.derive(nodesOfPeer, name).some((node) => !world.derive(isDrained, node))),
-};
-
-/** The prefixes of an entry that a selected node announces. A drain never takes the last route to one away. */
-export function prefixesFrom(world: World<Inputs>, node: string, entry: Entry): readonly string[] {
-  const takesAny = !world.derive(isDrained, node) || !world.derive(hasAnnouncer, entry.id);
-  return offersOf(world, entry)
-    .filter(({ nodes }) => nodes?.includes(node) ?? takesAny)
-    .map(({ prefix }) => prefix);
-}
 
 /** Orders networks: IPv4 first, then by address, then the larger first. */
 export const byAddress = (a: Cidr, b: Cidr): number =>

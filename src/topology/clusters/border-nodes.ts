@@ -10,6 +10,7 @@ import type { Derivation, World } from '../../store/store.ts';
 import { reportedChassis } from '../addressing/chassis-names.ts';
 import { configOf } from '../addressing/join-network.ts';
 import { nodeObstacle, weight } from '../egress/gateway-placement.ts';
+import { type Fitness, fitnessOf, rankOf } from '../health/fitness.ts';
 import { isForeignAddress } from './heard.ts';
 import { remote } from './remote-clusters.ts';
 
@@ -22,7 +23,7 @@ export interface BorderNode {
   readonly address: string;
   /** The MTU of its network, if its agent has told. */
   readonly mtu: number | undefined;
-  readonly isCordoned: boolean;
+  readonly fitness: Fitness;
 }
 
 /** A node as a border node, or why it cannot be one. Its agent chooses no address: it may be that of any other host. */
@@ -38,7 +39,7 @@ const candidate: Derivation<Inputs, BorderNode | string> = {
     if (!isForeignAddress(address)) return 'It has no address that another cluster can reach.';
     const encapsulation = spec.tunnel?.encapsulation ?? configOf(world)?.spec.encapsulation ?? 'Geneve';
     const mtu = tunnelMtu && tunnelMtu + tunnelOverhead[encapsulation][familyOf(tunnelAddress) ?? 'ipv4'];
-    return { name, chassis: world.derive(reportedChassis, name)!, address, mtu, isCordoned: node.cordoned === true };
+    return { name, chassis: world.derive(reportedChassis, name)!, address, mtu, fitness: fitnessOf(world, name) };
   },
 };
 
@@ -47,7 +48,7 @@ function selectedNodes(world: World<Inputs>, cluster: string): readonly string[]
   return world.all('Node').filter((name) => selects(selector, world.get('Node', name)!.labels));
 }
 
-/** The border nodes for a RemoteCluster: preferred nodes, then the present ones, then others by a hash. Cordoned nodes come last. */
+/** The border nodes for a RemoteCluster: preferred nodes, then the present ones, then others by a hash. Fitness goes before all that. */
 export const borderNodes: Derivation<Inputs, readonly BorderNode[]> = {
   name: 'borderNodes',
   compute(world, cluster) {
@@ -61,15 +62,36 @@ export const borderNodes: Derivation<Inputs, readonly BorderNode[]> = {
       .filter((each) => typeof each !== 'string')
       .map((node) => ({ node, rank: rank(node.name), weight: weight(cluster, node.name) }))
       .sort(
-        (a, b) =>
-          Number(a.node.isCordoned) - Number(b.node.isCordoned) || a.rank - b.rank || compare(b.weight, a.weight),
+        (a, b) => rankOf(a.node.fitness) - rankOf(b.node.fitness) || a.rank - b.rank || compare(b.weight, a.weight),
       );
     // The other cluster tells nodes apart by their addresses.
     const chosen = new Map<string, BorderNode>();
     for (const { node } of eligible)
       if (chosen.size < replicas && !chosen.has(node.address)) chosen.set(node.address, node);
+    // Make before break: a node that is to leave keeps each link until a successor has sessions for it.
+    const linksOn = ({ name }: BorderNode): readonly string[] => world.derive(workingLinks, cluster, name);
+    for (const { node } of eligible) {
+      if (!other.nodes.includes(node.name) || chosen.has(node.address) || node.fitness.grade === 'broken') continue;
+      const covered = new Set([...chosen.values()].flatMap(linksOn));
+      if (chosen.size < MAX_NODES && linksOn(node).some((link) => !covered.has(link))) chosen.set(node.address, node);
+    }
     return [...chosen.values()];
   },
+};
+
+/** `maxItems` of the lists of border nodes. */
+const MAX_NODES = 5;
+
+/** The peerings with a cluster for which a node has had BFD sessions for a while. */
+const workingLinks: Derivation<Inputs, readonly string[], [cluster: string, node: string]> = {
+  name: 'workingLinks',
+  compute: (world, cluster, node) =>
+    (world.get('NodeNetwork', node)?.border?.peerings ?? [])
+      .filter(
+        ({ name, settled, reached }) =>
+          settled && reached.length > 0 && world.get('VpcPeering', name)?.spec.cluster === cluster,
+      )
+      .map(({ name }) => name),
 };
 
 /** Why a RemoteCluster has no border node. */

@@ -6,6 +6,7 @@ import { familyOf } from '../../net/address.ts';
 import { innerAddress, linkKey, linkRoom } from '../../net/cluster-link.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { nodeOfChassis } from '../egress/gateway-placement.ts';
+import { isImpaired, rankOf } from '../health/fitness.ts';
 import { remotePeering } from '../peerings/peerings.ts';
 import type { RemotePeering } from '../peerings/remote.ts';
 import { type BorderNode, borderNodes } from './border-nodes.ts';
@@ -76,9 +77,10 @@ export const carriers: Derivation<Inputs, readonly Carrier[]> = {
       // Without its agent, such a node would go on sending clear packets.
       return { ...node, state: isEncrypted && state?.clear ? undefined : state };
     });
-    const hasRelief = nodes.some((node) => works(node) && !node.isCordoned);
+    const best = Math.min(...nodes.filter(works).map(({ fitness }) => rankOf(fitness)));
+    const hasRelief = nodes.some((node) => works(node) && !isImpaired(node.fitness));
     const isRelieved = (node: Carrier): boolean =>
-      hasRelief && (node.isCordoned || !node.state || (node.state.settled === true && !works(node)));
+      hasRelief && (rankOf(node.fitness) > best || !node.state || (node.state.settled === true && !works(node)));
     const active = world.get('GatewayPort', borderPortName(name))?.isSteady ? claimant(world, name) : undefined;
     const order = [
       ...nodes.filter((node) => node.name === active),
@@ -90,6 +92,13 @@ export const carriers: Derivation<Inputs, readonly Carrier[]> = {
     );
   },
 };
+
+/** The carriers in the OVN group. A broken one leaves it when another works, because a chassis that reaches no other member claims nothing. */
+export function groupMembers(world: World<Inputs>, name: string): readonly Carrier[] {
+  const bridged = world.derive(carriers, name).filter(({ state }) => state);
+  const hasRelief = bridged.some((node) => works(node) && !isImpaired(node.fitness));
+  return bridged.filter(({ fitness }) => !hasRelief || fitness.grade !== 'broken');
+}
 
 /** Where a link is, and whether it carries packets. */
 export interface LinkActivity {

@@ -53,7 +53,7 @@ const isClaimed = (claims: readonly HeldClaim[], text: string): boolean =>
   );
 
 /** The same for the Services of one namespace, which also can't have what others use on a physical network, in their Vpc or in its peers. */
-const holderFor: Derivation<Inputs, string | undefined, [namespace: string, address: string]> = {
+export const holderFor: Derivation<Inputs, string | undefined, [namespace: string, address: string]> = {
   name: 'holderOfExternalIPFor',
   compute(world, namespace, text) {
     const holder = world.derive(holderOf, text);

@@ -1454,6 +1454,11 @@ const cases: Readonly<Record<KindName, readonly Case[]>> = {
     },
     { title: 'a routed uplink', spec: { uplinks: [{ routed: true }] } },
     {
+      title: 'static routes to a NIC',
+      spec: { uplinks: [{ interface: 'eth1' }], staticRoutes: true },
+      says: ['needs routed uplinks'],
+    },
+    {
       title: 'a routed uplink that is shared',
       spec: { uplinks: [{ routed: true, shared: true }] },
       says: ['remove shared'],

@@ -329,7 +329,7 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
   ],
   ProviderNetwork: [
     { uplinks: [{ nodeSelector: selector, interface: 'eth1', shared: true }], mtu: 1500 },
-    { uplinks: [{ routed: true }] },
+    { uplinks: [{ routed: true }], staticRoutes: true },
   ],
   BGPPeer: [
     {
@@ -345,6 +345,8 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
         { cidr: '198.18.0.0/24', prepend: 2 },
       ],
       learn: ['10.50.0.0/16'],
+      learnExactly: ['0.0.0.0/0'],
+      maxLearnt: 1000,
     },
   ],
   FlowExport: [

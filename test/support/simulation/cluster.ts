@@ -34,11 +34,23 @@ export interface Program {
   readonly run: () => void;
 }
 
+/** What a cluster has beyond the usual. */
+export interface ClusterOptions {
+  /** Two when absent. */
+  readonly nodes?: number;
+  /** Whether the controllers read an OVN_Southbound. Nothing here writes it. */
+  readonly southbound?: boolean;
+  /** Milliseconds between the agents' probes of their tunnels; absent means none. */
+  readonly probeMs?: number;
+}
+
 /** The cluster. */
 export class Cluster {
   readonly time: Time;
   readonly api: ApiServer;
   readonly northbound: OvsdbServer;
+  readonly southbound: OvsdbServer | undefined;
+  readonly #probeMs: number | undefined;
   readonly nodes: readonly Node[];
   readonly programs: readonly Program[];
   readonly statefulSets: StatefulSets;
@@ -54,14 +66,18 @@ export class Cluster {
   /** Programs that end when they have written so often. */
   readonly #doomed = new Map<Process, { readonly program: Program; writes: number; readonly awayMs: number }>();
 
-  /** Two nodes, two controllers. */
-  constructor(seed: number) {
+  /** It has two controllers. */
+  constructor(seed: number, { nodes = 2, southbound, probeMs }: ClusterOptions = {}) {
+    this.#probeMs = probeMs;
     const time = new Time(seed);
     this.time = time;
     this.api = new ApiServer(time, new Process('api'));
     this.northbound = new OvsdbServer(time, new Process('nb'), northboundSchema);
     const node = (name: string, address: string): Node => new Node(this, name, address, vswitchSchema);
-    this.nodes = [node('n1', '192.0.2.11'), node('n2', '192.0.2.12')];
+    this.nodes = Array.from({ length: nodes }, (_, index) => node(`n${index + 1}`, `192.0.2.${11 + index}`));
+    this.southbound = southbound
+      ? new OvsdbServer(time, new Process('sb'), schemaOf('southbound/ovn-sb.ovsschema'))
+      : undefined;
     for (const { host } of this.nodes) host.wireGuard.others = this.nodes.map((each) => each.host);
     this.statefulSets = new StatefulSets(this);
     this.programs = [
@@ -170,6 +186,12 @@ export class Cluster {
     this.time.after(awayMs, () => this.#start(program), this.time.world);
   }
 
+  /** Ends a program, and returns a function that starts it again. */
+  takeAway(program: Program): () => void {
+    this.time.kill(program.process);
+    return () => this.#start(program);
+  }
+
   /** Ends a program right after a write of it was stored, so that it never gets the answer. */
   killAtWrite(program: Program, writes: number, awayMs: number): void {
     this.#doomed.set(program.process, { program, writes, awayMs });
@@ -239,8 +261,15 @@ export class Cluster {
   }
 
   #opener({ database, process }: Program, server: OvsdbServer) {
-    return (_endpoint: unknown, _tls: unknown, timeoutMs: number, signal: AbortSignal) =>
-      openSimulated(this.time, database, server, process, timeoutMs, signal) as never;
+    return (endpoint: object, _tls: unknown, timeoutMs: number, signal: AbortSignal) =>
+      openSimulated(
+        this.time,
+        database,
+        'port' in endpoint && endpoint.port === 6642 ? this.southbound! : server,
+        process,
+        timeoutMs,
+        signal,
+      ) as never;
   }
 
   #control(program: Program): void {
@@ -249,7 +278,12 @@ export class Cluster {
     const gauge = (name: string) => new Gauge({ name, help: name, registers: [registry] });
     const controller = new Controller({
       connection: this.#connection(program),
-      database: { northbound: ['tcp:127.0.0.1:6641'], southbound: [], tls: undefined, insecureTcp: true },
+      database: {
+        northbound: ['tcp:127.0.0.1:6641'],
+        southbound: this.southbound ? ['tcp:127.0.0.1:6642'] : [],
+        tls: undefined,
+        insecureTcp: true,
+      },
       openDatabase: this.#opener(program, this.northbound),
       metrics: { registry, observeCall: () => {}, leading: gauge('leading'), epoch: gauge('epoch') },
       log: this.#log(process),
@@ -269,6 +303,7 @@ export class Cluster {
       cniSocket,
       cniConfDirectory: '/etc/cni/net.d',
       datapath: undefined,
+      probes: this.#probeMs === undefined ? undefined : { intervalMs: this.#probeMs },
       version: 'simulated',
       log: this.#log(process),
       onBug: (error) => {

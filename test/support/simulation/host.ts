@@ -2,6 +2,7 @@
 // `nft` and their like.
 import { EventEmitter } from 'node:events';
 import { type Duplex, PassThrough } from 'node:stream';
+import { ownWriteTable } from '../../../src/kernel/marks.ts';
 import type { Process, Time } from './time.ts';
 import { WireGuard } from './wireguard.ts';
 
@@ -10,6 +11,7 @@ interface Link {
   mac: string;
   mtu: number;
   up: boolean;
+  hasNoArp?: boolean;
   readonly type: 'physical' | 'internal' | 'veth' | 'wireguard';
   readonly cidrs: Set<string>;
   /** The other end of a veth pair: its namespace and name. */
@@ -56,6 +58,8 @@ export class Host {
   readonly address: string;
   readonly files = new Map<string, string>();
   readonly listeners = new Map<string, (socket: Duplex) => void>();
+  /** Models of programs that keep running, by the name of their file. */
+  readonly daemons = new Map<string, (owner: Process, args: readonly string[]) => EventEmitter>();
   readonly #time: Time;
   readonly #monitors = new Map<number, { readonly protocol: string; readonly tell: (line: string) => void }>();
   #pids = 1000;
@@ -131,6 +135,8 @@ export class Host {
 
   /** `spawn` of node:child_process. */
   spawn(owner: Process, file: string, args: readonly string[]): EventEmitter {
+    const daemon = this.daemons.get(file);
+    if (daemon) return daemon(owner, args);
     const time = this.#time;
     const pid = ++this.#pids;
     const child = Object.assign(new EventEmitter(), {
@@ -203,7 +209,8 @@ export class Host {
       for (const [, name = ''] of input.matchAll(/^delete table (\S+ \S+)/gm)) this.tables.delete(name);
       for (const [, name = ''] of input.matchAll(/^table (\S+ \S+) \{/gm)) {
         this.tables.set(name, input);
-        this.#tell('12', `rule ${name}`);
+        // As operator/cni/monitor.go, which does not report the agent's own writes.
+        if (!input.includes(ownWriteTable)) this.#tell('12', `rule ${name}`);
       }
       return '';
     }
@@ -267,11 +274,11 @@ export class Host {
       return JSON.stringify(
         links
           .filter((link) => type === undefined || link.type === type)
-          .map(({ name: ifname, mac: address, mtu, up, cidrs }) => ({
+          .map(({ name: ifname, mac: address, mtu, up, hasNoArp, cidrs }) => ({
             ifname,
             address,
             mtu,
-            flags: up ? ['UP'] : [],
+            flags: [...(up ? ['UP'] : []), ...(hasNoArp ? ['NOARP'] : [])],
             addr_info: [...cidrs].map((cidr) => ({
               local: cidr.split('/')[0],
               prefixlen: Number(cidr.split('/')[1]),
@@ -280,6 +287,8 @@ export class Host {
           })),
       );
     }
+    // The agent flushes only learnt routes, and no simulated speaker learns any.
+    if (object === 'route' && verb === 'flush') return '';
     if (object === 'link') this.#link(at, namespace, verb, words, after, find);
     if (object === 'address') this.#address(at, verb, words[2] ?? '', find());
     if (object === 'route') this.#route(at, verb, words, after, find);
@@ -327,10 +336,10 @@ export class Host {
       at.links.set(name, { name, mac: '', mtu: 1420, up: false, type: 'wireguard', cidrs: new Set() });
       this.wireGuard.devices.set(name, { port: 0, peers: new Map() });
     } else if (verb === 'add') {
-      const name = words[2]!;
+      const name = words[words[2] === 'name' ? 3 : 2]!;
       const host = words[words.indexOf('peer') + 2]!;
       if (at.links.has(name) || this.root.links.has(host)) throw new Failure('RTNETLINK answers: File exists');
-      const common = { mtu: Number(after('mtu')), up: false, type: 'veth' as const };
+      const common = { mtu: Number(after('mtu') ?? 1500), up: false, type: 'veth' as const };
       at.links.set(name, { ...common, name, mac: after('address')!, cidrs: new Set(), peer: ['', host] });
       this.root.links.set(host, {
         ...common,
@@ -343,6 +352,7 @@ export class Host {
       const link = words[2] === 'dev' ? find() : at.links.get(words[2]!);
       if (!link) throw new Failure(`Cannot find device "${words[2]}"`);
       if (words.includes('up')) link.up = true;
+      if (after('arp') === 'off') link.hasNoArp = true;
       link.mac = after('address') ?? link.mac;
       link.mtu = Number(after('mtu') ?? link.mtu);
     }

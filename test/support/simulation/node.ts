@@ -124,7 +124,7 @@ export class Node {
   #sync(): void {
     const { api, apiRuns } = this.#around;
     if (!apiRuns || !this.host.files.has(`/etc/cni/net.d/${conflistName}`)) return;
-    const pods = [...api.all('Pod').values()].filter(({ spec }) => spec.nodeName === this.name);
+    const pods = [...api.all('Pod').values()].filter(({ spec }) => spec.nodeName === this.name && !spec.hostNetwork);
     for (const sandbox of this.running) {
       const pod = pods.find(({ metadata }) => metadata.uid === sandbox.uid);
       if (!pod || pod.metadata.deletionTimestamp) void this.#remove(sandbox);

@@ -83,4 +83,9 @@ export const bgp: Partial<Record<Reason, Entry>> = {
   SpeakerMissing: onNode,
   InterfaceNotFound: onNode,
   BFDPortTaken: onNode,
+  TooManyRoutes: { needs: 'a node', test: 'integration/extended/operator/bgp-speaker.test.ts' },
+  RoutesUnread: { needs: 'a node', test: 'e2e/extended/many-routes.test.ts' },
+  NoHealthyNode: { needs: 'a node', test: 'integration/simulation/traffic.test.ts' },
+  Unannounced: { needs: 'a node', test: 'integration/simulation/traffic.test.ts' },
+  AddressesLeftOut: { needs: 'a node', test: 'unit/kinds/bgp-peer/cases/address-of-a-node.out.yaml' },
 };

@@ -4,7 +4,7 @@ import { routedLinks } from '../../../src/topology/egress/provider-networks.ts';
 import { agent, type Entry, red, web } from './case.ts';
 
 const routed = [
-  'ProviderNetwork routed {uplinks: [{routed: true}]}',
+  'ProviderNetwork routed {uplinks: [{routed: true}], staticRoutes: true}',
   agent('n1').replace('[{', `[{name: routed, interface: ${routedLinks('routed').port}, state: Ready}, {`),
 ];
 

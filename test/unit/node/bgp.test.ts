@@ -6,9 +6,11 @@ import { keyOf } from '../../../src/model/meta.ts';
 import { type SourceKind, sources } from '../../../src/model/sources.ts';
 import { changesOf, parseConfig } from '../../../src/node/bgp/frr-changes.ts';
 import { bgpdConfig } from '../../../src/node/bgp/frr-config.ts';
+import { nodePrefixes } from '../../../src/node/bgp/prefixes.ts';
 import { bgpStatus, type Seen } from '../../../src/node/bgp/sessions.ts';
-import { nodePrefixes, nodeSpeaker } from '../../../src/node/bgp/speaker.ts';
+import { nodeSpeaker } from '../../../src/node/bgp/speaker.ts';
 import { type AgentInputs, local } from '../../../src/node/facts.ts';
+import { healthCheckRelief } from '../../../src/node/health/relief.ts';
 import { type Index, Store } from '../../../src/store/store.ts';
 import { routerTaken } from '../../../src/topology/bgp/peers.ts';
 import { sketch } from '../../support/topology/history.ts';
@@ -39,7 +41,7 @@ const cordoned = (node: string): string => `Node ${node} {unschedulable: true}`;
 /** The prefixes of n1 and of n2. */
 function announced(...lines: readonly string[]): readonly string[] {
   const { world } = storeOf(...lines);
-  return ['n1', 'n2'].map((node) => world.derive(nodePrefixes, node).join(' '));
+  return ['n1', 'n2'].map((node) => world.derive(nodePrefixes, node).wanted.join(' '));
 }
 
 const speakerOf = (...lines: readonly string[]) => storeOf(...lines).world.derive(nodeSpeaker, 'n1')!;
@@ -82,10 +84,42 @@ describe('a node with BGP', () => {
       assert.equal(announced(peer('announce: [{subnet: web, hostRoutes: true}]'), ip)[1], '10.1.0.0/24 10.1.0.5/32');
     });
 
+    it('no address of a node, a router or a ClusterIP', () => {
+      const world = [
+        peer('announce: [{cidr: 0.0.0.0/0}]'),
+        'NetworkConfig default {serviceCidrs: [10.96.0.0/16]}',
+        'Node n2 with {status: {addresses: [{type: InternalIP, address: 172.30.0.12}]}}',
+        ...['172.30.0.12', '172.30.0.1', '10.96.0.1', '198.18.0.1'].map((each, index) => service(`s${index}`, each)),
+      ];
+      assert.deepEqual(announced(...world), [address, address]);
+    });
+
+    it('what needs no tunnels while these are broken, and the rest until a healthy node announces it', () => {
+      const store = storeOf(...web, near, slice(['n1', ''], ['n2', '']));
+      const withSuccessor = (count: number, more = '') => {
+        const sessions = `[{peer: a, router: 172.30.0.1, state: Established, announced: ${count}}]`;
+        const other = storeOf(`NodeNetwork n2 with {status: {bgp: {localASN: 65001, sessions: ${sessions}}, ${more}}}`);
+        store.put('Successor', 'n2', { report: other.world.get('NodeNetwork', 'n2') });
+        const failing = (['Cluster', 'Local'] as const).filter(
+          (policy) => store.world.derive(healthCheckRelief, 'n1', policy).state === 'found',
+        );
+        return [store.world.derive(nodePrefixes, 'n1').wanted.length, ...failing];
+      };
+      assert.deepEqual(store.world.derive(nodePrefixes, 'n1').asked, [], 'a fit node reads no other report');
+      store.put('Tunnels', local, { isAlone: true, message: '' });
+      assert.deepEqual(withSuccessor(2), [1, 'Cluster']);
+      assert.deepEqual(withSuccessor(0), [2, 'Cluster']);
+      const ofOldAgent = 'conditions: [{type: Ready, status: "False", reason: TunnelsBroken}]';
+      assert.deepEqual(withSuccessor(2, ofOldAgent), [2]);
+      store.put('SwitchPulse', local, { isHung: true });
+      assert.deepEqual(withSuccessor(2), [0, 'Cluster', 'Local']);
+      assert.deepEqual(withSuccessor(2, 'trafficFaults: [SwitchDown]'), [2]);
+    });
+
     it('nothing while ovs-vswitchd has ended', () => {
       const store = storeOf(...web);
       store.put('OpenVSwitch', local, { switchEnded: true } as AgentInputs['OpenVSwitch']);
-      assert.deepEqual(store.world.derive(nodePrefixes, 'n1'), []);
+      assert.deepEqual(store.world.derive(nodePrefixes, 'n1').wanted, []);
     });
   });
 

@@ -5,7 +5,7 @@ import { complete } from '../../../src/manifests/complete.ts';
 import { indexes } from '../../../src/model/indexes.ts';
 import { keyOf } from '../../../src/model/meta.ts';
 import { type SourceKind, sources } from '../../../src/model/sources.ts';
-import { nodePrefixes } from '../../../src/node/bgp/speaker.ts';
+import { nodePrefixes } from '../../../src/node/bgp/prefixes.ts';
 import { type AgentInputs, type HostRoute, local } from '../../../src/node/facts.ts';
 import { routedPrefixes } from '../../../src/node/routed/routes.ts';
 import { routedState, silences } from '../../../src/node/routed/sessions.ts';
@@ -42,7 +42,7 @@ const gatewayOn = (activeNode: string): AgentInputs['Gateways'] => ({
 describe('a node with a routed uplink', () => {
   it("believes a Gateway's status only until it has asked the Gateway", () => {
     const store = storeOf([peer()]);
-    const announced = () => store.world.derive(nodePrefixes, 'n1');
+    const announced = () => store.world.derive(nodePrefixes, 'n1').wanted;
     assert.equal(store.world.derive(routedPrefixes, 'n1'), undefined, 'unknown is not absent');
     store.put('Gateways', local, gatewayOn('n1'));
     assert.deepEqual(announced(), ['192.0.2.10/32']);
@@ -57,7 +57,7 @@ describe('a node with a routed uplink', () => {
     const store = storeOf([peer()], [{ destination: '0.0.0.0/0', gateways: ['192.0.2.1'], interface: 'eth0' }]);
     store.put('Gateways', local, gatewayOn('n1'));
     assert.deepEqual(store.world.derive(routedUplinks, 'n1')[0]?.subnets, []);
-    assert.deepEqual(store.world.derive(nodePrefixes, 'n1'), []);
+    assert.deepEqual(store.world.derive(nodePrefixes, 'n1').wanted, []);
     assert.match(
       routedState(store.world, 'n1', 'routed')?.message ?? '',
       /overlaps 192.0.2.1\/32, a router that node n1/,
@@ -78,6 +78,18 @@ describe('a node with a routed uplink', () => {
     assert.deepEqual(patience([peer('nodeSelector: {matchLabels: {rack: "2"}}')], {}), [0]);
     const wasDown = 'NodeNetwork n1 with {status: {providerNetworks: [{name: routed, state: LinkDown}]}}';
     assert.deepEqual(patience([peer(), wasDown], { reason: 'NoSession' }), [0], 'after a restart of the agent');
+  });
+
+  it('keeps its uplink when the sessions of one family are down, and names that family', () => {
+    const store = storeOf([peer().replace('routers: [', 'routers: [{defaultGateway: IPv6}, ')]);
+    const sessions = [
+      { peer: 'a', router: '172.30.0.1', state: 'Down' },
+      { peer: 'a', router: 'default gateway (IPv6)', state: 'Established' },
+    ] as const;
+    store.put('BGP', local, { status: { localASN: 65001, sessions } });
+    assert.deepEqual(store.world.derive(silences, 'n1'), [
+      { network: 'routed', families: ['ipv4'], message: undefined, patienceMs: 10_000 },
+    ]);
   });
 
   it("opens the node's firewall for forwarding only", () => {

@@ -9,6 +9,7 @@ import type { HostFacts } from '../../../../src/node/facts.ts';
 import { harmfulRoutes } from '../../../../src/node/host/harmful-routes.ts';
 import { type CommandOptions, isMissingDevice, runCommand } from '../../host/command.ts';
 import { Place } from '../place.ts';
+import { readListing } from './route-reading.ts';
 
 /** The links and routes of the node. */
 export const readNetwork = (): Promise<SeenNetwork> => new Place().network();
@@ -18,13 +19,8 @@ export const readNetwork = (): Promise<SeenNetwork> => new Place().network();
  * @param netns path of its network namespace; the agent's own when absent
  */
 export async function showDevice(device: string, netns?: string): Promise<ShownDevice | undefined> {
-  // Without "table all", ip shows the routes of one family only.
-  const input = batchText([
-    ['address', 'show', 'dev', device],
-    ['route', 'show', 'table', 'all', 'dev', device],
-  ]);
   try {
-    return deviceOf(device, await new Place(netns).run('ip', ['-j', '-batch', '-'], { input }));
+    return deviceOf(device, await readListing(new Place(netns), device));
   } catch (error) {
     if (isMissingDevice(error)) return undefined;
     throw error;

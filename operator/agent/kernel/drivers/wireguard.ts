@@ -1,5 +1,3 @@
-/** The drivers of encryption: WireGuard devices, their peers, the routes through them, and the MTU of routes into the tunnels. */
-import { parseList, type RouteJson } from '../../../../src/kernel/listings.ts';
 import { encryptionTables } from '../../../../src/kernel/marks.ts';
 import type { RouteMtu, TunnelRoutes, WireGuard, WireGuardPeers } from '../../../../src/kernel/objects.ts';
 import { diffRouteMtu } from '../../../../src/kernel/route-mtu.ts';
@@ -8,6 +6,7 @@ import { wireGuardAddress } from '../../../../src/net/internal-ranges.ts';
 import { CommandError, runCommand } from '../../host/command.ts';
 import type { Driver, Step } from '../driver.ts';
 import { showDevice } from './ip.ts';
+import { readListing } from './route-reading.ts';
 
 /** Reads a device; `undefined` if there is none of this name. @throws {CommandError} */
 export async function showWireGuard(device: string): Promise<SeenWireGuard | undefined> {
@@ -93,7 +92,7 @@ export const routeMtuDriver: Driver<RouteMtu> = {
   subjects: ({ device }) => [device],
   async plan(place, wanted) {
     if (wanted.length === 0) return [];
-    const routes = parseList<RouteJson>(await place.run('ip', ['-j', 'route', 'show', 'table', 'all']));
+    const { routes } = await readListing(place);
     return wanted.flatMap((object) => diffRouteMtu(object, routes));
   },
 };

@@ -912,6 +912,7 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
   ProviderNetwork: {
     type: 'object',
     properties: {
+      staticRoutes: { type: 'boolean' },
       uplinks: {
         type: 'array',
         items: {
@@ -995,6 +996,8 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
           },
         },
       },
+      maxLearnt: { type: 'integer' },
+      learnExactly: { type: 'array', items: { type: 'string' }, keys: [] },
       learn: { type: 'array', items: { type: 'string' }, keys: [] },
     },
   },

@@ -170,7 +170,7 @@ conntrack v1.4.7 (conntrack-tools): 2 flow entries have been shown.`;
 
 describe('health checks of Services', () => {
   it('report the endpoints of the node, follow changes, and stop', async () => {
-    const checks = new HealthChecks(silentLog);
+    const checks = new HealthChecks(silentLog, () => true);
     const port = 20_000 + (process.pid % 10_000);
     const service = { namespace: 'a', name: 'web' };
     const ask = async (): Promise<readonly unknown[]> => {

@@ -122,6 +122,7 @@ describe("an agent's report on its node", () => {
       dpdk: undefined,
       bridges: ['br-int'],
       providerNetworks: undefined,
+      trafficFaults: undefined,
       ports: 0,
       privateProbes: undefined,
       awaitsTunnels: undefined,

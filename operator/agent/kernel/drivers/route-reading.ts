@@ -1,0 +1,98 @@
+/**
+ * Reads the addresses and routes of a network namespace. Usually one `ip` lists all tables, because starting it costs more than its answer.
+ * But the BGP speaker and other programs can keep any number of routes on a node. Then only the tables that the agent needs are read.
+ */
+
+import { batchText } from '../../../../src/kernel/batch.ts';
+import {
+  type LinkJson,
+  type Listing,
+  listingOf,
+  maxMainRoutes,
+  parseList,
+  type RouteJson,
+} from '../../../../src/kernel/listings.ts';
+import { agentProtocol, encryptionTables, ourRoutingTables } from '../../../../src/kernel/marks.ts';
+import { CommandError, type CommandOptions, OutputLimitError, runCommand } from '../../host/command.ts';
+import { hasIPv6 } from '../../host/sysctl.ts';
+
+/** The arguments that narrow a listing to one interface, or none. */
+type Scope = readonly string[];
+
+/** The most bytes of a listing of all tables, which is about 8,000 routes, and of a listing of one table. */
+const maxBytes = { all: 1024 * 1024, table: 16 * 1024 * 1024 } as const;
+
+/** Milliseconds for which a listing that was too long is not tried again. */
+export const retryLongListingMs = 30_000;
+
+/** When each listing that was too long may be tried again. */
+const tooLong = new Map<string, number>();
+
+/** Returns what `read` returns, or `undefined` if that is too long or was so lately. */
+async function unlessTooLong<T>(key: string, read: () => Promise<T | undefined>): Promise<T | undefined> {
+  if (performance.now() < (tooLong.get(key) ?? 0)) return undefined;
+  const result = await read().catch((error: unknown) => {
+    if (error instanceof OutputLimitError) return undefined;
+    throw error;
+  });
+  if (result === undefined) tooLong.set(key, performance.now() + retryLongListingMs);
+  else tooLong.delete(key);
+  return result;
+}
+
+/** Lists a namespace, or one interface in it. The speaker's table is never part of the result. @throws {CommandError} */
+export async function readListing(
+  place: { readonly path: string | undefined; readonly run: typeof runCommand },
+  device?: string,
+): Promise<Listing> {
+  const scope: Scope = device === undefined ? [] : ['dev', device];
+  const readAll = async (options: CommandOptions): Promise<Listing> => {
+    // Without "table all", ip shows the routes of one family only.
+    const input = batchText([
+      ['address', 'show', ...scope],
+      ['route', 'show', 'table', 'all', ...scope],
+    ]);
+    return listingOf(await place.run('ip', ['-j', '-batch', '-'], { ...options, input }));
+  };
+  if (place.path !== undefined) return readAll({});
+  return (await unlessTooLong(`all ${scope}`, () => readAll({ maxBytes: maxBytes.all }))) ?? readNeededTables(scope);
+}
+
+async function readNeededTables(scope: Scope): Promise<Listing> {
+  const links = parseList<LinkJson>(await runCommand('ip', ['-j', 'address', 'show', ...scope]));
+  const parts: (readonly RouteJson[])[] = [];
+  let isPartial = false;
+  for (const family of hasIPv6() ? ['-4', '-6'] : ['-4']) {
+    // `ip` leaves out the fields by which it has selected.
+    const show = async (fields: Pick<RouteJson, 'table' | 'protocol'>, ...selector: readonly string[]) =>
+      (await showRoutes(family, [...selector, ...scope])).map((route) => ({ ...route, ...fields }));
+    for (const table of [...Object.values(ourRoutingTables), ...Object.values(encryptionTables)].map(String))
+      parts.push(await show({ table }, 'table', table));
+    // A NIC must not move into a bridge with only some of its routes.
+    const main =
+      scope.length > 0
+        ? await show({})
+        : await unlessTooLong(`main ${family}`, async () => {
+            const routes = await show({});
+            return routes.length > maxMainRoutes ? undefined : routes;
+          });
+    if (main) parts.push(main);
+    else {
+      isPartial = true;
+      for (const protocol of [agentProtocol, 'kernel']) parts.push(await show({ protocol }, 'protocol', protocol));
+      parts.push(await show({}, 'default'));
+    }
+  }
+  return { links, routes: parts.flat(), ...(isPartial ? { isPartial } : {}) };
+}
+
+async function showRoutes(family: string, selector: readonly string[]): Promise<readonly RouteJson[]> {
+  try {
+    return parseList(
+      await runCommand('ip', [family, '-j', 'route', 'show', ...selector], { maxBytes: maxBytes.table }),
+    );
+  } catch (error) {
+    if (error instanceof CommandError && error.stderr.includes('table does not exist')) return [];
+    throw error;
+  }
+}

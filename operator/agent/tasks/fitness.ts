@@ -1,0 +1,89 @@
+/** Gathers what the agent needs to decide whether its node should carry traffic: the pulse of ovs-vswitchd, and the reports of other nodes. */
+
+import { kinds, type NodeNetwork } from '../../../src/api/index.ts';
+import { type KubeObject, Reflector } from '../../../src/kube/index.ts';
+import { nodeNetworkFacts } from '../../../src/model/facts.ts';
+import { nodePrefixes } from '../../../src/node/bgp/prefixes.ts';
+import { type AgentInputs, local } from '../../../src/node/facts.ts';
+import { healthCheckRelief } from '../../../src/node/health/relief.ts';
+import type { World } from '../../../src/store/store.ts';
+import { askProgram, SilentProgramError } from '../host/control-socket.ts';
+import { Poller } from '../host/poller.ts';
+import type { Core, Task } from '../task.ts';
+
+/** Milliseconds between two questions to ovs-vswitchd, and for each answer. */
+const PULSE_MS = 5_000;
+
+/** Unanswered questions in a row after which it hangs. They are counted, so an agent that stalls concludes nothing. */
+const MAX_MISSES = 3;
+
+/** Notices an ovs-vswitchd that runs and does not answer. */
+export function switchPulse({ facts }: Core): Task {
+  let misses = 0;
+  let isHung: boolean | undefined;
+  const isSilent = (): Promise<boolean> =>
+    askProgram('ovs-vswitchd', 'version', PULSE_MS).then(
+      () => false,
+      (error: unknown) => error instanceof SilentProgramError,
+    );
+  const poller = new Poller(PULSE_MS, isSilent, (hasMissed) => {
+    misses = hasMissed ? misses + 1 : 0;
+    if (hasMissed === isHung || (hasMissed && misses < MAX_MISSES)) return;
+    isHung = hasMissed;
+    facts('SwitchPulse')(local, { isHung });
+  });
+  return { start: () => poller.start(), stop: () => poller.stop() };
+}
+
+/** Milliseconds after which a report counts as unreadable. The speaker's driver keeps routes for longer than that. */
+const REPORT_MS = 3_000;
+
+const askedNodes = (world: World<AgentInputs>, node: string): readonly string[] =>
+  [
+    world.derive(nodePrefixes, node),
+    world.derive(healthCheckRelief, node, 'Cluster'),
+    world.derive(healthCheckRelief, node, 'Local'),
+  ].flatMap(({ asked }) => asked);
+
+/** Watches the NodeNetworks of the nodes that may take over this node's traffic. */
+export function successors({ options, node, client, followed, facts, log }: Core): Task {
+  /** How to end each watch, by node. */
+  const watches = new Map<string, () => Promise<void>>();
+  let isStopped = false;
+  const watch = (name: string): (() => Promise<void>) => {
+    const tell = (): void => {
+      const object = reflector.get(name);
+      if (watches.has(name)) facts('Successor')(name, { report: object && nodeNetworkFacts(object) });
+    };
+    const reflector: Reflector<KubeObject & NodeNetwork> = new Reflector(client, kinds.NodeNetwork, {
+      fieldSelector: `metadata.name=${name}`,
+      onEvent: tell,
+      onResync: tell,
+      onError: options.onBug,
+      log,
+    });
+    const timer = setTimeout(tell, REPORT_MS).unref();
+    reflector.start();
+    return () => {
+      clearTimeout(timer);
+      return reflector.stop();
+    };
+  };
+  const follow = (names: readonly string[]): void => {
+    if (isStopped) return;
+    for (const [name, end] of watches) {
+      if (names.includes(name)) continue;
+      watches.delete(name);
+      void end();
+      facts('Successor')(name, undefined);
+    }
+    for (const name of names) if (!watches.has(name)) watches.set(name, watch(name));
+  };
+  followed.add('successors', (world) => askedNodes(world, node), follow);
+  return {
+    stop() {
+      isStopped = true;
+      return Promise.all([...watches.values()].map((end) => end()));
+    },
+  };
+}

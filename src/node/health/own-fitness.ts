@@ -1,0 +1,48 @@
+/** What an agent knows about its own node's fitness for traffic. It needs neither the controller nor the API server for that. */
+
+import type { TrafficFault } from '../../model/facts.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { type Duty, type Fitness, judge, sessionFaults } from '../../topology/health/fitness.ts';
+import { type AgentInputs, local } from '../facts.ts';
+import type { NodeFeature } from '../feature.ts';
+
+/** Until the agent has asked ovs-vswitchd, its predecessor's report stands. */
+const isSwitchHung = (world: World<AgentInputs>, node: string): boolean =>
+  world.get('SwitchPulse', local)?.isHung ??
+  world.get('NodeNetwork', node)?.trafficFaults?.includes('SwitchDown') === true;
+
+const trafficFaults: Derivation<AgentInputs, readonly TrafficFault[]> = {
+  name: 'trafficFaults',
+  compute(world, node) {
+    const faults = new Set<TrafficFault>();
+    if (world.get('OpenVSwitch', local)?.switchEnded || isSwitchHung(world, node)) faults.add('SwitchDown');
+    if (world.get('Tunnels', local)?.isAlone) faults.add('TunnelsBroken');
+    for (const network of world.all('Unannounced'))
+      for (const family of world.get('Unannounced', network)?.families ?? []) faults.add(sessionFaults[family]);
+    // Until the agent has looked at its speaker, its predecessor's report stands.
+    const before = world.get('BGP', local) ? [] : (world.get('NodeNetwork', node)?.trafficFaults ?? []);
+    for (const fault of Object.values(sessionFaults)) if (before.includes(fault)) faults.add(fault);
+    return [...faults];
+  },
+};
+
+/** Judges the agent's own node. The agent knows that it runs, so a Node that is not ready only counts as drained. */
+export function ownFitness(world: World<AgentInputs>, name: string, duty: Duty): Fitness {
+  const { ready, cordoned, labels = {} } = world.get('Node', name) ?? {};
+  const node = { ready: true, labels, ...(cordoned || !ready ? { cordoned: true as const } : {}) };
+  const encryption = world.get('NodeNetwork', name)?.encryption;
+  const report = { trafficFaults: world.derive(trafficFaults, name), ...(encryption ? { encryption } : {}) };
+  return judge(world, { node, report }, duty);
+}
+
+/** Reports the faults by which the controller and other agents judge this node. */
+export const trafficHealth: NodeFeature = {
+  status(world, node) {
+    const faults = world.derive(trafficFaults, node);
+    return { trafficFaults: faults.length === 0 ? undefined : faults };
+  },
+  *findings(world, node) {
+    if (isSwitchHung(world, node))
+      yield { reason: 'OpenVSwitchDown', message: `ovs-vswitchd does not answer on node ${node}: restart it.` };
+  },
+};

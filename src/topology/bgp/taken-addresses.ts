@@ -1,0 +1,31 @@
+/** Other controllers can write any address into the status of a Service. Announcing one that is in use would draw its traffic to the nodes. */
+import type { Inputs } from '../../model/facts.ts';
+import { isRouted } from '../../model/routed.ts';
+import { canonicalAddress } from '../../net/loose.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { usedNetworks } from '../addressing/host-networks.ts';
+import { externalSubnetsWith } from '../addressing/pool-overlap.ts';
+import { holderFor } from '../services/external-ips.ts';
+
+const routerAddresses: Derivation<Inputs, ReadonlySet<string>> = {
+  name: 'routerAddresses',
+  compute(world) {
+    const routers = world.all('BGPPeer').flatMap((name) => world.get('BGPPeer', name)?.spec.routers ?? []);
+    const nextHops = world.derive(usedNetworks, '').filter(({ use }) => use === 'NextHop');
+    const texts = [
+      ...routers.flatMap(({ address }) => address ?? []),
+      ...nextHops.map(({ cidr }) => cidr.replace(/\/.*/, '')),
+    ];
+    return new Set(texts.map(canonicalAddress));
+  },
+};
+
+/** Who else has an address in the status of a Service, as a message names them; `undefined` if it may be announced. */
+export function otherHolder(world: World<Inputs>, service: Inputs['Service'], address: string): string | undefined {
+  if (world.derive(routerAddresses, '').has(address)) return 'a router';
+  if (service.pooled) return undefined;
+  const routed = externalSubnetsWith(world, address).find((name) => isRouted(world, world.get('Subnet', name)));
+  return routed === undefined
+    ? world.derive(holderFor, service.meta.namespace, address)
+    : `the routed Subnet ${routed}`;
+}

@@ -1,0 +1,67 @@
+/** Why packets may not pass a Gateway although a node has claimed it. Its own condition and those of its users say so. */
+
+import type { Verdict } from '../../api/index.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { isRoutedGateway, isSubnetAnnounced } from '../../model/routed.ts';
+import type { World } from '../../store/store.ts';
+import { fitnessOf, impairedVerdict, isImpaired } from '../health/fitness.ts';
+import { dutyOf, gatewayActivity, gatewayPlacement, yieldsRoutes } from './gateway-placement.ts';
+
+/** The fitness of the node that has a Gateway's traffic, by default its active one. */
+function carrierVerdict(world: World<Inputs>, gateway: Inputs['Gateway'], podNode?: string): Verdict | undefined {
+  const { name } = gateway.meta;
+  const duty = dutyOf(world, gateway);
+  if (podNode !== undefined) return impairedVerdict(podNode, fitnessOf(world, podNode, { ...duty, isLocal: true }));
+  const node = world.derive(gatewayActivity, name).node ?? world.derive(gatewayPlacement, name).chosen[0]?.name;
+  return node === undefined ? undefined : impairedVerdict(node, fitnessOf(world, node, duty));
+}
+
+/** Whether no node of a Gateway is known to work. While one does, the Gateway is only on its way there. */
+export function isGatewayImpaired(world: World<Inputs>, gateway: Inputs['Gateway']): boolean {
+  const duty = dutyOf(world, gateway);
+  const { chosen } = world.derive(gatewayPlacement, gateway.meta.name);
+  return chosen.every(({ name }) => isImpaired(fitnessOf(world, name, duty)));
+}
+
+function routesVerdict(world: World<Inputs>, { meta, spec, held }: Inputs['Gateway']): Verdict | undefined {
+  if (!isRoutedGateway(world, meta.name)) return undefined;
+  const { subnet } = spec.external;
+  if (!world.derive(isSubnetAnnounced, subnet)) {
+    const network = world.get('Subnet', subnet)?.spec.physical?.providerNetwork ?? '';
+    if (world.get('ProviderNetwork', network)?.spec.staticRoutes) return undefined;
+    const message = `No BGPPeer announces Subnet ${subnet}, so no router hears of this Gateway. Add {subnet: ${subnet}} to spec.announce of a BGPPeer. If the routers have static routes, write staticRoutes: true into the spec of ProviderNetwork ${network}.`;
+    return { status: 'False', reason: 'Unannounced', message };
+  }
+  const stillAnnounces = (node: string): boolean =>
+    world.get('Node', node)?.ready === true &&
+    fitnessOf(world, node).grade === 'unknown' &&
+    !yieldsRoutes(world, node) &&
+    (world.get('NodeNetwork', node)?.bgp?.prefixes ?? []).some((prefix) => held.includes(prefix.replace(/\/.*/, '')));
+  const stale = world.derive(gatewayPlacement, meta.name).down.find(({ name }) => stillAnnounces(name));
+  if (!stale) return undefined;
+  const message = `Node ${stale.name} has lost its agent, and may still announce this Gateway. Start that agent, or end the node's sessions on the routers.`;
+  return { status: 'Unknown', reason: 'AgentLost', message };
+}
+
+/**
+ * The condition Ready of a claimed Gateway through which packets may not pass; otherwise `undefined`.
+ * @param podNode the node that translates a Distributed floating address in the Gateway's place
+ */
+export function gatewayTrouble(world: World<Inputs>, name: string, podNode?: string): Verdict | undefined {
+  const gateway = world.get('Gateway', name);
+  return gateway && (carrierVerdict(world, gateway, podNode) ?? routesVerdict(world, gateway));
+}
+
+/** The condition Ready of a Subnet or an Egress if one of the Gateways that share its traffic has such trouble. */
+export function carriersTrouble(
+  world: World<Inputs>,
+  carriers: readonly { readonly name: string }[],
+): Verdict | undefined {
+  for (const { name } of carriers) {
+    const trouble = gatewayTrouble(world, name);
+    if (!trouble) continue;
+    const message = `Traffic leaves through Gateway ${name}, which is not ready (${trouble.reason}). See kubectl describe vgw ${name}`;
+    return { status: trouble.status, reason: trouble.status === 'False' ? 'NoGatewayReady' : trouble.reason, message };
+  }
+  return undefined;
+}

@@ -1,0 +1,108 @@
+/**
+ * Whether a node can carry traffic for the cluster. Gateways, border nodes, BGP announcements, health check ports and conditions all ask
+ * {@link judge}. They compare its answers, and move traffic only to a better node. So nothing is withdrawn when every node looks bad.
+ */
+
+import type { Verdict } from '../../api/index.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { labelOf } from '../../model/kubernetes/selector.ts';
+import { type Family, familyName } from '../../net/address.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { cannotEncrypt } from '../encryption/phases.ts';
+import { encryptionState } from '../encryption/state.ts';
+
+/** The answer about one node. A drained node works, but should get no traffic that a fit one can take. */
+export type Fitness = { readonly grade: 'fit' | 'drained' } | Impairment;
+
+/** A node that does not forward, or of which nobody knows. */
+export interface Impairment {
+  readonly grade: 'unknown' | 'broken';
+  /** A sentence about the node, without its name. */
+  readonly why: string;
+}
+
+/** What the traffic needs, besides a node whose agent and Open vSwitch work. */
+export interface Duty {
+  /** It ends at pods of the node itself. So it needs no tunnels, and follows these pods through a drain. */
+  readonly isLocal?: true;
+  /** A load balancer or a router spreads it over the nodes, so Kubernetes' label for that drains a node too. */
+  readonly isBalanced?: true;
+  /** It passes the node's uplink to this ProviderNetwork. A routed uplink is down while the node has no BGP session. */
+  readonly uplink?: string;
+  /** Routers must hear of the node's routed Gateways in these families. */
+  readonly routedFamilies?: readonly Family[];
+}
+
+/** What is known of a node. */
+export interface Evidence {
+  readonly node: Pick<Inputs['Node'], 'ready' | 'cordoned' | 'isAgentAway' | 'labels'> | undefined;
+  readonly report:
+    | Partial<Pick<Inputs['NodeNetwork'], 'isDoubted' | 'trafficFaults' | 'encryption' | 'providerNetworks'>>
+    | undefined;
+}
+
+const excludedLabel = 'node.kubernetes.io/exclude-from-external-load-balancers';
+
+const broken = (why: string): Impairment => ({ grade: 'broken', why });
+
+/** Judges one node. The faults in a lost agent's last report still count against the node, but their absence proves nothing. */
+export function judge(world: World<Inputs>, { node, report }: Evidence, duty: Duty = {}): Fitness {
+  const faults = report?.trafficFaults ?? [];
+  if (faults.includes('SwitchDown')) return broken('Its ovs-vswitchd has ended or hangs.');
+  if (!duty.isLocal && lacksKeys(world, report)) return broken('It cannot encrypt.');
+  if (!duty.isLocal && faults.includes('TunnelsBroken')) return broken('Its tunnels are broken.');
+  if (report?.providerNetworks?.some(({ name, state }) => name === duty.uplink && state === 'LinkDown'))
+    return broken(`ProviderNetwork ${duty.uplink} is LinkDown.`);
+  const silent = duty.routedFamilies?.find((family) => faults.includes(sessionFaults[family]));
+  if (silent) return broken(`It has no BGP session for ${familyName(silent)}.`);
+  if (!node || !countsAsReady(world, node)) return { grade: 'unknown', why: 'The Node is not ready.' };
+  if (node.isAgentAway || (node.ready && report?.isDoubted)) return { grade: 'unknown', why: 'Its agent is lost.' };
+  const isExcluded = duty.isBalanced && labelOf(node.labels, excludedLabel) !== undefined;
+  return { grade: !duty.isLocal && (node.cordoned || isExcluded) ? 'drained' : 'fit' };
+}
+
+/** The entries of `status.trafficFaults` for a family in which no router hears of a node's routed Gateways. */
+export const sessionFaults = { ipv4: 'NoIPv4Session', ipv6: 'NoIPv6Session' } as const;
+
+/** A derivation of its own, so that other changes of a Node or a NodeNetwork concern nothing that asks. */
+const storedFitness: Derivation<Inputs, Fitness, [node: string, duty: string]> = {
+  name: 'storedFitness',
+  compute: (world, name, duty) =>
+    judge(world, { node: world.get('Node', name), report: world.get('NodeNetwork', name) }, JSON.parse(duty) as Duty),
+};
+
+/** Judges a node by its Node and its NodeNetwork in the store. */
+export const fitnessOf = (world: World<Inputs>, node: string, duty: Duty = {}): Fitness =>
+  world.derive(storedFitness, node, JSON.stringify(duty));
+
+/** Whether a node is not known to forward. */
+export const isImpaired = (fitness: Fitness): fitness is Impairment => 'why' in fitness;
+
+/** Orders nodes, the best first. Impaired nodes are equal, because a move between them may end what still works. */
+export const rankOf = (fitness: Fitness): number => (isImpaired(fitness) ? 2 : Number(fitness.grade === 'drained'));
+
+/** Whether encryption is enforced and a node has no key. */
+export const lacksKeys = (world: World<Inputs>, report: Evidence['report']): boolean =>
+  cannotEncrypt(report?.encryption) && world.derive(encryptionState, '')?.phase === 'Enforced';
+
+/** If no node at all is Ready, the API server is probably cut off or just restarted. Readiness then says nothing about packets. */
+export const countsAsReady = (world: World<Inputs>, node: Evidence['node']): boolean =>
+  node !== undefined && (node.ready || world.derive(nobodyReady, ''));
+
+const nobodyReady: Derivation<Inputs, boolean> = {
+  name: 'nobodyReady',
+  compute: (world) => !world.all('Node').some((name) => world.get('Node', name)?.ready),
+};
+
+/** The condition Ready of an object whose traffic depends on an impaired node; `undefined` if the node works. */
+export function impairedVerdict(node: string, fitness: Fitness): Verdict | undefined {
+  if (!isImpaired(fitness)) return undefined;
+  const rest = `${fitness.why} See kubectl describe vnode ${node}`;
+  return fitness.grade === 'broken'
+    ? { status: 'False', reason: 'NoHealthyNode', message: `Node ${node} cannot carry the traffic. ${rest}` }
+    : {
+        status: 'Unknown',
+        reason: 'AgentLost',
+        message: `It is unknown whether node ${node} carries the traffic. ${rest}`,
+      };
+}

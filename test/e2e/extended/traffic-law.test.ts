@@ -1,0 +1,18 @@
+// Each single fault and ten pairs that SEED chooses, with packets. test/kernel/extended/traffic-law.test.ts has the missing keys.
+import fc from 'fast-check';
+import { seed } from '../../support/fuzz/seed.ts';
+import { type Fault, faultPairs, singleFaults } from '../../support/health/faults.ts';
+import { describeLaw } from '../../support/health/scene.ts';
+
+const isClear = (faults: readonly Fault[]): boolean => faults.every(({ what }) => what !== 'keys missing');
+const all = faultPairs.filter(isClear);
+const [sample = []] = fc.sample(fc.shuffledSubarray(all, { minLength: 10, maxLength: 10 }), {
+  seed,
+  numRuns: 1,
+  unbiased: true,
+});
+
+describeLaw('the law of traffic', [
+  ...singleFaults.map((fault) => [fault]).filter(isClear),
+  ...(process.env.PAIRS === 'all' ? all : sample),
+]);
