@@ -9,6 +9,12 @@ export const isForeign: Derivation<Inputs, boolean> = {
   compute: (world, node) => hasForeignLabels(world.get('Node', node)?.labels),
 };
 
+/** Whether Subnetes has been taken off a node. The label alone may be a mistake, so the NodeNetwork must be gone too. */
+export const isHandedOver: Derivation<Inputs, boolean> = {
+  name: 'isHandedOver',
+  compute: (world, node) => world.derive(isForeign, node) && world.get('NodeNetwork', node) === undefined,
+};
+
 /** Whether a node has no Node object. A derivation of its own for the same reason. */
 export const isNodeMissing: Derivation<Inputs, boolean> = {
   name: 'isNodeMissing',

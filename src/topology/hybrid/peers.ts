@@ -110,9 +110,12 @@ function rangeInUse(world: World<Inputs>, subnet: string, name: string, cidr: st
   });
   if (users.length === 0) return undefined;
   const named = `${users.slice(0, 3).join(', ')}${users.length > 3 ? ' and others' : ''}`;
+  const wasOurs = world.get('NodeNetwork', name)
+    ? ` Subnetes ran on that node: remove its label subnetes.io/foreign if that is a mistake, or else delete NodeNetwork ${name}.`
+    : '';
   return {
     reason: 'RangeInUse',
-    message: `The range ${cidr} of ${describePeer(name)} has addresses of ${named}. Recreate them: new ones get other addresses.`,
+    message: `The range ${cidr} of ${describePeer(name)} has addresses of ${named}. Recreate them: new ones get other addresses.${wasOurs}`,
   };
 }
 
