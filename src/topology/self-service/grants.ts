@@ -16,13 +16,20 @@ import { resized, type WantedRange } from './wanted-ranges.ts';
 /** Networks that nothing uses. Each is as large as its position allows. */
 type FreeBlocks = readonly Cidr[];
 
-const minus = (free: FreeBlocks, taken: readonly Range[]): FreeBlocks =>
-  free.flatMap((block) => (taken.some((range) => overlaps(range, block)) ? without(block, taken) : block));
+/** It runs for each waiting claim over all blocks, of which it changes one or two. */
+function minus(free: FreeBlocks, taken: readonly Range[]): FreeBlocks {
+  let rest = free;
+  for (const range of taken)
+    for (let index = rest.length - 1; index >= 0; index--)
+      if (overlaps(range, rest[index]!)) rest = rest.toSpliced(index, 1, ...without(rest[index]!, [range]));
+  return rest;
+}
 
 /** What is free in the ranges of all classes. */
 export const freeBlocks: Derivation<Inputs, FreeBlocks> = {
   name: 'freeBlocks',
-  compute: (world) => minus(outermost(world.derive(classRanges, '')), takenRanges(world)),
+  compute: (world) =>
+    outermost(world.derive(classRanges, '')).flatMap((block) => without(block, world.derive(takenRanges, ''))),
 };
 
 /** The largest free network of a family in the ranges of a class. */
@@ -90,7 +97,7 @@ function grant(
     const cidr = range.cidr ?? choose(free, world.get('VpcClass', request.class)!, range);
     if ('reason' in cidr) return cidr;
     chosen.set(range, cidr);
-    free = minus(free, [cidr]);
+    if (chosen.size < all.length) free = minus(free, [cidr]);
   }
   const stray = spec.routes?.flatMap(({ nextHops }) => nextHops).find((hop) => !isInRanges([...chosen.values()], hop));
   if (stray !== undefined)

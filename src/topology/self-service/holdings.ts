@@ -6,7 +6,7 @@ import type { Inputs } from '../../model/facts.ts';
 import { ipsOfSubnet } from '../../model/indexes.ts';
 import { grantsOfClass, grantsOfNamespace, partKinds, partName, partsOfKind } from '../../model/vpc-claims.ts';
 import type { Cidr, Range } from '../../net/cidr.ts';
-import { parseCidr } from '../../net/cidr.ts';
+import { gaps, overlaps, parseCidr } from '../../net/cidr.ts';
 import { internalRanges } from '../../net/internal-ranges.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { decidedClaims } from '../addressing/decided-claims.ts';
@@ -67,23 +67,39 @@ export const clusterRanges: Derivation<Inputs, readonly Range[]> = {
   ],
 };
 
+/** The ranges of a granted claim. */
+const grantedRanges: Derivation<Inputs, readonly Cidr[]> = {
+  name: 'grantedRanges',
+  compute: (world, key) => parseCidrs(world.get('VpcClaim', key)?.granted?.ranges.flatMap(({ cidrs }) => cidrs)),
+};
+
+/** The ranges that a Subnet has besides those of its claim. So neither a new part nor a new status changes what is free. */
+const ungrantedRanges: Derivation<Inputs, readonly Range[]> = {
+  name: 'ungrantedRanges',
+  compute(world, name) {
+    const subnet = world.get('Subnet', name);
+    if (!subnet || (!subnet.part && !holdsRanges(subnet) && world.derive(subnetFinding, name))) return [];
+    const granted = subnet.part ? world.derive(grantedRanges, subnet.part.claim) : [];
+    return subnetClaims(subnet).flatMap(({ range }) => gaps(range, granted));
+  },
+};
+
 /** All that automatic ranges avoid. */
-export function takenRanges(world: World<Inputs>): readonly Range[] {
-  const subnets = world
-    .all('Subnet')
-    .map((name) => world.get('Subnet', name)!)
-    .filter((subnet) => subnet.part || holdsRanges(subnet) || !world.derive(subnetFinding, subnet.meta.name));
-  const grants = world.list(grantsOfClass, '').flatMap((key) => world.get('VpcClaim', key)!.granted!.ranges);
-  const supplies = world.derive(classRanges, '');
-  const hosts = world
-    .derive(usedNetworks, '')
-    .filter((network) => supplies.some((supply) => wouldCut(supply, network)));
-  return [
-    ...world.derive(clusterRanges, ''),
-    ...[...hosts, ...subnets.flatMap((subnet) => subnetClaims(subnet))].map(({ range }) => range),
-    ...grants.flatMap(({ cidrs }) => parseCidrs(cidrs)),
-  ];
-}
+export const takenRanges: Derivation<Inputs, readonly Range[]> = {
+  name: 'takenRanges',
+  compute(world) {
+    const supplies = world.derive(classRanges, '');
+    const hosts = world
+      .derive(usedNetworks, '')
+      .filter((network) => supplies.some((supply) => wouldCut(supply, network)));
+    return [
+      ...world.derive(clusterRanges, ''),
+      ...hosts.map(({ range }) => range),
+      ...world.all('Subnet').flatMap((name) => world.derive(ungrantedRanges, name)),
+      ...world.list(grantsOfClass, '').flatMap((key) => world.derive(grantedRanges, key)),
+    ].filter((range) => supplies.some((supply) => overlaps(supply, range)));
+  },
+};
 
 /** The networks from which any class takes automatic ranges. */
 export const classRanges: Derivation<Inputs, readonly Cidr[]> = {
