@@ -65,6 +65,8 @@ const [router, visitor, flows] = await Promise.all([startCampus(bed), startVisit
 const bird = await startRouter(bed);
 const failures = await tell().catch((error: unknown) => {
   screen.text(`\nThe demo could not go on: ${error instanceof Error ? error.message : String(error)}`);
+  screen.text('On a busy machine, PATIENCE=3 make demo waits three times as long.');
+  if (!once) screen.text(`To look at the cluster: export KUBECONFIG=${bed.kube.kubeconfig}`);
   return 1;
 });
 if (once) await cluster.down();

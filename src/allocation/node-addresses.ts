@@ -4,6 +4,7 @@
  */
 
 import type { Inputs } from '../model/facts.ts';
+import { nameFor } from '../model/verdict.ts';
 import { type Address, formatAddress } from '../net/address.ts';
 import { hostPort } from '../net/text.ts';
 import { kubeletPeers } from '../node/node-links/probes.ts';
@@ -61,8 +62,12 @@ export class NodeAddresses {
         const port = world.get('Pod', pod)?.probePorts?.find((each) => probePorts.includes(each));
         if (port === undefined) continue;
         const place = hostPort(text, port);
+        const apart =
+          ip.meta.namespace === namespace
+            ? 'keep the two pods on different nodes (podAntiAffinity)'
+            : 'run this pod on another node';
         return refusal(
-          `pod ${pod} there has the same address and port, ${place}. Use another port, or keep the two pods on different nodes (podAntiAffinity)`,
+          `${nameFor(namespace, 'pod', ip.meta, pod)} there has the same address and port, ${place}. Use another port, or ${apart}`,
         );
       }
     }

@@ -305,9 +305,9 @@ describe('pods on real nodes', function () {
 
     it('do not start beside a pod with their address and port, but on another node', async () => {
       await cluster.apply(called('green', 8080));
-      await eventually('the events of the pod name the other one', 60, async () =>
+      await eventually('the events of the pod say why', 60, async () =>
         (await inVpc('green', 'get', 'events', '--field-selector=involvedObject.kind=Pod')).includes(
-          'pod red/web there has the same address and port, 10.75.1.100:8080',
+          'a pod of another namespace there has the same address and port, 10.75.1.100:8080',
         ),
       );
       await cluster.deletePod('web', 'green');

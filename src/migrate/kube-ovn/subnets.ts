@@ -76,7 +76,7 @@ function problemOf(migration: Migration, subnet: Source, { gateways }: Around): 
     return gateways.external.has(name)
       ? `Gateways leave through it. Write a ProviderNetwork with their NIC, and a Subnet ${name} of type External.`
       : otherPlugin;
-  if (cidrs.length === 0) return 'It has no range. Every Subnet of Subnetes has one.';
+  if (cidrs.length === 0) return 'It has no range. For additional interfaces, write a Subnet of type Unmanaged.';
   if (!cidrs.every((cidr) => parseCidr(cidr))) return `Its range ${spec.at('cidrBlock').peek} is no network.`;
   return vlan === '' || migration.named('Vlan', vlan)
     ? undefined

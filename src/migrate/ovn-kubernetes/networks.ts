@@ -37,7 +37,7 @@ interface Network {
 
 const physical = 'Write a ProviderNetwork, and a Subnet of type External with a vpc.';
 const noAddresses =
-  'It gives pods no addresses, and every Subnet of Subnetes does. Write a Vpc and a Subnet with a range.';
+  'It gives pods no addresses. For additional interfaces, write a Subnet of type Unmanaged and a NetworkAttachment.';
 
 /** Writes the networks. @returns the Subnet of a NetworkAttachmentDefinition, `namespace/name` */
 export function migrateNetworks(migration: Migration): (definition: string) => string | undefined {

@@ -42,7 +42,7 @@ describe('the addresses of a node', () => {
     assert.equal(found?.reason, 'AddressTaken');
     assert.match(
       found?.message ?? '',
-      /node n1 can't probe pod blue\/db, because pod red\/db .*10\.1\.0\.2:5432\. Use another port/,
+      /node n1 can't probe pod blue\/db, because a pod of another namespace .*10\.1\.0\.2:5432\. Use another port/,
     );
     assert.equal(refusal(probed('blue', 5433)), undefined, 'another port');
     assert.equal(refusal(probed('blue', 5432, 'n2')), undefined, 'another node');

@@ -269,7 +269,7 @@ describe('allocation of addresses', function () {
     const { message } = await bed.condition('ips', 'twin-b/db', 'Accepted', 'False', 'AddressTaken');
     assert.match(
       message,
-      /pod twin-b\/db, because pod twin-a\/db there has the same address and port, 10\.15\.0\.5:5432/,
+      /pod twin-b\/db, because a pod of another namespace there has the same address and port, 10\.15\.0\.5:5432/,
     );
     await bed.deletePod('db', 'twin-a');
     await bed.ipOf(second);
@@ -279,17 +279,17 @@ describe('allocation of addresses', function () {
   it('binds an IP and ends its refusal in one write, once the kubelet can probe its pod', async () => {
     const container = { readinessProbe: { tcpSocket: { port: 80 } } };
     const spec = { addresses: ['10.47.0.7'], target: { kind: 'Pod', name: 'db' } };
-    for (const name of ['twin-a', 'twin-b']) {
+    for (const name of ['pair-a', 'pair-b']) {
       await bed.apply(object('Vpc', name));
       await tenant(name, ['10.47.0.0/24'], { vpc: name });
       await bed.apply(object('IP', `${name}/db`, { ...spec, subnet: name }));
       await bed.condition('ips', `${name}/db`, 'Ready', 'True', 'Reserved');
     }
-    await bed.ipOf(await bed.createPod('db', { namespace: 'twin-a', container }));
-    const pod = await bed.createPod('db', { namespace: 'twin-b', container });
-    await bed.condition('ips', 'twin-b/db', 'Accepted', 'False', 'AddressTaken');
+    await bed.ipOf(await bed.createPod('db', { namespace: 'pair-a', container }));
+    const pod = await bed.createPod('db', { namespace: 'pair-b', container });
+    await bed.condition('ips', 'pair-b/db', 'Accepted', 'False', 'AddressTaken');
     const bound = bed.until('the IP is bound', () => bed.ipsOf(pod)[0]);
-    await bed.deletePod('db', 'twin-a');
+    await bed.deletePod('db', 'pair-a');
     assert.notEqual(conditionOf(await bound, 'Accepted')?.reason, 'AddressTaken');
   });
 
