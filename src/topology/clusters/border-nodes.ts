@@ -10,7 +10,7 @@ import type { Derivation, World } from '../../store/store.ts';
 import { reportedChassis } from '../addressing/chassis-names.ts';
 import { configOf } from '../addressing/join-network.ts';
 import { nodeObstacle, weight } from '../egress/gateway-placement.ts';
-import { type Fitness, fitnessOf, rankOf } from '../health/fitness.ts';
+import { type Fitness, fitnessOf, isImpaired, rankOf } from '../health/fitness.ts';
 import { isForeignAddress } from './heard.ts';
 import { remote } from './remote-clusters.ts';
 
@@ -69,11 +69,19 @@ export const borderNodes: Derivation<Inputs, readonly BorderNode[]> = {
     for (const { node } of eligible)
       if (chosen.size < replicas && !chosen.has(node.address)) chosen.set(node.address, node);
     // Make before break: a node that is to leave keeps each link until a successor has sessions for it.
-    const linksOn = ({ name }: BorderNode): readonly string[] => world.derive(workingLinks, cluster, name);
+    const linksOn = ({ name }: BorderNode): readonly string[] => world.derive(settledLinks, cluster, name).up;
     for (const { node } of eligible) {
       if (!other.nodes.includes(node.name) || chosen.has(node.address) || node.fitness.grade === 'broken') continue;
       const covered = new Set([...chosen.values()].flatMap(linksOn));
       if (chosen.size < MAX_NODES && linksOn(node).some((link) => !covered.has(link))) chosen.set(node.address, node);
+    }
+    // Only a border node finds out whether it reaches the other cluster. So while all of them fail, one more tries.
+    const mayGrow = replicas > 1 && (other.heard?.nodes.length ?? 0) > 0;
+    for (const { node } of mayGrow ? eligible : []) {
+      if (chosen.has(node.address) || isImpaired(node.fitness)) continue;
+      const links = [...chosen.values()].map(({ name }) => world.derive(settledLinks, cluster, name));
+      if (chosen.size >= MAX_NODES || links.some(({ up, down }) => up.length > 0 || down.length === 0)) break;
+      chosen.set(node.address, node);
     }
     return [...chosen.values()];
   },
@@ -82,16 +90,22 @@ export const borderNodes: Derivation<Inputs, readonly BorderNode[]> = {
 /** `maxItems` of the lists of border nodes. */
 const MAX_NODES = 5;
 
-/** The peerings with a cluster for which a node has had BFD sessions for a while. */
-const workingLinks: Derivation<Inputs, readonly string[], [cluster: string, node: string]> = {
-  name: 'workingLinks',
-  compute: (world, cluster, node) =>
-    (world.get('NodeNetwork', node)?.border?.peerings ?? [])
-      .filter(
-        ({ name, settled, reached }) =>
-          settled && reached.length > 0 && world.get('VpcPeering', name)?.spec.cluster === cluster,
-      )
-      .map(({ name }) => name),
+/** The peerings with a cluster for which a node has had BFD sessions for a while, and those for which it has had none. */
+const settledLinks: Derivation<
+  Inputs,
+  Readonly<Record<'up' | 'down', readonly string[]>>,
+  [cluster: string, node: string]
+> = {
+  name: 'settledLinks',
+  compute(world, cluster, node) {
+    const all = (world.get('NodeNetwork', node)?.border?.peerings ?? []).filter(
+      ({ name, settled }) => settled && world.get('VpcPeering', name)?.spec.cluster === cluster,
+    );
+    return {
+      up: all.filter(({ reached }) => reached.length > 0).map(({ name }) => name),
+      down: all.filter(({ reached }) => reached.length === 0).map(({ name }) => name),
+    };
+  },
 };
 
 /** Why a RemoteCluster has no border node. */

@@ -1,5 +1,6 @@
-// Each single fault and ten pairs that SEED chooses, with packets. test/kernel/extended/traffic-law.test.ts has the missing keys.
+// Each single fault and ten pairs that SEED chooses, with packets. Missing keys need WireGuard, so they run only on the kernel's datapath, with ENCRYPTED=1.
 import fc from 'fast-check';
+import { kernelDatapath } from '../../support/bed/datapath.ts';
 import { seed } from '../../support/fuzz/seed.ts';
 import { type Fault, faultPairs, singleFaults } from '../../support/health/faults.ts';
 import { describeLaw } from '../../support/health/scene.ts';
@@ -16,3 +17,10 @@ describeLaw('the law of traffic', [
   ...singleFaults.map((fault) => [fault]).filter(isClear),
   ...(process.env.PAIRS === 'all' ? all : sample),
 ]);
+
+if (kernelDatapath && process.env.ENCRYPTED)
+  describeLaw(
+    'the law of traffic with encryption',
+    singleFaults.map((fault) => [fault]),
+    { encryption: 'Enabled' },
+  );

@@ -17,6 +17,7 @@ describe('traffic in a simulated fabric', function () {
 
   const pairs = [
     'agent lost on n2, then cordon on n1',
+    'session down on n2, then session down on n1',
     'agent lost on n1, then tunnels cut on n1',
     'session down on n1, then keys missing on n2',
     'controller away, then switch hung on n1',
