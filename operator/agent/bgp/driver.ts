@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import type { NodeNetworkBGP } from '../../../src/api/index.ts';
 import type { Log } from '../../../src/log.ts';
-import { changesOf, parseConfig, passwordsIn, prefixesIn } from '../../../src/node/bgp/frr-changes.ts';
+import { changesOf, neighbourIn, parseConfig, passwordsIn, prefixesIn } from '../../../src/node/bgp/frr-changes.ts';
 import {
   bfddConfig,
   bfddFarewell,
@@ -61,6 +61,8 @@ export class SpeakerDriver {
   /** When each prefix that is leaving is withdrawn. */
   #handovers: ReadonlyMap<string, number> = new Map();
   #refusals: ReadonlyMap<string, string> = new Map();
+  /** The neighbours whose sessions have ended because of too many routes. */
+  #overflowed: readonly string[] = [];
   #status: NodeNetworkBGP | undefined;
   #lastProblem = '';
   /** When each is due, in the time of `performance.now()`. */
@@ -193,6 +195,9 @@ export class SpeakerDriver {
     const commands = bgpd ? changesOf(running, parseConfig(lines)) : [];
     const refusals = (await bgpd?.configure(commands)) ?? [];
     if (commands.length > 0) onCommands(commands.length);
+    // The change may be the cure, and FRR would wait for the rest of its minute.
+    for (const name of this.#overflowed)
+      if (commands.some(({ text }) => neighbourIn(text) === name)) await bgpd?.restartSession(name);
     // Last: a BFD session that falls silent would end its BGP session.
     if (!bfd) await folder.write('bfdd.conf', undefined);
     this.#refusals = new Map(refusals.map(({ neighbour = '', text }) => [neighbour, text]));
@@ -214,6 +219,7 @@ export class SpeakerDriver {
     await folder.write('agent-pulse', [String(performance.now())]);
     const json = await this.#bgpd?.show('bgp neighbors json');
     const neighbours = json === undefined ? undefined : neighboursIn(json);
+    this.#overflowed = [...(neighbours ?? [])].filter(([, each]) => each.prefixesConfigExceedMax).map(([name]) => name);
     const seen: Seen = {
       neighbours,
       refusals: this.#refusals,

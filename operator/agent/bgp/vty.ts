@@ -56,6 +56,11 @@ export class Vty {
     return (await this.#send(`show ${what}`)).text;
   }
 
+  /** Begins the session with a neighbour anew. @throws if the connection ends */
+  async restartSession(neighbour: string): Promise<void> {
+    await this.#send(`clear bgp ${neighbour}`);
+  }
+
   /**
    * Sends commands of configuration, each in its section. After a refusal it leaves out those for the same neighbour, so no session begins
    * without its password or its filters. @throws if the connection ends

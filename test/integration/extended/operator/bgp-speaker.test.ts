@@ -59,8 +59,8 @@ describe('the BGP speaker', function () {
     assert.deepEqual(await changes(), []);
   }
 
-  const learns = (count: number, seconds = 30) =>
-    eventually(`the node has ${count} learnt routes`, seconds, async () => {
+  const learns = (count: number) =>
+    eventually(`the node has ${count} learnt routes`, 30, async () => {
       const { stdout } = await run('ip', ['route', 'show', 'table', 'all', 'protocol', 'bgp'], { netns });
       return (stdout.match(/ table 8320 /g) ?? []).length === count;
     });
@@ -137,8 +137,8 @@ describe('the BGP speaker', function () {
       return bgpStatus(speaker, seen, undefined).sessions[0]?.reason === 'TooManyRoutes';
     });
     await configure(speakerWith({ learn: all, maxLearnt: 21 }));
-    // The session is tried again after a minute.
-    await learns(21, 90);
+    await bgpd.restartSession('192.0.2.2');
+    await learns(21);
     await configure(speakerWith({}));
     await learns(0);
   });
