@@ -1,8 +1,8 @@
 /** Tells the admin in `subnetes status` which requests of memory the cluster has outgrown. */
 import type { Subnet, Vpc } from '../../../src/api/index.ts';
-import { amountOf } from '../../../src/manifests/server/defaults.ts';
 import { getOrCreate } from '../../../src/store/get-or-create.ts';
 import type { Api } from '../cluster/api.ts';
+import { numberOf } from '../install/resources.ts';
 import { marked } from '../report.ts';
 
 /** What memory grows with. `balancers` counts each Service once for each Subnet that has it. */
@@ -17,7 +17,7 @@ interface Need extends Partial<Size> {
 }
 
 const vswitchd = { base: 25, ips: 0.01, subnets: 0.46, balancers: 0.0017, isOnNodes: true } as const;
-const southbound = { base: 80, ips: 0.02 } as const;
+const southbound = { base: 70, ips: 0.042 } as const;
 
 /** By workload and container. docs/operate/production.md has the measurements. */
 const needs: Readonly<Record<string, Need>> = {
@@ -33,10 +33,10 @@ const needs: Readonly<Record<string, Need>> = {
   },
   'openvswitch/ovs-vswitchd': { setting: 'ovn.resources.vswitchd', ...vswitchd },
   'openvswitch-dpdk/ovs-vswitchd': { setting: 'dpdk.resources', ...vswitchd },
-  'ovn-central/northbound': { setting: 'ovn.resources.northbound', base: 70, ips: 0.01 },
+  'ovn-central/northbound': { setting: 'ovn.resources.northbound', base: 70, ips: 0.007 },
   'ovn-central/southbound': { setting: 'ovn.resources.southbound', ...southbound },
   'ovn-central/relay': { setting: 'ovn.resources.relay', ...southbound },
-  'ovn-central/northd': { setting: 'ovn.resources.northd', base: 80, ips: 0.03 },
+  'ovn-central/northd': { setting: 'ovn.resources.northd', base: 70, ips: 0.042 },
 };
 
 /** A Deployment or DaemonSet, as far as it is read. */
@@ -101,9 +101,9 @@ export function outgrownRequests(workloads: readonly Requester[], census: Census
   return workloads.flatMap(({ metadata, spec }) =>
     (spec?.template?.spec?.containers ?? []).flatMap(({ name, resources }) => {
       const need = needs[`${metadata.name}/${name}`];
-      const amount = amountOf(resources?.requests?.memory ?? '0');
-      const requestedMiB = Math.round(Number.parseInt(amount, 10) / (amount.endsWith('m') ? 1000 : 1) / 2 ** 20);
-      if (!need || !requestedMiB) return [];
+      const bytes = numberOf(resources?.requests?.memory ?? 0);
+      if (!need || !bytes) return [];
+      const requestedMiB = Math.round(bytes / 2 ** 20);
       const size = need.isOnNodes ? node : all;
       const { base, ips = 0, subnets = 0, balancers = 0, setting } = need;
       const estimatedMiB = Math.round(base + ips * size.ips + subnets * size.subnets + balancers * size.balancers);

@@ -41,6 +41,7 @@ import { placementFindings, withDatabaseTolerations } from './placement.ts';
 import { testPods } from './pod-test.ts';
 import { type Finding, kubernetesVersion, preflight, settingsFindings } from './preflight.ts';
 import { readyNodes } from './ready-nodes.ts';
+import { refuseWrongResources } from './resources.ts';
 import { Rollouts } from './rollouts.ts';
 import { deleteUninstallation } from './uninstallation-objects.ts';
 import { merged, refuseWrongLease, settingsOfFile, settingsOfFlags, type ValueFlags } from './values.ts';
@@ -71,6 +72,7 @@ export async function install(flags: InstallFlags, signal: AbortSignal): Promise
   if (connection === undefined) {
     progress('warning', 'no cluster was asked: the objects hold only what the flags say');
     refuseWrongLease(given);
+    refuseWrongResources(given);
     const asksForOvn = (flags.ovn ?? flags.ovnVersion ?? flags.databaseNodes ?? flags.databaseSelector) !== undefined;
     const ovn = asksForOvn ? chooseOvn(flags, given, undefined, undefined) : undefined;
     const database = { networkConfig: { database: bundledDatabase } };
@@ -89,6 +91,7 @@ export async function install(flags: InstallFlags, signal: AbortSignal): Promise
     const facts = flannel?.facts ?? found;
     const settings = await completed(api, facts, merged(given, flannel?.settings ?? {}), flags);
     refuseWrongLease(settings);
+    refuseWrongResources(settings);
     api.retries.advice = checksumAdvice(facts.nodes, settings);
     const [installed, schema] = await Promise.all([settingsInForce(api), databaseSchema(api)]);
     const findings = [

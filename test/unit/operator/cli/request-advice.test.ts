@@ -5,6 +5,7 @@ import {
   outgrownRequests,
   type Requester,
 } from '../../../../operator/cli/commands/request-advice.ts';
+import { refuseWrongResources } from '../../../../operator/cli/install/resources.ts';
 import { merged } from '../../../../operator/cli/install/values.ts';
 import { installation } from '../../../../operator/install/objects.ts';
 import type { InstallSettings } from '../../../../operator/install/settings.ts';
@@ -47,5 +48,15 @@ describe('the advice on requests', () => {
       .join();
     assert.match(settings, /northd/);
     assert.doesNotMatch(settings, /resources\.(controller|vswitchd)/);
+  });
+});
+
+describe('the resources in a values file', () => {
+  it('are refused if the API server would refuse them', () => {
+    const withRelay = (relay: object) => () => refuseWrongResources({ ovn: { resources: { relay } } });
+    assert.throws(withRelay({ limits: { memory: '128Mi' } }), /relay has a limit of 128Mi below the request of 150Mi/);
+    assert.throws(withRelay({ requests: { cpu: -1 } }), /negative/);
+    assert.throws(withRelay({ requests: { mem: '1Gi' } }), /unknown resource "mem"/);
+    assert.doesNotThrow(withRelay({ limits: { cpu: 0.05, memory: '1G', 'example.com/nic': 1 } }));
   });
 });

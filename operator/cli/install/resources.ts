@@ -1,0 +1,33 @@
+/** Refuses `resources` that the API server would refuse halfway through an installation. */
+import { amountOf } from '../../../src/manifests/server/defaults.ts';
+import { otherRequests, ovnRequests, withRequests } from '../../install/requests.ts';
+import type { ContainerResources, InstallSettings, OvnContainer } from '../../install/settings.ts';
+import { UsageError } from '../errors.ts';
+
+/** A quantity in bytes or cores. */
+export function numberOf(quantity: string | number): number {
+  const amount = amountOf(String(quantity));
+  return Number.parseInt(amount, 10) / (amount.endsWith('m') ? 1000 : 1);
+}
+
+/** @throws UsageError */
+export function refuseWrongResources(settings: InstallSettings): void {
+  for (const part of ['controller', 'agent'] as const) check(`${part}.resources`, settings[part]?.resources ?? {});
+  for (const part of ['bgp', 'dpdk', 'jobs'] as const)
+    check(`${part}.resources`, withRequests(otherRequests[part], settings[part]?.resources));
+  for (const name of Object.keys(ovnRequests) as OvnContainer[])
+    check(`ovn.resources.${name}`, withRequests(ovnRequests[name], settings.ovn?.resources?.[name]));
+}
+
+function check(path: string, { requests = {}, limits = {} }: ContainerResources): void {
+  for (const [name, quantity] of [...Object.entries(requests), ...Object.entries(limits)]) {
+    if (!/^(cpu|memory|ephemeral-storage|hugepages-.+|.+\/.+)$/.test(name))
+      throw new UsageError(`${path} names the unknown resource ${JSON.stringify(name)}: write cpu or memory`);
+    if (numberOf(quantity) < 0) throw new UsageError(`${path} has the negative amount ${quantity}: write 0 or more`);
+  }
+  for (const [name, limit] of Object.entries(limits))
+    if (numberOf(limit) < numberOf(requests[name] ?? 0))
+      throw new UsageError(
+        `${path} has a limit of ${limit} below the request of ${requests[name]}: raise the limit, or lower the request`,
+      );
+}
