@@ -108,7 +108,7 @@ lock: node_modules/.package-lock.json ## write the newest versions of Debian's p
 image: build ## write the container images to dist/, without Docker; the first time it compiles OVN
 	@$(RUN) tools/write-image.ts
 
-bench: build ## measure the main figures against baselines of the same run, into docs/bench (under 40 minutes); ONLY=all or ONLY=pods,change chooses items, sizes stand in bench/main.ts
+bench: build ## measure the main figures against baselines of the same run, into docs/bench (about 45 minutes); ONLY=all or ONLY=images,dpdk chooses items, sizes stand in bench/main.ts
 	@$(RUN) tools/setup.ts
 	@$(RUN) test/support/run/sweep.ts crashed
 	@DATAPATH=userspace $(RUN) bench/main.ts

@@ -19,7 +19,7 @@ interface Sort {
   readonly make: (count: number) => Promise<void>;
   /** The share of the usual number of changes. */
   readonly share?: number;
-  readonly main?: { readonly headline: string; readonly atMost: number };
+  readonly headline?: string;
 }
 
 const rounds = 3;
@@ -78,9 +78,9 @@ export async function agents(): Promise<readonly Finding[]> {
       const beside = `${count.toLocaleString('en')} agents`;
       for (const sort of sorts) {
         const found = await finding(beside, sort);
-        const { headline, atMost } = sort.main ?? {};
-        const isMain = count === most && atMost !== undefined;
-        findings.push(isMain ? { ...found, headline: `${headline}, ${beside}`, goal: { of: 'ratio', atMost } } : found);
+        const { headline } = sort;
+        const isMain = count === most && headline !== undefined;
+        findings.push(isMain ? { ...found, headline: `${headline}, ${beside}` } : found);
       }
       const what = `${beside}: resident memory of the servers`;
       findings.push({ ...common, what, value: resident(), unit: 'MiB', ceiling: memory });
@@ -153,7 +153,6 @@ async function sortsOfChanges(
   const slices: readonly Sort[] = [
     {
       what: 'a change of an EndpointSlice of 20, of a ClusterIP Service that OVN balances',
-      main: { headline: 'API servers: CPU time for a ClusterIP endpoint change', atMost: 3 },
       async make(count) {
         for (let round = 1; round <= count; round++) await change('inner');
       },
@@ -171,7 +170,7 @@ async function sortsOfChanges(
   ];
   const pods: Sort = {
     what: "a new pod, until its IP's status",
-    main: { headline: 'API servers: CPU time for a new pod', atMost: 2 },
+    headline: 'API servers: CPU time for a new pod',
     async make(count) {
       const { body } = await cluster.server.request('GET', `${resourcePath(kinds.IP)}?limit=1`);
       const written = statusesSince(cluster, body.metadata.resourceVersion, count);

@@ -35,16 +35,21 @@ export class Churn {
     return churn;
   }
 
-  /** Does some work meanwhile. The three changes of a second are a third of it apart. */
-  async during<T>(work: () => Promise<T>): Promise<T> {
-    let isDone = false;
+  /** The three changes of a second, a third of it apart. */
+  async second(): Promise<void> {
     const changes = [
       () => this.#service(`web${++this.#seconds}`),
       () => this.#api.call('PATCH', `${slices}/web`, { endpoints: this.#endpoints }),
       () => this.#api.call('PATCH', `${policies}/web`, { spec: this.#policy }),
     ];
+    for (const change of changes) await Promise.all([change(), delay(1000 / changes.length)]);
+  }
+
+  /** Does some work meanwhile. */
+  async during<T>(work: () => Promise<T>): Promise<T> {
+    let isDone = false;
     const churn = async (): Promise<void> => {
-      while (!isDone) for (const change of changes) await Promise.all([change(), delay(1000 / changes.length)]);
+      while (!isDone) await this.second();
     };
     const working = work().finally(() => {
       isDone = true;

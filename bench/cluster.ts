@@ -1,4 +1,4 @@
-// What items 1, 2, 3, 5 and 7 share: a real API server with the installation, a real northbound database without anybody behind it,
+// What the items `restart` and `memory` share: a real API server with the installation, a real northbound database without anybody behind it,
 // a hundred Node objects, and a controller. Pods are objects only. It grows from item to item: that saves minutes.
 
 import { readFile } from 'node:fs/promises';
@@ -29,7 +29,6 @@ const core = (plural: string, kind: string, namespaced: boolean): ResourceType =
 });
 /** Kinds of Kubernetes that the items make. */
 export const pods = core('pods', 'Pod', true);
-export const configMaps = core('configmaps', 'ConfigMap', true);
 const namespaces = core('namespaces', 'Namespace', false);
 const nodes = core('nodes', 'Node', false);
 
@@ -108,11 +107,6 @@ export class BenchCluster {
     return cluster;
   }
 
-  /** Process id of the database server. */
-  get databaseEndpoint(): string {
-    return this.place.northbound;
-  }
-
   /** Ports in the database, those of routers included. */
   get ports(): number {
     return this.hand.replica.table('Logical_Switch_Port').size;
@@ -162,21 +156,6 @@ export class BenchCluster {
     return name;
   }
 
-  /** A namespace that no Subnet serves but the default one. */
-  async unservedNamespace(): Promise<string> {
-    const name = `b${this.#namespaces++}`;
-    await this.admin.create<KubeObject>(namespaces, { apiVersion: 'v1', kind: 'Namespace', metadata: { name } });
-    return name;
-  }
-
-  /** Makes a default Subnet; answers how to take its role away, so that pods of new namespaces wait again. */
-  async defaultSubnet(): Promise<() => Promise<void>> {
-    const name = `b${this.#namespaces++}`;
-    const spec = { vpc: 'bench', cidrs: [`10.${name.slice(1)}.0.0/16`], default: true };
-    await this.#create(kinds.Subnet, { apiVersion, kind: 'Subnet', metadata: { name }, spec });
-    return async () => void (await this.admin.patch(kinds.Subnet, { name }, { spec: { default: null } }));
-  }
-
   /** Lets the namespace's Subnet serve its pods: one write. */
   async serve(name: string): Promise<void> {
     await this.admin.patch(namespaces, { name }, { metadata: { labels: { [label]: name } } });
@@ -193,15 +172,6 @@ export class BenchCluster {
     const names = Array.from({ length: count }, () => `p${this.#pods++}`);
     await eachOf(names, 2 * concurrency, (name) => this.createPod(namespace, name));
     return names;
-  }
-
-  /** Makes pods in a namespace of their own and resolves when all have rows. */
-  async servePods(count: number): Promise<void> {
-    const namespace = await this.namespace();
-    await this.createPods(namespace, count);
-    const arrived = this.rowsOf(namespace, () => true, count, 120);
-    await this.serve(namespace);
-    await arrived;
   }
 
   async createPod(namespace: string, name = `p${this.#pods++}`): Promise<string> {
@@ -326,11 +296,6 @@ export async function statusesWritten(server: ApiServer): Promise<void> {
     300,
     async () => (await server.request('GET', path)).body.items.length === 0,
   );
-}
-
-/** Deletes all objects of a namespace's collection with one call. */
-export async function deleteAll(server: ApiServer, type: ResourceType, namespace: string): Promise<void> {
-  await server.request('DELETE', resourcePath(type, { namespace }));
 }
 
 async function install(server: ApiServer): Promise<void> {

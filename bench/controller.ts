@@ -96,13 +96,6 @@ export class BenchController {
     return JSON.parse(await get({ socketPath: this.#probe, path: '/' })) as Vitals;
   }
 
-  /** The CPU profile of some work. */
-  async profileOf(work: () => Promise<unknown>): Promise<Profiler.Profile> {
-    await get({ socketPath: this.#probe, path: '/profile/start' });
-    await work();
-    return this.profile();
-  }
-
   /** The CPU profile since its start; it must have been started with BENCH_PROFILE. */
   async profile(): Promise<Profiler.Profile> {
     return JSON.parse(await get({ socketPath: this.#probe, path: '/profile/stop' })) as Profiler.Profile;
@@ -129,19 +122,6 @@ export class BenchController {
       sorts.set(sort, (sorts.get(sort) ?? 0) + value);
     }
     return sorts;
-  }
-
-  /** Begins to time its requests to the API server. The answer tells the mean milliseconds of those since then, by verb. */
-  async timeRequests(): Promise<(verb: string) => Promise<number>> {
-    const read = () =>
-      Promise.all(['sum', 'count'].map((part) => this.#metric(`subnetes_api_request_seconds_${part}`)));
-    const before = await read();
-    return async (verb) => {
-      const figure = (lines: (typeof before)[number] = []): number =>
-        lines.find(({ labels }) => labels.includes(`verb="${verb}"`))?.value ?? 0;
-      const [seconds = 0, count = 0] = (await read()).map((lines, part) => figure(lines) - figure(before[part]));
-      return (seconds * 1000) / count;
-    };
   }
 
   /** Transactions that changed rows. */

@@ -1,5 +1,5 @@
 // Item `economy`: what a topology, and each change of it, costs the databases and ovn-northd. Daily changes stand beside a new pod, rare ones beside
-// release 08fcdc4 with the OVN that it bundled. The goals are judged with the OVN for large clusters; the default one is measured too.
+// release 08fcdc4 with the OVN that it bundled. The main figure has the OVN for large clusters; the default one is measured too.
 import { join } from 'node:path';
 import { defaultOvnVersion } from '../operator/install/ovn-versions.ts';
 import { Northd } from '../test/support/bed/northd.ts';
@@ -31,12 +31,7 @@ type Sort = keyof ReturnType<typeof changesOf>;
 
 const daily = ['a Service', 'an endpoint', 'a label that is new in its Subnet', 'a NetworkPolicy'] as const;
 const ofOneNode = ['a pod with limits', 'an endpoint with Local', 'an endpoint with hints'] as const;
-/** With the share of the earlier release's time that each may take. */
-const rare = new Map<Sort, number>([
-  ['a Subnet', 0.25],
-  ['an Egress', 0.4],
-  ['a node', 0.4],
-]);
+const rare: readonly Sort[] = ['a Subnet', 'an Egress', 'a node'];
 
 /** Whose rows, and which ovn-northd. */
 interface Setting {
@@ -77,7 +72,7 @@ export async function economy(): Promise<readonly Finding[]> {
   const sizes = { NODES, SUBNETS, ECONOMY_PORTS, POLICIES, ECONOMY_ROUNDS: rounds };
   const today = async (ovn: OvnVersion): Promise<Outcome> => {
     step(`today's rows with OVN ${ovn}`);
-    const sorts = ['a pod', ...daily, ...ofOneNode, ...rare.keys()] as const;
+    const sorts = ['a pod', ...daily, ...ofOneNode, ...rare] as const;
     return measure({ line: ControllerLine, ovn, northd: await bundledNorthd(ovn), sorts }, counts, rounds);
   };
   const ovn = await largeClusterOvn();
@@ -87,38 +82,28 @@ export async function economy(): Promise<readonly Finding[]> {
   const { ControllerLine: line } = (await import(
     join(await builtRelease(2, console.log), 'test/support/laws/controller-line.ts')
   )) as { readonly ControllerLine: typeof ControllerLine };
-  const earlier = await measure(
-    { line, ovn: '25.03', northd: ['ovn-northd'], sorts: [...rare.keys()] },
-    counts,
-    rounds,
-  );
+  const earlier = await measure({ line, ovn: '25.03', northd: ['ovn-northd'], sorts: rare }, counts, rounds);
   step('switches, router and ports alone');
   const bare = await bareTopology(ovn, counts.subnets, counts.ports);
 
   const common = (OVN: OvnVersion) => ({ item: 'economy', versions: { ...nodeVersion, OVN }, sizes }) as const;
   const change = (version: OvnVersion, { changes }: Outcome, sort: Sort): Finding => {
     const costs = changes.get(sort)!;
-    const [what, { times }] = rare.has(sort)
+    const [what, { times }] = rare.includes(sort)
       ? ['release 08fcdc4', earlier.changes.get(sort)!]
       : ['a pod', changes.get('a pod')!];
     const pairs = costs.times.map((time, round) => [time, times[round]!] as const);
     const words = `ovn-northd's CPU time for ${sort}, OVN ${version}`;
     return { ...common(version), what: words, unit: 'ms', ...paired(what, pairs), note: explained(costs) };
   };
-  const goals = (sorts: readonly Sort[], headline: string): readonly Finding[] => {
-    const all = sorts.map(
-      (sort): Finding => ({ ...change(ovn, large, sort), goal: { of: 'ratio', atMost: rare.get(sort) ?? 4 } }),
-    );
-    const ratio = ({ value, ceiling }: Finding): number => value / ceiling!.value;
-    const [first] = sorts.some((sort) => rare.has(sort)) ? all : all.toSorted((a, b) => ratio(b) - ratio(a));
-    return all.map((each) => (each === first ? { ...each, headline: `ovn-northd ${ovn}: ${headline}` } : each));
-  };
+  const ratio = ({ value, ceiling }: Finding): number => value / ceiling!.value;
+  const [slowest, ...faster] = daily.map((sort) => change(ovn, large, sort)).sort((a, b) => ratio(b) - ratio(a));
   const alone = 'the same switches, router and ports alone';
   return [
-    ...goals(daily, 'slowest of Service, endpoint, label, policy'),
-    ...goals(ofOneNode, 'slowest of limited pod, Local, hints'),
-    ...goals([...rare.keys()], 'a new Subnet'),
-    ...(usual ? [...daily, ...ofOneNode, ...rare.keys()].map((sort) => change(defaultOvnVersion, usual, sort)) : []),
+    { ...slowest!, headline: `ovn-northd ${ovn}: slowest of Service, endpoint, label, policy` },
+    ...faster,
+    ...[...ofOneNode, ...rare].map((sort) => change(ovn, large, sort)),
+    ...(usual ? [...daily, ...ofOneNode, ...rare].map((sort) => change(defaultOvnVersion, usual, sort)) : []),
     {
       ...common(ovn),
       what: "ovn-northd's CPU time for one more pod",

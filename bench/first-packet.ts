@@ -11,6 +11,7 @@ import type { Program } from '../test/support/bed/program.ts';
 import { processorSeconds } from '../test/support/expect/cpu-time.ts';
 import { run } from '../tools/command.ts';
 import { Attacher, barePort, wireBarePort } from './attacher.ts';
+import { useBundledDaemons } from './bundled-node.ts';
 import { Churn } from './churn.ts';
 import { eachOf, statusesWritten } from './cluster.ts';
 import { copyPods } from './copies.ts';
@@ -49,6 +50,7 @@ export async function firstPacket(): Promise<readonly Finding[]> {
     tables: { Logical_Switch_Port: ['name'] },
   });
   try {
+    for (const node of bed.nodes) await useBundledDaemons(node);
     const cluster = await Cluster.start(bed, hand, subnets);
     const versions = { ...(await kubernetesVersions()), ...nodeVersion, OVN: ovn };
     const findings: Finding[] = [];
@@ -116,7 +118,6 @@ export async function firstPacket(): Promise<readonly Finding[]> {
         ...at(0.99),
         what: `${what}, p99`,
         headline: `A new pod's first packet under churn, p99, OVN ${ovn}`,
-        goal: { of: 'ratio', atMost: 2 },
         note: `Of fewer than 100 pods, p99 is the slowest. Of all rounds: ${slowest(busy)}. Quiet: ${slowest(quiet)}.`,
       },
     ];

@@ -1,7 +1,7 @@
 // "make bench": how fast Subnetes is, as ratios against ceilings that are measured in the same run. Each item is a file of this folder;
 // results go to docs/bench. No test asserts any of it.
 //
-//   ONLY=pods,change   these items instead of the main ones; what earlier runs wrote of the others stays
+//   ONLY=images,dpdk   these items instead of the main ones; what earlier runs wrote of the others stays
 //   ONLY=all           all items
 //   OUT=folder         another folder for the results
 //
@@ -10,88 +10,77 @@
 // Sizes, with their defaults. Without ONLY, only the last size of a list is measured.
 //
 //   change        PORTS=1000,10000,100000   ports in one store;  CHANGES=10 of each sort in a round;  ROUNDS=5
-//   ovsdb-client  DUMP_ROWS=20000,100000;  WRITE_ROWS=10000;  ROUNDS=3, and 2 of more than 50,000 rows
-//   pods          PODS=5000 on 100 nodes, in ROUNDS=3 parts
-//   profile       the pods of one round of item pods
-//   latency       SAMPLES=300 pods of each sort
 //   restart       REST=10000,50000 pods in place, ROUNDS=2; beyond 1,000 they are copies, written into etcd;
 //                 QUIET_START=no, the default without ONLY, leaves out the start that counts writes and memory
 //   memory        the pods of restart;  GROWTH=3200 pods in a new cluster;  CYCLES=100000 pods that come and go
-//   event-loop    the pods of item pods
 //   agents        AGENTS=200,2000 that watch;  AGENT_CHANGES=300 of each sort, in each of three rounds
 //   economy       NODES=100 SUBNETS=300 ECONOMY_PORTS=10000 POLICIES=1000;  one change of each sort in ECONOMY_ROUNDS=5
-//   ways          PORTS_BESIDE=5000 FLOATING=1000;  WAYS=10 of each sort
 //   claims        CLAIMS=100 at once, in CLAIM_ROUNDS=3
-//   cni           ADDS=40 of each sort, in ROUNDS=4 parts
-//   agent-cost    VPCS=5 private Vpcs, each with a first pod and POD_ROUNDS=7 further ones;  IDLE_SECONDS=60
+//   node-cost     OTHER_PODS=1000,10000 on 100 other nodes;  CHANGE_ROUNDS=20
+//   node-tenants  the last of OTHER_PODS;  CHANGE_ROUNDS=20
+//   failover      CHASSIS=20 beside FAILOVER_PODS=2000;  FAILOVERS=3
 //   node-ports    NODE_PORTS=5000 on a node;  DOOR_PORTS=50 at the addresses of NODES=100 in OVN
 //   first-packet  IN_PLACE=100,10000 pods, beyond 1,000 copies in SUBNETS=300;  FIRST_PACKETS=50 of each sort;  CHURN_ROUNDS=3
 //   pod-start     LONE_PODS=4 one by one, and BURST=50 at once, in START_ROUNDS=3
-//   data-path     DATA_POLICIES=100;  DATA_SECONDS=1 of TCP for each path, in DATA_ROUNDS=3
-//   kernel-path   the same, in a guest
+//   kernel-path   DATA_POLICIES=100;  DATA_SECONDS=1 of TCP for each path, in DATA_ROUNDS=3, in a guest
 //   flows         FLOW_SECONDS=2 of new connections in FLOW_ROUNDS=5;  FLOOD=50000 connections a second
 //   encryption    ENCRYPTION_SECONDS=3 of TCP in ENCRYPTION_ROUNDS=5, in a guest;  KEY_CHANGES=10 beside AGENTS=200,2000 nodes
 //   dpdk          DPDK_SECONDS=1 for each sort of interface, in DPDK_ROUNDS=5
 
 import { fileURLToPath } from 'node:url';
-import { agentCost } from './agent-cost.ts';
 import { agents } from './agents.ts';
 import { change } from './change.ts';
 import { claims } from './claims.ts';
 import { removeBenchCluster } from './cluster.ts';
-import { cni } from './cni.ts';
-import { dataPath, kernelPath } from './data-path.ts';
 import { dpdk } from './dpdk.ts';
 import { economy } from './economy.ts';
 import { encryption } from './encryption.ts';
+import { failover } from './failover.ts';
 import { firstPacket } from './first-packet.ts';
 import { flows } from './flows.ts';
-import { latency } from './latency.ts';
+import { images } from './images.ts';
+import { kernelPath } from './kernel-path.ts';
 import { type Finding, type ItemName, itemNames, judged } from './measurement.ts';
+import { nodeCost, nodeTenants } from './node-cost.ts';
 import { nodePorts } from './node-ports.ts';
-import { ovsdbClient } from './ovsdb-client.ts';
 import { podStart } from './pod-start.ts';
-import { eventLoop, podsToRows } from './pods.ts';
-import { profile } from './profile.ts';
 import { goalText, type ItemResult, writeReport } from './report.ts';
 import { memory, restart } from './restart.ts';
 import { busyCores, rounded } from './runner.ts';
 import { commit, machine } from './versions.ts';
-import { ways } from './ways.ts';
 
 /** How an item hands over what it found; earlier findings stand also when it fails later. */
 export type Item = () => Promise<readonly Finding[]>;
 
 const items: Readonly<Record<ItemName, { readonly title: string; readonly measure: Item }>> = {
   change: { title: 'Cost of one change', measure: change },
-  'ovsdb-client': { title: 'OVSDB client', measure: ovsdbClient },
-  pods: { title: 'Pods to the northbound database', measure: podsToRows },
-  profile: { title: "Where the controller's time goes in item pods", measure: profile },
-  latency: { title: 'Latency at 20 pods a second', measure: latency },
   restart: { title: 'Restart of the controller', measure: restart },
   memory: { title: 'Memory of the controller', measure: memory },
-  'event-loop': { title: 'Event loop of the controller', measure: eventLoop },
   agents: { title: 'What the watches of agents cost the API server', measure: agents },
   economy: { title: 'What a topology costs the databases', measure: economy },
-  ways: { title: 'What ways in and out cost ovn-northd', measure: ways },
   claims: { title: 'Self-service networks', measure: claims },
-  cni: { title: 'CNI ADD', measure: cni },
-  'agent-cost': { title: 'What an agent costs its node', measure: agentCost },
+  'node-cost': { title: 'What a large Vpc costs a node', measure: nodeCost },
+  'node-tenants': { title: "What other tenants' Vpcs cost a node", measure: nodeTenants },
+  failover: { title: 'Failover of the southbound database', measure: failover },
+  images: { title: 'Images', measure: images },
   'node-ports': { title: 'What node ports cost', measure: nodePorts },
   'first-packet': { title: 'From a bound pod to its first packet', measure: firstPacket },
   'pod-start': { title: 'From a new pod until it is Ready', measure: podStart },
   'kernel-path': { title: "Packets on the kernel's datapath", measure: kernelPath },
-  'data-path': { title: 'Packets on the datapath in user space', measure: dataPath },
   flows: { title: 'Watching flows', measure: flows },
   encryption: { title: 'Encryption between nodes', measure: encryption },
   dpdk: { title: 'Packets with DPDK', measure: dpdk },
 };
 
-/** The items with a figure on the first page. Encryption has one too, but does not fit into 40 minutes on slow cores. */
+/** The items with a figure on the first page. Encryption has one too, but takes long. */
 const mainItems: readonly ItemName[] = [
   'restart',
   'agents',
   'economy',
+  'node-cost',
+  'node-tenants',
+  'failover',
+  'images',
   'first-packet',
   'pod-start',
   'kernel-path',
@@ -104,7 +93,13 @@ for (const name of named)
     throw new Error(`ONLY=${name}: write all, or some of ${itemNames.join(', ')}`);
 // The smaller sizes, and the start that counts writes and memory, have no figure on the first page.
 if (named.length === 0)
-  for (const [name, value] of Object.entries({ REST: '50000', IN_PLACE: '10000', AGENTS: '2000', QUIET_START: 'no' }))
+  for (const [name, value] of Object.entries({
+    REST: '50000',
+    IN_PLACE: '10000',
+    OTHER_PODS: '10000',
+    AGENTS: '2000',
+    QUIET_START: 'no',
+  }))
     process.env[name] ??= value;
 const chosen = itemNames.filter((item) =>
   named.length === 0 ? mainItems.includes(item) : named.includes(item) || named.includes('all'),
@@ -113,7 +108,7 @@ const folder = process.env.OUT ?? fileURLToPath(new URL('../docs/bench', import.
 const results: ItemResult[] = [];
 for (const item of chosen) {
   // The items from here on have servers of their own. Those with 50,000 pods would take processor time from them.
-  if (itemNames.indexOf(item) > itemNames.indexOf('event-loop')) await removeBenchCluster();
+  if (itemNames.indexOf(item) > itemNames.indexOf('memory')) await removeBenchCluster();
   const { title, measure } = items[item];
   const result = await measured(item, title, measure);
   results.push(result);

@@ -8,6 +8,7 @@ import type { KubeObject } from '../test/support/bed/kube-api.ts';
 import { cpuTimes, cpuUsed } from '../test/support/expect/cpu-time.ts';
 import { eventually } from '../test/support/packets/traffic.ts';
 import { DebianPrograms } from '../tools/debian-programs.ts';
+import { installedAgent, useBundledDaemons } from './bundled-node.ts';
 import { type Finding, paired } from './measurement.ts';
 import { interleave, size, step } from './runner.ts';
 import { kubernetesVersions, ovsdbVersions } from './versions.ts';
@@ -23,9 +24,12 @@ export async function podStart(): Promise<readonly Finding[]> {
     clusters.push(await Cluster.up(node));
     clusters.push(await Cluster.bare(node));
     const [ours, plain] = clusters as [Cluster, Cluster];
+    await useBundledDaemons(ours.bed.node('n1'));
+    await ours.restartAgent('n1', await installedAgent());
+    await ours.restartController({ args: ['--log-level', 'info'] });
     await useReferencePlugins(plain);
     const versions = { ...(await kubernetesVersions()), ...(await ovsdbVersions()) };
-    const figure = async (what: string, atMost: number, measure: (cluster: Cluster) => Promise<number>) => {
+    const figure = async (what: string, measure: (cluster: Cluster) => Promise<number>) => {
       step(what);
       const side = (cluster: Cluster) => async () => ({ wall: await measure(cluster), cpu: 0 });
       const costs = await interleave(
@@ -40,18 +44,16 @@ export async function podStart(): Promise<readonly Finding[]> {
         what,
         headline: what,
         unit: 's',
-        goal: { of: 'ratio', atMost },
+        goal: { of: 'ratio', atMost: 1.15 },
         sizes,
         versions,
       } as const;
     };
     // The first pod of a node unpacks the image.
     for (const cluster of clusters) await startPods(cluster, 1);
-    const lone = await figure('A new pod, until it is Ready', 1.15, (cluster) =>
-      meanOfLonePods(cluster, sizes.LONE_PODS),
-    );
+    const lone = await figure('A new pod, until it is Ready', (cluster) => meanOfLonePods(cluster, sizes.LONE_PODS));
     let note = '';
-    const burst = await figure(`${sizes.BURST} new pods on one node, until all are Ready`, 1.3, (cluster) => {
+    const burst = await figure(`${sizes.BURST} new pods on one node, until all are Ready`, (cluster) => {
       if (cluster === plain) return startPods(plain, sizes.BURST);
       const before = cpuTimes(ours);
       return startPods(ours, sizes.BURST, () => {

@@ -1,24 +1,9 @@
 // Rows of logical switches with ports as the controller writes them, to fill databases with.
-import type { Operation } from '../src/ovsdb/index.ts';
 import { rowId } from '../src/reconcile/row-id.ts';
-
-/** Ports in one transaction, and of one switch. */
-export const batchSize = 1000;
 
 /** UUID of a port. */
 export function portId(prefix: string, index: number): string {
   return rowId('bench', { table: 'Logical_Switch_Port', owner: `${prefix}-${index}`, key: '' });
-}
-
-/** The operations that add one switch with ports number `from` to `from + count - 1`. */
-export function switchOfPorts(prefix: string, from: number, count: number): readonly Operation[] {
-  const ids = Array.from({ length: count }, (_, index) => portId(prefix, from + index));
-  return [
-    ...ids.map(
-      (uuid, index): Operation => ({ op: 'insert', table: 'Logical_Switch_Port', uuid, row: portRow(from + index) }),
-    ),
-    { op: 'insert', table: 'Logical_Switch', row: { name: `${prefix}-${from}`, ports: new Set(ids) } },
-  ];
 }
 
 /** The columns of one port. */

@@ -1,32 +1,24 @@
 // Loaded into a program under measurement before the program itself: answers what a process can only say of itself, at a unix socket.
-// GET /: memory after a garbage collection, processor time, and the delay of the event loop since the last time. GET /profile/start, and
-// /profile/stop answers the CPU profile of what was between them, or since the start with BENCH_PROFILE in the environment. With BENCH_HEAP
+// GET /: memory after a garbage collection, and processor time. With BENCH_PROFILE in the environment GET /profile/stop answers the CPU profile
+// since the start. With BENCH_HEAP
 // in the environment GET /heap says which functions made what is alive, by samples of all that was ever made.
 import { createServer } from 'node:http';
 import { type HeapProfiler, type Profiler, Session } from 'node:inspector/promises';
-import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 
-/** What a process says of itself. Bytes, seconds, milliseconds. */
+/** What a process says of itself. Bytes, seconds. */
 export interface Vitals {
   /** Live objects on the heap and in buffers. */
   readonly live: number;
   readonly rss: number;
   readonly cpu: number;
-  readonly delayP50: number;
-  readonly delayP99: number;
-  readonly delayMax: number;
 }
 
-/** Milliseconds between two looks at the event loop; the histogram holds the whole distance, so this much is no delay. */
-const resolution = 2;
 /** Mean bytes between two samples of the heap. */
 const sampleBytes = 4096;
 
 const path = process.env.BENCH_PROBE;
 if (path !== undefined) {
-  const delay = monitorEventLoopDelay({ resolution });
-  delay.enable();
   const session = new Session();
   const startProfile = async () => {
     session.connect();
@@ -40,11 +32,6 @@ if (path !== undefined) {
     await heap.post('HeapProfiler.startSampling', { samplingInterval: sampleBytes });
   }
   createServer(async ({ url }, response) => {
-    if (url === '/profile/start') {
-      await startProfile();
-      response.end();
-      return;
-    }
     if (url === '/profile/stop') {
       const { profile } = await session.post('Profiler.stop');
       session.disconnect();
@@ -61,22 +48,14 @@ if (path !== undefined) {
       response.end(JSON.stringify(profile satisfies HeapProfiler.SamplingHeapProfile));
       return;
     }
-    const milliseconds = (nanoseconds: number) => Math.max(0, nanoseconds / 1e6 - resolution);
-    const delays = {
-      delayP50: milliseconds(delay.percentile(50)),
-      delayP99: milliseconds(delay.percentile(99)),
-      delayMax: milliseconds(delay.max),
-    };
     const { user, system } = process.cpuUsage();
     // Twice: what the first collection lets go of (finalizers, weak references) the second one frees.
     const { gc } = globalThis as { gc?: () => void };
     gc?.();
     gc?.();
     const { heapUsed, external, rss } = process.memoryUsage();
-    const vitals: Vitals = { live: heapUsed + external, rss, cpu: (user + system) / 1e6, ...delays };
+    const vitals: Vitals = { live: heapUsed + external, rss, cpu: (user + system) / 1e6 };
     response.end(JSON.stringify(vitals));
-    // The collection was ours.
-    setImmediate(() => delay.reset());
   })
     .listen(path)
     .unref();

@@ -83,6 +83,8 @@ function verdictText({ verdict, goal, ratio = Number.NaN }: Measurement): string
   return { met: 'met', missed: '**missed**', shown: '' }[verdict];
 }
 
+const beforeText = ({ before }: Measurement): string => (before === undefined ? '' : `was ${rounded(before)}`);
+
 const headlinesOf = (results: readonly ItemResult[]): readonly Measurement[] =>
   results.flatMap(({ measurements }) => measurements).filter(({ headline }) => headline !== undefined);
 
@@ -95,7 +97,8 @@ export function summary(results: readonly ItemResult[]): string {
       baselineText(each),
       `**${rounded(each.ratio ?? Number.NaN)}**`,
       spreadText(each),
-      each.goal === undefined ? '' : `${boundText(each.goal)}: ${verdictText(each)}`,
+      each.goal === undefined ? beforeText(each) : `${boundText(each.goal)}: ${verdictText(each)}`,
+      factsText(each.sizes),
     ]),
   );
   const machines = [...new Set(results.map(({ machine }) => factsText(machine)))];
@@ -105,13 +108,13 @@ export function summary(results: readonly ItemResult[]): string {
   const broken = results.filter(({ failure }) => failure !== undefined).map(({ item }) => `\`${item}\``);
   return `${[
     '# Benchmarks',
-    table(['what', 'measured', 'baseline', 'ratio', 'spread', 'goal'], rows),
+    table(['what', 'measured', 'baseline', 'ratio', 'spread', 'goal', 'sizes'], rows),
     ...(broken.length === 0 ? [] : [`**Not measured to their end:** ${broken.join(', ')}.`]),
     '![Each figure divided by its baseline](results.svg)',
     '## How to read this',
     [
       '- `make bench` measures each figure and its baseline in the same run. Compare the ratios: the other numbers depend on the machine.',
-      "- The spread is the lowest and the highest ratio of that run's rounds. A ratio within 5 % of its goal meets it.",
+      "- The spread is the lowest and the highest ratio of that run's rounds. A ratio within 5 % of its goal meets it. A figure without a goal must not get worse.",
       '- [Large clusters](../operate/scale.md) and [encryption](../guides/encryption.md#cost) explain the costs, and how far figures from a guest carry over to hardware.',
       '- `make bench ONLY=ITEM` repeats the item in parentheses, and `ONLY=all` every item. Each run also writes `details.md` with all figures.',
       '- [results.json](results.json) has every figure with its date, sizes and commit. [The changelog](../../CHANGELOG.md#releases) maps commits to releases.',
@@ -126,7 +129,7 @@ const factsText = (facts: Facts): string =>
     .map(([name, value]) => `${name} ${value}`)
     .join(', ');
 
-/** The second page: missed goals, then one table for each item apart from the profile. */
+/** The second page: missed goals, then one table for each item. */
 export function markdown(results: readonly ItemResult[]): string {
   const measurements = results.flatMap((each) => each.measurements);
   const goals = measurements.filter(({ verdict }) => verdict !== 'shown');
@@ -140,7 +143,7 @@ export function markdown(results: readonly ItemResult[]): string {
     '## Goals',
     `${goals.length - missed.length} of ${goals.length} goals are met.${missed.length === 0 ? '' : ' Missed:'}`,
     ...(missed.length === 0 ? [] : [table(['item', 'what', 'measured', 'goal'], losses)]),
-    ...results.filter(({ item }) => item !== 'profile').map(section),
+    ...results.map(section),
   ].join('\n\n')}\n`;
 }
 

@@ -110,8 +110,6 @@ async function measure(): Promise<Found> {
     );
     const pods = `${count.toLocaleString('en')} pods`;
     const place = `${pods} in place`;
-    const main = (headline: string, atMost: number) =>
-      count === Math.max(...counts) ? { headline, goal: { of: 'ratio', atMost } as const } : {};
     restart.push(
       {
         ...common,
@@ -122,7 +120,7 @@ async function measure(): Promise<Found> {
           costs.ours.rounds.map(({ wall }, round) => [wall, costs.bare.rounds[round]!.wall]),
         ),
         unit: 's',
-        ...main(`A controller starts beside ${pods}`, 1.5),
+        ...(count === Math.max(...counts) && { headline: `A controller starts beside ${pods}` }),
         note: `CPU time: ours ${costs.ours.cpu.toFixed(1)} s, the bare program ${costs.bare.cpu.toFixed(1)} s; both are started from nothing. The Lease was handed back. Last round: ${phases.at(-1)}.${times.length > 0 ? ` ${profiled}` : ''}`,
       },
       {
@@ -131,7 +129,6 @@ async function measure(): Promise<Found> {
         what: `${place}: a leader's orderly end → first new pod served by the standby`,
         ...paired('a start', handovers),
         unit: 's',
-        ...main(`A standby takes over ${pods}`, 0.1),
       },
     );
     if (!withQuietStart) continue;

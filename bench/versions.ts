@@ -8,9 +8,6 @@ import { kubernetesBinary } from '../tools/kubernetes/build.ts';
 import { chosenOvnVersion, ovnRoot } from '../tools/ovn-root.ts';
 import type { Facts } from './measurement.ts';
 
-/** Debian's Python, which has the ovs package; another python3 may come first on the path. */
-export const debianPython = '/usr/bin/python3';
-
 /** This process. */
 export const nodeVersion: Facts = { 'Node.js': process.version.slice(1) };
 
@@ -41,19 +38,6 @@ export async function kubernetesVersions(etcd: 'ours' | "Debian's" = 'ours'): Pr
     'kube-apiserver': server.stdout.trim().split(' ').at(-1) ?? '',
     etcd: `${/etcd Version: (\S+)/.exec(store.stdout)?.[1] ?? ''}${etcd === 'ours' ? ' --unsafe-no-fsync' : ''}`,
   };
-}
-
-/** Debian's python3-openvswitch; `undefined` when it is not installed. */
-export async function pythonVersions(): Promise<Facts | undefined> {
-  const program =
-    'import sys, ovs.version\ntry:\n import ovs._json; how = "C parser"\nexcept ImportError: how = "Python parser"\nprint(ovs.version.VERSION, how, sys.version.split()[0], sep="|")';
-  try {
-    const { stdout } = await run(debianPython, ['-c', program]);
-    const [ovs = '', parser = '', python = ''] = stdout.trim().split('|');
-    return { 'python3-openvswitch': `${ovs} (${parser})`, Python: python };
-  } catch {
-    return undefined;
-  }
 }
 
 /** Processor, memory, kernel. */

@@ -92,6 +92,8 @@ export class BedNode {
   readonly binDirectory: string;
   /** The boot ID of its next life, if that shall differ from this machine's. */
   bootId: string | undefined;
+  /** Further variables for the next start of a daemon. */
+  readonly daemonEnv: Partial<Record<NodeDaemon, Readonly<Record<string, string>>>> = {};
   readonly #options: BedNodeOptions;
   readonly #daemons = new Map<NodeDaemon, Daemon>();
   #isOn = false;
@@ -274,7 +276,8 @@ export class BedNode {
   /** Starts one daemon; what it finds in its database is what was there before. */
   async start(name: NodeDaemon): Promise<Daemon> {
     const { manifest } = this.#options;
-    const common = { name, manifest, netns: this.netns, env: this.env, logDirectory: this.directory };
+    const env = { ...this.env, ...this.daemonEnv[name] };
+    const common = { name, manifest, netns: this.netns, env, logDirectory: this.directory };
     const daemon = await Daemon.start(await this.#daemonOptions(name, common));
     this.#daemons.set(name, daemon);
     return daemon;

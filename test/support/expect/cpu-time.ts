@@ -43,13 +43,13 @@ export function cpuUsed(
 }
 
 /** Resident memory of a program. */
-export function residentBytes(daemon: Daemon): number {
+export function residentBytes(daemon: Pick<Daemon, 'program'>): number {
   const status = readFileSync(`/proc/${daemon.program}/status`, 'utf8');
   return Number(/VmRSS:\s+(\d+)/.exec(status)?.[1] ?? 0) * 1024;
 }
 
 /** The same in MiB. */
-export const residentMiB = (daemon: Daemon): number => Math.round(residentBytes(daemon) / 2 ** 20);
+export const residentMiB = (daemon: Pick<Daemon, 'program'>): number => Math.round(residentBytes(daemon) / 2 ** 20);
 
 /** Seconds of processor time of a process and its children since each began, in hundredths. */
 export function processorSeconds(pid: number): number {

@@ -4,7 +4,7 @@ import { goalText, type ItemResult, markdown, merged, plot, summary } from '../.
 import { interleave, rounded } from '../../../bench/runner.ts';
 
 const finding: Finding = {
-  item: 'pods',
+  item: 'restart',
   what: 'pods <&>',
   value: 8,
   unit: '/s',
@@ -13,7 +13,7 @@ const finding: Finding = {
 };
 const ceiling = { what: 'nobody behind', value: 10 };
 const result = (measurements: readonly Finding[], busyCores = 0): ItemResult => ({
-  item: 'pods',
+  item: 'restart',
   title: 'Pods',
   at: '2026-01-02T03:04:05.000Z',
   commit: 'abc',
@@ -71,7 +71,7 @@ describe('the report of make bench', () => {
     const text = markdown([result([finding, missed], 1.5)]);
     assert.match(
       text,
-      /0 of 1 goals are met\. Missed:\n\n.*\n.*\n\| pods \| pods <&> \| 0\.800 × baseline \| ≥ 0\.9 × baseline \|\n/,
+      /0 of 1 goals are met\. Missed:\n\n.*\n.*\n\| restart \| pods <&> \| 0\.800 × baseline \| ≥ 0\.9 × baseline \|\n/,
     );
     assert.match(text, /^- pods <&>: Because\.$/m);
     assert.match(text, /\*\*Beside other load:\*\* 1\.5 cores/);
@@ -80,7 +80,7 @@ describe('the report of make bench', () => {
     assert.equal(goalText({ of: 'value', atMost: 2 }), '≤ 2');
   });
 
-  it('begins with the main figures, each with baseline, spread and goal', () => {
+  it('begins with the main figures, each with baseline, spread, goal and sizes', () => {
     const main = {
       ...finding,
       ceiling,
@@ -91,7 +91,7 @@ describe('the report of make bench', () => {
     const [, , , , row, next] = summary([result([finding, main])]).split('\n');
     assert.equal(
       row,
-      '| New pods (`pods`) | 8.00 /s | 10.0 /s: nobody behind | **0.800** | 0.700 to 1.00 | ≥ 0.9: **missed** |',
+      '| New pods (`restart`) | 8.00 /s | 10.0 /s: nobody behind | **0.800** | 0.700 to 1.00 | ≥ 0.9: **missed** | PODS 5 |',
     );
     assert.equal(next, '');
   });
@@ -110,13 +110,13 @@ describe('the report of make bench', () => {
   });
 
   it('keeps what earlier runs say of other items, and the figure that a new one replaces', () => {
-    const other: ItemResult = { ...result([]), item: 'cni' };
+    const other: ItemResult = { ...result([]), item: 'images' };
     const all = merged([other, result([{ ...finding, value: 5 }])], [result([finding])]);
     assert.deepEqual(
       all.map(({ item, measurements }) => [item, measurements.map(({ value, before }) => [value, before])]),
       [
-        ['pods', [[8, 5]]],
-        ['cni', []],
+        ['restart', [[8, 5]]],
+        ['images', []],
       ],
     );
   });

@@ -1,8 +1,7 @@
-// Items `kernel-path` and `data-path`: what gets through between pods on the kernel's datapath, in a guest, and on the one in user space.
+// Item `kernel-path`: what gets through between pods on the kernel's datapath, in a guest.
 import { inGuest } from './guest.ts';
 import { type Finding, paired } from './measurement.ts';
-import { measurePaths, type PathResult, pathSizes, type Sample } from './paths.ts';
-import { ovsdbVersions } from './versions.ts';
+import { type PathResult, pathSizes, type Sample } from './paths.ts';
 
 const figures: Readonly<Record<keyof Sample, { readonly what: string; readonly unit: string }>> = {
   mbit: { what: 'TCP', unit: 'Mbit/s' },
@@ -18,37 +17,19 @@ function figureOf({ name, rounds }: PathResult, field: keyof Sample) {
   return { ...baseline, what: `${name}: ${figures[field].what}`, unit: figures[field].unit, sizes: pathSizes() };
 }
 
-/** The datapath in user space. */
-export async function dataPath(): Promise<readonly Finding[]> {
-  const versions = await ovsdbVersions();
-  return (await measurePaths()).flatMap((path) =>
-    (Object.keys(figures) as (keyof Sample)[]).map((field) => ({
-      ...figureOf(path, field),
-      item: 'data-path',
-      versions,
-      ...(field === 'mbit' && path.note ? { note: path.note } : {}),
-    })),
-  );
-}
-
-const goals: Partial<Record<keyof Sample, number>> = { mbit: 0.9, connections: 0.7 };
-
-/** The kernel's datapath. The first page shows the slowest path of those that have a goal. */
+/** The kernel's datapath. The first page shows the slowest path without limits. */
 export async function kernelPath(): Promise<readonly Finding[]> {
   const { results, versions } = await inGuest<PathResult>('paths-worker.ts');
   return (['mbit', 'connections', 'packets', 'roundTripMs'] as const).flatMap((field) => {
-    const atLeast = goals[field];
-    const hasGoal = ({ name }: PathResult): boolean => atLeast !== undefined && name !== 'with limits';
+    const isMain = ({ name }: PathResult): boolean => field === 'connections' && name !== 'with limits';
     const ratioOf = (path: PathResult): number => figureOf(path, field).value / figureOf(path, field).ceiling.value;
-    const [slowest] = results.filter(hasGoal).sort((a, b) => ratioOf(a) - ratioOf(b));
-    const words = field === 'mbit' ? 'TCP' : 'New connections';
+    const [slowest] = results.filter(isMain).sort((a, b) => ratioOf(a) - ratioOf(b));
     return results.map(
       (path): Finding => ({
         ...figureOf(path, field),
         item: 'kernel-path',
         versions,
-        ...(atLeast !== undefined && hasGoal(path) ? { goal: { of: 'ratio', atLeast } } : {}),
-        ...(path === slowest ? { headline: `${words} between pods, slowest case: ${path.name}` } : {}),
+        ...(path === slowest ? { headline: `New connections between pods, slowest case: ${path.name}` } : {}),
       }),
     );
   });

@@ -1,0 +1,32 @@
+// How an installation runs the programs of a node. A test bed runs them with their defaults.
+import { fileURLToPath } from 'node:url';
+import { agentEnvironment, agentMemory } from '../operator/install/programs.ts';
+import { flowCacheKey } from '../operator/ovn/steps/controller.ts';
+import type { AgentOptions } from '../test/support/bed/bed.ts';
+import type { BedNode } from '../test/support/bed/bed-node.ts';
+import { run } from '../tools/command.ts';
+import { ownArchitecture } from '../tools/debian-programs.ts';
+import { nodeBinary } from '../tools/node-binary.ts';
+
+/** The environment that the image gives a daemon. */
+export async function allocatorOf(
+  daemon: 'ovn-controller' | 'ovs-vswitchd',
+): Promise<Readonly<Record<string, string>>> {
+  const script = fileURLToPath(new URL('../operator/ovn/image/allocator.sh', import.meta.url));
+  return { GLIBC_TUNABLES: (await run('sh', [script, daemon])).stdout.trim() };
+}
+
+/** Restarts the daemons of a node with the settings of the image. */
+export async function useBundledDaemons(node: BedNode): Promise<void> {
+  await node.vsctl('set', 'Open_vSwitch', '.', `${flowCacheKey}=false`);
+  for (const daemon of ['ovn-controller', 'ovs-vswitchd'] as const) node.daemonEnv[daemon] = await allocatorOf(daemon);
+  await node.restartSwitch();
+  await node.restart('ovn-controller');
+}
+
+/** The Node.js of the image, its flags, and the default level of the log. */
+export const installedAgent = async (): Promise<AgentOptions> => ({
+  node: [await nodeBinary(ownArchitecture), '--enable-source-maps', ...agentMemory],
+  args: ['--log-level', 'info', '--probe-interval', '15'],
+  env: agentEnvironment,
+});

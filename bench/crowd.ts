@@ -1,0 +1,210 @@
+// A large cluster around the real nodes of a test bed. Its other nodes are objects and chassis without programs, and their pods are objects and ports.
+import { setTimeout as delay } from 'node:timers/promises';
+import { apiVersion, kinds } from '../src/api/index.ts';
+import { resourcePath } from '../src/kube/index.ts';
+import { silentLog } from '../src/log.ts';
+import { type Operation, OvsdbClient } from '../src/ovsdb/index.ts';
+import { serviceCidrs } from '../test/support/bed/api-server.ts';
+import type { Bed } from '../test/support/bed/bed.ts';
+import type { Program } from '../test/support/bed/program.ts';
+import { eventually } from '../test/support/packets/traffic.ts';
+import { eachOf, statusesWritten } from './cluster.ts';
+import { copyPods } from './copies.ts';
+import { upTo } from './economy-world.ts';
+
+export const otherNodes = 100;
+
+/** 300 Subnets for 10,000 pods. */
+export const subnetsFor = (pods: number): number => Math.ceil((pods * 3) / 100);
+
+const networkOf = (subnet: number): string => `10.${100 + (subnet >> 8)}.${subnet & 255}`;
+const nodeOf = (pod: number): string => `other${pod % otherNodes}`;
+
+export class Crowd {
+  readonly #bed: Bed;
+  readonly #northbound: OvsdbClient;
+  readonly #southbound: OvsdbClient;
+  #controller: Program | undefined;
+  #pods = 0;
+  #visitors = 0;
+
+  constructor(bed: Bed) {
+    this.#bed = bed;
+    this.#northbound = new OvsdbClient({
+      database: 'OVN_Northbound',
+      endpoints: [bed.northbound.unix],
+      log: silentLog,
+      tables: { Logical_Switch_Port: ['name'] },
+    });
+    this.#southbound = new OvsdbClient({
+      database: 'OVN_Southbound',
+      endpoints: [bed.southbound.unix],
+      log: silentLog,
+      tables: { Chassis: ['name', 'other_config'], Port_Binding: ['requested_chassis', 'chassis'] },
+    });
+  }
+
+  get controller(): Program {
+    return this.#controller!;
+  }
+
+  /** Installs Subnetes with cluster DNS for private Vpcs, and starts the controller. */
+  async install(): Promise<void> {
+    for (const client of [this.#northbound, this.#southbound]) client.start();
+    const { kube } = this.#bed;
+    await kube.install();
+    const dns = { namespace: 'kube-system', name: 'kube-dns' };
+    const ports = [{ port: 53, protocol: 'UDP' }];
+    await kube.api.call('POST', '/api/v1/namespaces/kube-system/services', { metadata: dns, spec: { ports } });
+    const spec = { podCidrs: ['10.244.0.0/16'], serviceCidrs: [serviceCidrs[0]], clusterServices: [dns] };
+    await this.#ensure('NetworkConfig', 'default', spec);
+    await eachOf(upTo(otherNodes, nodeOf), 16, async (name) => {
+      await kube.api.call('POST', '/api/v1/nodes', { metadata: { name } });
+      await this.#ensure('NodeNetwork', name, {});
+    });
+    await this.#startController();
+  }
+
+  /** Registers the other nodes as chassis like the real ones, and gives them so many pods in the default Subnet. */
+  async join(pods: number): Promise<void> {
+    const [real] = this.#southbound.replica.table('Chassis').rows();
+    const chassis = upTo(otherNodes, () => crypto.randomUUID());
+    await this.#southbound.transact(
+      chassis.flatMap((uuid, index): readonly Operation[] => {
+        const [name, encap] = [nodeOf(index), crypto.randomUUID()];
+        const row = { name, hostname: name, encaps: new Set([encap]), other_config: real!.other_config };
+        return [
+          {
+            op: 'insert',
+            table: 'Encap',
+            uuid: encap,
+            row: { type: 'geneve', ip: `172.30.1.${index + 1}`, chassis_name: name },
+          },
+          { op: 'insert', table: 'Chassis', uuid, row },
+        ];
+      }),
+    );
+    this.#bindPorts(new Set(chassis));
+    const ports = this.#ports + pods;
+    for (; this.#pods < pods; this.#pods++) await this.#createPod('default', `p${this.#pods}`, nodeOf(this.#pods));
+    await this.#untilPorts(ports);
+    await statusesWritten(this.#bed.kube.server);
+  }
+
+  /** Adds pods in further Subnets until the other nodes have so many. */
+  async grow(pods: number, vpcOf: (subnet: number) => string): Promise<void> {
+    const copies = upTo(pods - this.#pods, (offset) => {
+      const index = this.#pods + offset;
+      const subnet = subnetsFor(index + 1) - 1;
+      return {
+        namespace: `s${subnet}`,
+        name: `p${index}`,
+        node: nodeOf(index),
+        address: `${networkOf(subnet)}.${10 + (index % 100)}`,
+      };
+    });
+    this.#pods = pods;
+    await this.controller.stop();
+    await eachOf(
+      upTo(subnetsFor(pods), (index) => index),
+      8,
+      async (subnet) => {
+        const [name, vpc] = [`s${subnet}`, vpcOf(subnet)];
+        const namespaceSelector = { matchLabels: { 'kubernetes.io/metadata.name': name } };
+        await this.#bed.kube.api.ensure('/api/v1/namespaces', {
+          apiVersion: 'v1',
+          kind: 'Namespace',
+          metadata: { name },
+        });
+        if (vpc !== 'default') await this.#ensure('Vpc', vpc, {});
+        await this.#ensure('Subnet', name, { vpc, cidrs: [`${networkOf(subnet)}.0/24`], namespaceSelector });
+      },
+    );
+    await copyPods(this.#bed.kube.server, nodeOf(0), copies);
+    const ports = this.#ports + copies.length;
+    // To save time, ovn-northd sees all rows at once, and the controller hardly sees their ports while they are down.
+    const northd = this.#bed.central.daemon('ovn-northd');
+    northd.signal('SIGSTOP');
+    await this.#startController();
+    await this.#untilPorts(ports);
+    await this.controller.stop();
+    northd.signal('SIGCONT');
+    for (let round = 0; round < 3; round++) await this.#bed.nbctl('--timeout=300', '--wait=sb', 'sync');
+    await this.#startController();
+    await this.controller.ready(300);
+  }
+
+  /** A pod starts on another node, and is deleted half a second later. */
+  async visit(namespace: string): Promise<void> {
+    const name = `visitor${++this.#visitors}`;
+    const [ports, bound] = [this.#ports + 1, this.bound];
+    await this.#createPod(namespace, name, nodeOf(this.#visitors));
+    await Promise.all([this.#untilPorts(ports), delay(500)]);
+    await eventually('its port is bound', 120, async () => this.bound > bound);
+    await this.#bed.kube.api.call('DELETE', `/api/v1/namespaces/${namespace}/pods/${name}`, { gracePeriodSeconds: 0 });
+    const port = [...this.#northbound.replica.table('Logical_Switch_Port').rows()].find((row) =>
+      String(row.name).includes(`.${name}-`),
+    );
+    const where = [['logical_port', '==', String(port?.name)]] as const;
+    await this.#southbound.transact([
+      { op: 'update', table: 'Port_Binding', where, row: { chassis: undefined, up: false } },
+    ]);
+    await eventually('its port is gone', 120, async () => this.#ports < ports && this.bound <= bound);
+  }
+
+  async stop(): Promise<void> {
+    await Promise.all([this.#northbound.stop(), this.#southbound.stop()]);
+  }
+
+  /** Claims each port once, as the ovn-controllers of these chassis would. */
+  #bindPorts(chassis: ReadonlySet<unknown>): void {
+    const claimed = new Set<string>();
+    this.#southbound.replica.on('changes', (changes) => {
+      const claims = changes.flatMap(({ row: { _uuid, requested_chassis } }): readonly Operation[] => {
+        if (!chassis.has(requested_chassis) || claimed.has(_uuid)) return [];
+        claimed.add(_uuid);
+        return [
+          {
+            op: 'update',
+            table: 'Port_Binding',
+            where: [['_uuid', '==', _uuid]],
+            row: { chassis: requested_chassis, up: true },
+          },
+        ];
+      });
+      if (claims.length > 0) this.#southbound.transact(claims).catch(console.error);
+    });
+  }
+
+  /** The ports that are bound to a chassis. */
+  get bound(): number {
+    return [...this.#southbound.replica.table('Port_Binding').rows()].filter((row) => row.chassis).length;
+  }
+
+  /** The ports of pods. Only their names have no slash. */
+  get #ports(): number {
+    return [...this.#northbound.replica.table('Logical_Switch_Port').rows()].filter(
+      ({ name }) => !String(name).includes('/'),
+    ).length;
+  }
+
+  async #untilPorts(count: number): Promise<void> {
+    await eventually(`${count} pods have ports`, 300, async () => this.#ports >= count);
+  }
+
+  async #startController(): Promise<void> {
+    this.#controller = await this.#bed.startController({
+      args: ['--log-level=info', '--lease-duration=60', '--renew-deadline=50'],
+    });
+  }
+
+  #createPod(namespace: string, name: string, nodeName: string): Promise<unknown> {
+    const spec = { nodeName, containers: [{ name: 'main', image: 'none' }] };
+    return this.#bed.kube.api.call('POST', `/api/v1/namespaces/${namespace}/pods`, { metadata: { name }, spec });
+  }
+
+  #ensure(kind: keyof typeof kinds, name: string, spec: object): Promise<unknown> {
+    const object = { apiVersion, kind, metadata: { name }, spec };
+    return this.#bed.kube.api.ensure(resourcePath(kinds[kind]), object);
+  }
+}

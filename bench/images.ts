@@ -1,0 +1,41 @@
+// Item `images`: the bytes of the layers that every node pulls, unpacked. A layer of both images counts once.
+import { join } from 'node:path';
+import { newInstallationOvnVersion } from '../operator/install/ovn-versions.ts';
+import { builtRelease } from '../test/support/bed/release.ts';
+import { run } from '../tools/command.ts';
+import { ownArchitecture } from '../tools/debian-programs.ts';
+import { ovnImage } from '../tools/ovn-image.ts';
+import { productImage } from '../tools/product-image.ts';
+import type { Finding } from './measurement.ts';
+import { step } from './runner.ts';
+
+/** This item. */
+export async function images(): Promise<readonly Finding[]> {
+  const ours = [await productImage(step), await ovnImage(step, ownArchitecture, newInstallationOvnVersion)];
+  const release = await builtRelease(3, step);
+  const theirs = ['subnetes', 'subnetes-ovn'].map((name) => join(release, `dist/${name}-image.tar`));
+  const what = 'The images that every node pulls, unpacked';
+  return [
+    {
+      item: 'images',
+      what,
+      headline: what,
+      unit: 'MB',
+      value: await megabytes(ours.map(({ archive }) => archive)),
+      ceiling: { what: 'release fdd602e', value: await megabytes(theirs) },
+      goal: { of: 'ratio', atMost: 0.6 },
+      sizes: { images: ours.length, architecture: ownArchitecture },
+      versions: { OVN: newInstallationOvnVersion },
+    },
+  ];
+}
+
+async function megabytes(archives: readonly string[]): Promise<number> {
+  const layers = new Map<string, number>();
+  for (const archive of archives) {
+    const { stdout } = await run('tar', ['-tvf', archive]);
+    for (const [, bytes, digest = ''] of stdout.matchAll(/^\S+ \S+ +(\d+) .* (\w+)\.tar$/gm))
+      layers.set(digest, Number(bytes));
+  }
+  return [...layers.values()].reduce((sum, bytes) => sum + bytes, 0) / 1e6;
+}

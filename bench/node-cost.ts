@@ -1,0 +1,201 @@
+// Items `node-cost` and `node-tenants`: the memory of a node in a large cluster, and its CPU time for changes that concern none of its pods.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { Bed } from '../test/support/bed/bed.ts';
+import type { Program } from '../test/support/bed/program.ts';
+import { builtRelease } from '../test/support/bed/release.ts';
+import { allSeconds, residentMiB } from '../test/support/expect/cpu-time.ts';
+import { Attacher } from './attacher.ts';
+import { installedAgent, useBundledDaemons } from './bundled-node.ts';
+import { Churn } from './churn.ts';
+import { eachOf } from './cluster.ts';
+import { Crowd, otherNodes, subnetsFor } from './crowd.ts';
+import { upTo } from './economy-world.ts';
+import type { Finding } from './measurement.ts';
+import { rounded, size, sizeList, step } from './runner.ts';
+import { benchEtcd, ovsdbVersions } from './versions.ts';
+
+const OWN_PODS = 50;
+const today = 'n1';
+
+type ByProgram = Readonly<Record<string, number>>;
+
+interface NodeCost {
+  /** Resident MiB after the changes. */
+  readonly memory: ByProgram;
+  /** Milliseconds for one round of changes. */
+  readonly 'CPU time': ByProgram;
+}
+
+const sum = (parts: ByProgram): number => Object.values(parts).reduce((all, each) => all + each, 0);
+const told = (parts: ByProgram): string =>
+  Object.entries(parts)
+    .map(([name, value]) => `${name} ${rounded(value)}`)
+    .join(', ');
+const changeRounds = (): number => size('CHANGE_ROUNDS', 20);
+
+function compared(beside: string, ours: NodeCost, baseline: string, theirs: NodeCost) {
+  return (['memory', 'CPU time'] as const).map((figure) => ({
+    what: `A node's ${figure} beside ${beside}`,
+    unit: figure === 'memory' ? 'MiB' : 'ms',
+    value: sum(ours[figure]),
+    ceiling: { what: baseline, value: sum(theirs[figure]) },
+    note: `${told(ours[figure])}. Baseline: ${told(theirs[figure])}.`,
+  }));
+}
+
+const sizesOf = (pods: number) => ({
+  OTHER_PODS: pods,
+  Subnets: subnetsFor(pods),
+  chassis: otherNodes,
+  'own pods': OWN_PODS,
+  CHANGE_ROUNDS: changeRounds(),
+});
+
+/** Both nodes are in one cluster at the same time, so the baseline has today's rows too. */
+export function nodeCost(): Promise<readonly Finding[]> {
+  const counts = sizeList('OTHER_PODS', [1000, 10_000]);
+  return inScene(2, async (scene) => {
+    const findings: Finding[] = [];
+    for (const pods of counts) {
+      await scene.grow(pods, () => 'default');
+      const [ours, theirs] = await scene.measure((round) => `s${round % subnetsFor(pods)}`);
+      const common = { item: 'node-cost', sizes: sizesOf(pods), versions: await ovsdbVersions() } as const;
+      const beside = `${pods.toLocaleString('en')} pods of its Vpc`;
+      for (const each of compared(beside, ours!, 'a node with the agent and the settings of fdd602e', theirs!))
+        findings.push({
+          ...common,
+          ...each,
+          ...(pods === counts.at(-1) && { headline: each.what, goal: { of: 'ratio', atMost: 0.5 } }),
+        });
+      const central = scene.centralMemory();
+      findings.push({
+        ...common,
+        what: `memory of the central programs, ${pods} pods`,
+        unit: 'MiB',
+        value: sum(central),
+        note: told(central),
+      });
+    }
+    return findings;
+  });
+}
+
+/** The changes are the same at both sizes, and in the node's own Vpc. */
+export function nodeTenants(): Promise<readonly Finding[]> {
+  const pods = sizeList('OTHER_PODS', [10_000]).at(-1)!;
+  return inScene(1, async (scene) => {
+    const [small] = await scene.measure(() => 'default');
+    await scene.grow(pods, (subnet) => `v${Math.floor(subnet / 3)}`);
+    const [large] = await scene.measure(() => 'default');
+    const sizes = { ...sizesOf(pods), Vpcs: Math.ceil(subnetsFor(pods) / 3) };
+    const versions = await ovsdbVersions();
+    return compared(`${pods.toLocaleString('en')} pods of private Vpcs`, large!, 'a cluster of 100 pods', small!).map(
+      (each): Finding => ({
+        ...each,
+        item: 'node-tenants',
+        headline: each.what,
+        goal: { of: 'ratio', atMost: 1.5 },
+        sizes,
+        versions,
+      }),
+    );
+  });
+}
+
+async function inScene<T>(nodes: number, work: (scene: Scene) => Promise<T>): Promise<T> {
+  const bed = await Bed.up({ nodes, kubernetes: true, etcd: await benchEtcd(), memoryLimit: '8GiB' });
+  const crowd = new Crowd(bed);
+  try {
+    await crowd.install();
+    step(`${OWN_PODS} pods on each real node`);
+    const agents = await Promise.all(bed.nodes.map(({ name }) => startNode(bed, name)));
+    await crowd.join(100 - OWN_PODS);
+    return await work(new Scene(bed, crowd, agents, await Churn.prepare(bed)));
+  } finally {
+    await crowd.stop();
+    await bed.down();
+  }
+}
+
+async function startNode(bed: Bed, name: string): Promise<Program> {
+  if (name === today) await useBundledDaemons(bed.node(name));
+  // Over TCP the bed's server drops a node that computes for 10 s, which then begins again. The bundled one waits for minutes.
+  await bed.node(name).vsctl('set', 'Open_vSwitch', '.', `external_ids:ovn-remote-${name}="${bed.southbound.unix}"`);
+  const release = name === today ? {} : { bundle: join(await builtRelease(3, console.log), 'dist/agent.js') };
+  const agent = await bed.startAgent(name, { ...(await installedAgent()), ...release });
+  const attacher = await Attacher.start(bed, name, await agent.ready(120));
+  await eachOf(upTo(OWN_PODS, String), 10, () => attacher.attach());
+  return agent;
+}
+
+/** Resident MiB of a process, or of its child if that has more: ovs-vswitchd runs under a monitor. */
+function workerMiB(pid: number): number {
+  const children = readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').match(/\d+/g) ?? [];
+  return Math.max(...[pid, ...children.map(Number)].map((program) => residentMiB({ program })));
+}
+
+class Scene {
+  readonly #bed: Bed;
+  readonly #crowd: Crowd;
+  readonly #agents: readonly Program[];
+  readonly #churn: Churn;
+
+  constructor(bed: Bed, crowd: Crowd, agents: readonly Program[], churn: Churn) {
+    this.#bed = bed;
+    this.#crowd = crowd;
+    this.#agents = agents;
+    this.#churn = churn;
+  }
+
+  /** The ovn-controllers start anew afterwards, which saves the time for the sizes in between. */
+  async grow(pods: number, vpcOf: (subnet: number) => string): Promise<void> {
+    step(`${pods.toLocaleString('en')} pods`);
+    for (const node of this.#bed.nodes) await node.kill('ovn-controller');
+    await this.#crowd.grow(pods, vpcOf);
+    if (this.#crowd.bound < pods) throw new Error(`only ${this.#crowd.bound} ports are bound`);
+    step('their flows');
+    for (const node of this.#bed.nodes) await node.start('ovn-controller');
+  }
+
+  /** In each round a pod of another node comes and goes, and a Service, an endpoint and a policy change. */
+  async measure(namespaceOf: (round: number) => string): Promise<readonly NodeCost[]> {
+    const rounds = changeRounds();
+    await this.#rest();
+    step(`${rounds} rounds of changes`);
+    const before = this.#each(allSeconds);
+    for (let round = 0; round < rounds; round++)
+      await Promise.all([this.#crowd.visit(namespaceOf(round)), this.#churn.second()]);
+    await this.#bed.nbctl('--timeout=300', '--wait=hv', 'sync');
+    const times = this.#each((pid, name, node) => ((allSeconds(pid) - before[node]![name]!) * 1000) / rounds);
+    const costs = this.#each(workerMiB).map((memory, node) => ({ memory, 'CPU time': times[node]! }));
+    for (const cost of costs) step(`MiB: ${told(cost.memory)}; ms: ${told(cost['CPU time'])}`);
+    return costs;
+  }
+
+  centralMemory(): ByProgram {
+    const daemons = (['northbound', 'southbound', 'ovn-northd'] as const).map((name) => this.#bed.central.daemon(name));
+    return Object.fromEntries(
+      [this.#crowd.controller.daemon, ...daemons].map((daemon) => [daemon.name, residentMiB(daemon)]),
+    );
+  }
+
+  /** Waits until the nodes have their flows, and the controller has written its statuses. */
+  async #rest(): Promise<void> {
+    const daemons = [this.#crowd.controller.daemon, ...this.#bed.nodes.map((node) => node.daemon('ovn-controller'))];
+    const used = (): number => daemons.reduce((all, { program }) => all + allSeconds(program), 0);
+    for (let before = -1; used() - before > 0.2; await delay(2000)) before = used();
+    await this.#bed.nbctl('--timeout=300', '--wait=hv', 'sync');
+  }
+
+  #each(figure: (pid: number, name: string, node: number) => number): readonly ByProgram[] {
+    return this.#bed.nodes.map((node, index) => {
+      const daemons = (['ovn-controller', 'ovs-vswitchd', 'ovsdb-server'] as const).map((name) => node.daemon(name));
+      return Object.fromEntries(
+        [...daemons, this.#agents[index]!.daemon].map(({ name, program }) => [name, figure(program, name, index)]),
+      );
+    });
+  }
+}
