@@ -40,7 +40,8 @@ import { entering, startVisitor } from './demo/ways-in.ts';
 import { killUnderTraffic, leaving, revive, startCampus } from './demo/ways-out.ts';
 import { workloadImage } from './workload.ts';
 
-const label = 'demo';
+// A test gives its demo another label, so that it replaces none that somebody uses.
+const label = process.env.DEMO_LABEL ?? 'demo';
 const screen = new Screen();
 
 const once = process.argv.includes('--once');

@@ -1,0 +1,126 @@
+// Follows the core guides on the demo, with the manifests and commands of their pages.
+// DEMO=1 uses the demo that this shell's KUBECONFIG and PATH name. The guides undo their steps, also a rate limit and a mirror of the examples.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { parseAllDocuments } from 'yaml';
+import { CommandError, run, searchPath } from '../../../tools/command.ts';
+import { buildPackage } from '../../../tools/package.ts';
+import { patient } from '../../../tools/patience.ts';
+import { Bed } from '../../support/bed/bed.ts';
+
+const repository = fileURLToPath(new URL('../../../', import.meta.url));
+
+/** What some commands of each page must print, by their first words. Later guides build on earlier ones. */
+const guides: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
+  'start/first-tenant': {
+    'kubectl get ips': /10\.20\.0\.\d+/,
+    'kubectl exec': /^web$/,
+    'subnetes trace books/client books/web 22': /NetworkPolicy books\/web/,
+  },
+  'guides/vpcs': { 'kubectl -n team get ips': /10\.30\.0\.\d+/, 'subnetes why': /team-web/ },
+  'guides/fixed-addresses': { 'kubectl -n team get ips': /10\.30\.0\.10 .* PortUp/ },
+  'guides/gateways': { 'kubectl get vgw': / n\d /, 'subnetes trace': /Gateway edge/ },
+  'guides/egress': { 'kubectl get vout': /192\.0\.2\.111/, 'subnetes trace': /192\.0\.2\.111/ },
+  'guides/rate-limits': { 'kubectl -n studio get': /render +500 +20M +10M +8 +[1-9] +True +InForce/ },
+  'guides/traffic-mirroring': { 'kubectl -n clinic get': /look +mirror0 on the nodes +Both +1 .* True +Mirroring/ },
+  'guides/cdk8s': { 'kubectl wait': /violet-web condition met/ },
+};
+
+interface Block {
+  readonly language: string;
+  readonly text: string;
+}
+
+/** The code blocks of a page before its heading Undo, and those under it. */
+function partsOf(page: string): Readonly<Record<'steps' | 'undo', readonly Block[]>> {
+  const [steps = '', rest] = readFileSync(join(repository, `docs/${page}.md`), 'utf8').split(/^##+ Undo$/m);
+  const blocksIn = (markdown: string): readonly Block[] =>
+    [...markdown.matchAll(/^```(\w*)\n(.*?)^```$/gms)].map(([, language = '', text = '']) => ({ language, text }));
+  const undo = blocksIn(rest?.split(/^## /m)[0] ?? '');
+  assert.notEqual(undo.length, 0, `${page} has no commands under Undo`);
+  return { steps: blocksIn(steps), undo };
+}
+
+describe('the core guides, on the demo', function () {
+  this.timeout(patient(660_000));
+  const label = `guides-${process.pid}`;
+  const env: Record<string, string> = { npm_config_offline: 'true' };
+  let cwd: string;
+
+  const kubectl = (args: readonly string[], input = ''): Promise<unknown> =>
+    run('kubectl', args, { env, input, timeout: 150_000 });
+
+  before(async () => {
+    cwd = await mkdtemp(join(tmpdir(), 'subnetes-guides-'));
+    // This is the project of the guide to cdk8s after its "npm install", which test/integration/package runs.
+    await buildPackage();
+    await mkdir(join(cwd, 'node_modules/.bin'), { recursive: true });
+    for (const name of ['cdk8s', 'constructs', '.bin/tsx'])
+      await symlink(join(repository, 'node_modules', name), join(cwd, 'node_modules', name));
+    await symlink(repository, join(cwd, 'node_modules/subnetes'));
+    await symlink(join(repository, 'dist/cli/subnetes.js'), join(cwd, 'node_modules/.bin/subnetes'));
+    if (process.env.DEMO === '1') return;
+    const options = { cwd: repository, env: { DEMO_LABEL: label }, timeout: 600_000 };
+    const { stdout } = await run(process.execPath, ['--import', 'tsx', 'examples/demo.ts'], options);
+    const [, kubeconfig, folder] = /export KUBECONFIG=(\S+) PATH=(\S+):\$PATH/.exec(stdout) ?? assert.fail(stdout);
+    Object.assign(env, { KUBECONFIG: kubeconfig, PATH: `${folder}:${searchPath}` });
+  });
+
+  after(async () => {
+    await Bed.sweep({ label });
+    await rm(cwd, { recursive: true });
+  });
+
+  /** A line must succeed, unless its comment says "exits with N". */
+  async function type(line: string): Promise<string> {
+    const { exitCode, stdout, stderr } = await run('bash', ['-c', line], { cwd, env, timeout: 150_000 }).then(
+      (output) => ({ ...output, exitCode: 0 }),
+      (error: unknown) => (error instanceof CommandError ? error : Promise.reject(error)),
+    );
+    assert.equal(exitCode, Number(/#.*exits with (\d)/.exec(line)?.[1] ?? 0), `${line}\n${stdout}${stderr}`);
+    return stdout;
+  }
+
+  /** A reader takes a moment before the next step. The test waits until the objects are Ready instead. */
+  async function apply(manifest: string): Promise<void> {
+    await kubectl(['apply', '-f', '-'], manifest);
+    const own = parseAllDocuments(manifest).filter((each) => each.get('kind') !== 'Namespace');
+    await kubectl(
+      ['wait', '--for=condition=Ready', '--timeout=2m', '-f', '-'],
+      own.map((each) => JSON.stringify(each)).join('\n'),
+    );
+  }
+
+  /** Returns the output of each command. */
+  async function follow(blocks: readonly Block[]): Promise<ReadonlyMap<string, string>> {
+    const outputs = new Map<string, string>();
+    for (const { language, text } of blocks) {
+      const file = language === 'ts' ? 'main.mts' : /^# (\w+\.yaml)\n/.exec(text)?.[1];
+      if (file !== undefined) await writeFile(join(cwd, file), text);
+      else if (language === 'yaml') await apply(text);
+      else if (language === 'sh' || language === 'console')
+        for (const line of text.match(language === 'sh' ? /.+/g : /(?<=^\$ ).+/gm) ?? [])
+          outputs.set(line, await type(line));
+    }
+    return outputs;
+  }
+
+  for (const [page, expected] of Object.entries(guides))
+    it(`${page} works as it is written`, async () => {
+      // The page tells readers to delete the demo's session if its time is over.
+      if (page === 'guides/traffic-mirroring')
+        await kubectl(['delete', '--ignore-not-found', '-n', 'clinic', 'vmir/look']);
+      const outputs = [...(await follow(partsOf(page).steps))];
+      for (const [start, pattern] of Object.entries(expected))
+        assert.match(outputs.find(([line]) => line.startsWith(start))?.[1] ?? `the page has no ${start}`, pattern);
+    });
+
+  for (const page of Object.keys(guides).reverse())
+    it(`${page} is undone`, async () => {
+      assert.match([...(await follow(partsOf(page).undo)).values()].join(''), / deleted/);
+    });
+});
