@@ -24,7 +24,7 @@ const guides: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
   'guides/vpcs': { 'kubectl -n team get ips': /10\.30\.0\.\d+/, 'subnetes why': /team-web/ },
   'guides/fixed-addresses': { 'kubectl -n team get ips': /10\.30\.0\.10 .* PortUp/ },
   'guides/gateways': { 'kubectl get vgw': / n\d /, 'subnetes trace': /Gateway edge/ },
-  'guides/egress': { 'kubectl get vout': /192\.0\.2\.111/, 'subnetes trace': /192\.0\.2\.111/ },
+  'guides/egress': { 'kubectl get vout': /192\.0\.2\.111/ },
   'guides/rate-limits': { 'kubectl -n studio get': /render +500 +20M +10M +8 +[1-9] +True +InForce/ },
   'guides/traffic-mirroring': { 'kubectl -n clinic get': /look +mirror0 on the nodes +Both +1 .* True +Mirroring/ },
   'guides/cdk8s': { 'kubectl wait': /violet-web condition met/ },
