@@ -14,7 +14,7 @@ import { observe } from '../preview/simulation.ts';
 import { getOrCreate } from '../store/get-or-create.ts';
 import type { World } from '../store/store.ts';
 import { internalAddresses } from './cluster-peers.ts';
-import type { Source } from './field.ts';
+import type { Source, Step } from './field.ts';
 import { factsOf, formerJudge } from './former-verdict.ts';
 import { coreGroup, type Migration } from './migration.ts';
 import { namespacesFor, type Surroundings, surroundingsOf } from './stand-ins.ts';
@@ -46,14 +46,16 @@ export function effectOf(migration: Migration, kept: readonly ManifestObject[], 
   const after = observe([...present, ...around.installation, ...objects.filter(isJudged)]);
   const { world } = after;
 
-  const selected = new Map<Source, PodSetFacts[]>();
-  for (const { from, subjects } of policies) getOrCreate(selected, from, () => []).push(...subjects.map(factsOf));
-  for (const source of migration.of('NetworkPolicy', /^networking\.k8s\.io$/))
-    selected.set(source, [
-      { namespace: source.namespace, podSelector: source.spec.at('podSelector').peekSelector ?? {} },
-    ]);
+  const selected = new Map<Source, { readonly set: PodSetFacts; readonly path: readonly Step[] }[]>();
+  for (const { from, field: { path } = from, subjects } of policies)
+    getOrCreate(selected, from, () => []).push(...subjects.map((set) => ({ set: factsOf(set), path })));
+  for (const source of migration.of('NetworkPolicy', /^networking\.k8s\.io$/)) {
+    const podSelector = source.spec.at('podSelector').peekSelector ?? {};
+    selected.set(source, [{ set: { namespace: source.namespace, podSelector }, path: [] }]);
+  }
   const workloads = byName(kept.flatMap(workloadOf));
-  const subjects = withStandIns(world, workloads, [...[...selected.values()].flat(), ...writtenSets(world)]);
+  const selectors = [...selected.values()].flat().map(({ set }) => set);
+  const subjects = withStandIns(world, workloads, [...selectors, ...writtenSets(world)]);
   const membersOf = membersBySet(world, subjects);
 
   const ofNodes = new Set(migration.of('Node', coreGroup).flatMap(internalAddresses));
@@ -66,7 +68,11 @@ export function effectOf(migration: Migration, kept: readonly ManifestObject[], 
   return {
     ...reach,
     changes: [...workloads.flatMap((each) => lostDoors(each, before, after, around)), ...reach.changes],
-    ...marked(migration, (source) => (selected.get(source) ?? []).flatMap(membersOf)),
+    ...marked(migration, (source, place) =>
+      (selected.get(source) ?? [])
+        .filter(({ path }) => path.every((step, index) => step === (place[index] ?? step)))
+        .flatMap(({ set }) => membersOf(set)),
+    ),
     withoutDns: isAnyLeftOut
       ? subjects.filter((each) => !resolves(world, each, podAddress)).map(({ name }) => name)
       : [],
@@ -83,15 +89,16 @@ function isJudged(object: ManifestObject): boolean {
 /** Names the workloads behind the marks. An object whose pods are not known stands for them. */
 function marked(
   migration: Migration,
-  podsOf: (source: Source) => readonly Member[],
+  podsOf: (source: Source, place: readonly Step[]) => readonly Member[],
 ): Pick<Effect, 'mayLose' | 'mayGain'> {
   const namesFor = (mark: 'opens' | 'closes'): readonly string[] => {
     const [known, others] = [new Set<string>(), new Set<string>()];
-    for (const source of migration.sources.filter(({ account }) => account.remainders.some((each) => each[mark]))) {
-      const members = [...podsOf(source), ...workloadOf(source.account.object)];
-      for (const { name } of members) known.add(name);
-      if (members.length === 0) others.add(`the users of ${idOf(source.account.object)}`);
-    }
+    for (const source of migration.sources)
+      for (const { path } of source.account.remainders.filter((each) => each[mark])) {
+        const members = [...podsOf(source, path), ...workloadOf(source.account.object)];
+        for (const { name } of members) known.add(name);
+        if (members.length === 0) others.add(`the users of ${idOf(source.account.object)}`);
+      }
     return [...known, ...others];
   };
   return { mayLose: namesFor('closes'), mayGain: namesFor('opens') };

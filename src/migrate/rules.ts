@@ -50,6 +50,8 @@ export type Peer =
 
 export interface Policy {
   readonly from: Source;
+  /** Its place, in an object that can have several policies. */
+  readonly field?: Field;
   readonly name: string;
   /** Absent: it is a policy of the cluster. */
   readonly namespace: string | undefined;

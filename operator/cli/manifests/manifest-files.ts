@@ -1,7 +1,7 @@
 /** Finds and reads manifests: files, folders as their owners deploy them, and `-` for standard input. */
 import { existsSync, statSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
-import { dirname, resolve } from 'node:path';
+import { dirname, normalize, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { nameOf, ownKind } from '../../../src/manifests/complete.ts';
 import type { ManifestFile, ManifestObject } from '../../../src/manifests/documents.ts';
@@ -20,6 +20,9 @@ export type { NamedManifest };
 
 /** Reads what the paths deploy. @throws UsageError when a path holds nothing, a build fails, or they are too large */
 export async function readManifests(paths: readonly string[]): Promise<readonly NamedManifest[]> {
+  // Among other files, as from a shell's pattern, a kustomization would repeat their objects.
+  const [only] = paths.length === 1 ? paths : [];
+  if (only && kustomizationIn(dirname(only)) === normalize(only)) return readManifests([dirname(only)]);
   const reader = new InputReader();
   const found = paths.flatMap((path) => manifestsIn(path, rootsIn)).map((path): Input => ({ path }));
   const results = new Map<Input, NamedManifest | Error>();

@@ -88,7 +88,7 @@ function policyOf(migration: Migration, from: Source, spec: Field, index: number
   const subject = namespace === undefined ? set : { ...inNamespace(namespace), pods: set.pods };
   if (namespace !== undefined && set.namespaces.length > 0)
     spec.at('endpointSelector').note(`It selects pods of namespace ${namespace}, whichever namespace it names.`);
-  return [{ from, name: numbered(from.name, index), namespace, subjects: [subject], isolates }];
+  return [{ from, field: spec, name: numbered(from.name, index), namespace, subjects: [subject], isolates }];
 }
 
 const noSelector =

@@ -247,6 +247,17 @@ describe('a migration names, or avoids, the change', () => {
     ]);
   });
 
+  it('only for the pods of the marked one among several specs', () => {
+    const specs = [
+      ['a', 'all'],
+      ['b', 'ingress'],
+    ].map(
+      ([app, entity]) => `{endpointSelector: {matchLabels: {app: ${app}}}, ingress: [{fromEntities: [${entity}]}]}`,
+    );
+    const input = objects(object('cilium.io/v2', 'CiliumNetworkPolicy', 'p', `specs: [${specs}]`));
+    assert.deepEqual(mayLose(migrate('cilium', input)), ['default/[app=b]']);
+  });
+
   it('for the clients of a NodePort', () => {
     const input = (cidr: string) =>
       objects(deployment('db'), exposed('NodePort'), admitting(`{ipBlock: {cidr: ${cidr}}}`));

@@ -83,6 +83,7 @@ describe('a folder of manifests', function () {
       'app/net.yaml': object('subnetes.io/v1alpha1', 'Subnet', 'web', 'vpc: default, cidrs: [10.1.0.5/24]'),
     });
     assert.match(run('lint app'), /^1 .*app\/net\.yaml:4:\d+ +Subnet\/live-web/s);
+    assert.match(run('lint app/kustomization.yaml'), /^1 .*Subnet\/live-web/s);
     assert.match(run('lint --fix app'), /^0 /);
     assert.match(await readFile(join(cwd, 'app/net.yaml'), 'utf8'), /name: web.*10\.1\.0\.0\/24/s);
   });
