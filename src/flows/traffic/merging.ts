@@ -2,7 +2,7 @@
 import type { LabelSelector } from '../../api/index.ts';
 import type { ManifestObject } from '../../manifests/documents.ts';
 import { lastApplied } from '../../manifests/server/client-side.ts';
-import { except, isFields } from '../../manifests/server/shape.ts';
+import { except, type Fields, isFields } from '../../manifests/server/shape.ts';
 import type { PolicyPeer, PolicyPort, PolicyRule } from '../../model/kubernetes/kubernetes.ts';
 import { equal } from '../../store/equal.ts';
 import type { Known } from './workloads.ts';
@@ -48,7 +48,30 @@ export function merged(
   }
   // kubectl applies them in this order, and the default deny must find the others in place.
   const isForAll = ({ spec }: ManifestObject): number => Number(equal(spec?.podSelector, {}));
-  return [...policies.values()].sort((a, b) => isForAll(a) - isForAll(b));
+  return [...policies.values()]
+    .sort((a, b) => isForAll(a) - isForAll(b))
+    .map((policy) => ({ ...policy, spec: inOrder(policy.spec) as Fields }));
+}
+
+/** These keys come first, and all others follow by the alphabet. */
+const firstKeys: readonly string[] = [
+  'namespaceSelector',
+  'podSelector',
+  'policyTypes',
+  'ingress',
+  'matchLabels',
+  'from',
+  'to',
+  'protocol',
+  'port',
+];
+
+/** The API server returns keys in another order, which would make the output of a second run differ. */
+function inOrder(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(inOrder);
+  if (!isFields(value)) return value;
+  const keys = new Set([...firstKeys.filter((key) => key in value), ...Object.keys(value).sort()]);
+  return Object.fromEntries([...keys].map((key) => [key, inOrder(value[key])]));
 }
 
 /** Without what the API server and kubectl add. */

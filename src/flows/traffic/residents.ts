@@ -44,6 +44,9 @@ export class Residents {
     const here = this.#cronJobs.filter(({ meta }) => meta.namespace === end.namespace);
     const alike = here.filter((each) => equal(lastingLabels(each), lastingLabels(end)));
     const cronJob = here.find(({ meta }) => meta.name === name) ?? (alike.length === 1 ? alike[0] : undefined);
-    return cronJob ? { ...end, workload: cronJob.workload! } : end;
+    if (cronJob) return { ...end, workload: cronJob.workload! };
+    // It is a run of one of several CronJobs without labels, and these all get the same selector.
+    const isUnlabelledRun = alike.length > 1 && equal(lastingLabels(end), {});
+    return isUnlabelledRun ? { ...end, workload: { ...end.workload, kind: 'CronJob' } } : end;
   }
 }

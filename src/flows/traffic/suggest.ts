@@ -53,12 +53,14 @@ const notes = {
     `Not allowed: ${all}, which was dropped during the watch. Add --include-dropped to allow it.`,
   denied: (all: string) => `Not allowed: ${all}. No NetworkPolicy can allow what dropped it.`,
   idle: (all: string) =>
-    `No connection of ${all} was seen. Default deny cuts these pods off, apart from ports that are kept open: run them during another watch.`,
+    `No connection of ${all} was seen. Default deny cuts these pods off, apart from ports that are kept open and rules for pods with the same labels: run them during another watch.`,
   quiet: (all: string) =>
     `No connection of ${all} was seen. Under default deny, these pods have only the rules that exist.`,
   door: (all: string) => `Keeps open ${all}, through all nodes.`,
   wideDoor: (all: string) => `Keeps open ${all}, for every address: you may not read the ranges of nodes and pods.`,
   closedDoor: (all: string) => `Today's policies limit or close ${all}. Only observed clients get a rule.`,
+  unknownDoor: (all: string) =>
+    `Adds no rule for unseen clients of ${all}, which has policies already. You may not read the join network: check it with subnetes trace.`,
   allNodes: (all: string) =>
     `Allows all nodes, and the clients that they forward, to ${all}: a connection came from one.`,
   probed: (all: string) =>
@@ -178,7 +180,8 @@ class Draft {
       );
       const open = clients.filter((_, index) => verdicts[index]!.policies.length === 0);
       const text = `${partyName(end)} ${protocol} ${port} (${name})`;
-      if (verdicts.every(({ isAllowed }) => !isAllowed)) this.#note('closedDoor', text);
+      const isKnown = this.#known.world.all('Vpc').length > 0;
+      if (verdicts.every(({ isAllowed }) => !isAllowed)) this.#note(isKnown ? 'closedDoor' : 'unknownDoor', text);
       const policy = open.length > 0 ? this.#policyOf(end) : undefined;
       if (!policy) continue;
       for (const ipBlock of open) policy.ingress.allow({ ipBlock }, protocol, port);

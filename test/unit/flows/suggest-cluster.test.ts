@@ -1,5 +1,6 @@
 // What suggested policies take from the cluster: earlier policies, doors, and workloads without pods.
 import assert from 'node:assert/strict';
+import { stringify } from 'yaml';
 import { why } from '../../../src/explain/why.ts';
 import { gapsOf } from '../../../src/flows/traffic/observation.ts';
 import { suggest } from '../../../src/flows/traffic/suggest.ts';
@@ -36,6 +37,8 @@ describe('suggested policies in a cluster', () => {
     const first = run([...usual, flow(batch, db, 5432), flow(db, samples.outside('192.0.2.1'), 443)]);
     assert.match(first.said, /shop\/api, shop\/batch lose connections from anybody$/m);
     for (const flows of [usual, []]) assert.deepEqual(run(flows, first.policies).policies, first.policies);
+    const reordered = objects(...first.policies.map((each) => stringify(each, { sortMapEntries: true })));
+    assert.equal(JSON.stringify(run(usual, reordered).policies), JSON.stringify(first.policies));
     const second = run([...usual, flow(web, db, 5432)], first.policies);
     assert.deepEqual(second.spec('db')?.ingress, [rule(5432, app('batch'), app('api')), rule(5432, app('web'))]);
     assert.match(second.said, /shop\/db gains connections from shop\/web on TCP 5432/);
@@ -108,6 +111,9 @@ describe('suggested policies in a cluster', () => {
     const { plan, said } = run([flow(job, db, 5432)], [], cronJob('sync'));
     assert.deepEqual(plan.observed, []);
     assert.match(said, /Allows more: the pods of shop\/sync have no label/);
+    const byHand = run([flow(job, db, 5432)], [], cronJob('a'), cronJob('b'));
+    assert.deepEqual(byHand.plan.observed, []);
+    assert.doesNotMatch(byHand.said, /Not allowed/);
     assert.deepEqual(
       run([flow(job, db, 5432)]).plan.observed.map(({ effect }) => effect),
       ['cut'],
