@@ -16,7 +16,9 @@ export interface Readable {
 /** Says which kinds are missing. */
 export function tell(hidden: ReadonlySet<string>): void {
   if (hidden.size === 0) return;
-  const names = [...hidden].map((kind) => sources[kind as SourceKind].type.plural).join(', ');
+  const plurals = [...hidden].map((kind) => sources[kind as SourceKind].type.plural);
+  // A tenant may list next to nothing outside of its namespace.
+  const names = hidden.size > previewedKinds.length / 2 ? `objects of ${hidden.size} kinds` : plurals.join(', ');
   progress('warning', `you may not list all ${names}: what follows from them is missing here`);
 }
 

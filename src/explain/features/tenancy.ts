@@ -115,6 +115,10 @@ function ofPod({ world, hidden }: KnownCluster, key: string): readonly Detail[] 
         ],
       ),
       claim,
+      [
+        'not shown',
+        `policies and floating addresses: kubectl -n ${world.get('Pod', key)!.meta.namespace} get networkpolicies,ips`,
+      ],
     ];
   const { forwards, floating, rates } = cloudUseOf(world, key);
   return [

@@ -133,7 +133,7 @@ export function quotaExceeded(subnet: string, namespace: string, limit: number) 
   return {
     reason: 'QuotaExceeded',
     refs: [`Subnet/${subnet}`],
-    message: `Namespace ${namespace} has ${limit} IPs in Subnet ${subnet}, which is its limit (spec.limits.addressesPerNamespace). Release one: kubectl -n ${namespace} get ips --field-selector spec.subnet=${subnet}`,
+    message: `Namespace ${namespace} has ${limit} ${limit === 1 ? 'IP' : 'IPs'} in Subnet ${subnet}, which is its limit (spec.limits.addressesPerNamespace). Release one: kubectl -n ${namespace} get ips --field-selector spec.subnet=${subnet}`,
   } as const satisfies Finding;
 }
 

@@ -65,12 +65,15 @@ export const floatingWay: Derivation<Inputs, FloatingWay> = {
     const subnet = facts && world.get('Subnet', facts.spec.subnet);
     if (subnet?.spec.egress.mode === 'None' && !isPhysical(subnet))
       return { state: 'closed', finding: egressNone(ip, subnet.meta.name) };
+    const vpc = subnet?.spec.vpc;
+    const gateways = vpc !== undefined && subnet?.part ? world.list(gatewaysOfVpc, vpc) : [];
+    if (vpc !== undefined && gateways.length > 0 && gateways.every((name) => isWithdrawn(world, name)))
+      return { state: 'closed', finding: noGateway(ip, vpc) };
     // An address that is refused does not reach its target, and takes it out of no Egress.
     if (!isSound(world, key)) return { state: 'unresolved', finding: undefined };
     if (inner === undefined || !facts) return { state: 'reserved' };
     if (isUnmanaged(subnet)) return { state: 'closed', finding: unmanagedTarget(ip, facts.spec.subnet) };
     const network = world.derive(subnetNetwork, facts.spec.subnet);
-    const vpc = subnet?.spec.vpc;
     if (!network || vpc === undefined || !isSound(world, inner)) return { state: 'unresolved', finding: undefined };
     if (isPhysical(subnet)) return { state: 'closed', finding: answersElsewhere(ip, facts.spec.subnet) };
     const gateway = answeringGateway(world, ip.spec.subnet, [vpc], ip.gateway, key);
@@ -136,7 +139,7 @@ export function answeringGateway(
   const all = world
     .list(gatewaysOfSubnet, subnet)
     .flatMap((name) => world.derive(gatewayWay, name) ?? [])
-    .filter(({ vpc }) => vpcs.includes(vpc));
+    .filter(({ name, vpc }) => vpcs.includes(vpc) && !isWithdrawn(world, name));
   const staying = all.filter(({ name }) => !world.get('Gateway', name)?.meta.deleting);
   const candidates = staying.length > 0 ? staying : all;
   const hash = ({ name }: GatewayWay) => nameHash(key, name);
@@ -144,6 +147,14 @@ export function answeringGateway(
     candidates.find(({ name }) => name === present) ??
     [...candidates].sort((a, b) => a.priority - b.priority || compare(hash(a), hash(b)))[0]
   );
+}
+
+/** Whether a Gateway is of a claim whose class no longer offers one. A team must not keep it by using it. */
+function isWithdrawn(world: World<Inputs>, name: string): boolean {
+  const part = world.get('Gateway', name)?.part;
+  const granted = part && world.get('VpcClaim', part.claim)?.granted;
+  const offer = granted && world.get('VpcClass', granted.class);
+  return offer !== undefined && offer.spec.gateway === undefined;
 }
 
 function answersElsewhere({ spec }: IPFacts, subnet: string): Finding {

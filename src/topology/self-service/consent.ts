@@ -4,6 +4,7 @@ import type { VpcClaimPeer } from '../../api/generated/types.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { keyOf } from '../../model/meta.ts';
 import type { World } from '../../store/store.ts';
+import { isClaimUsed } from './holdings.ts';
 
 type Claim = Inputs['VpcClaim'];
 
@@ -26,11 +27,17 @@ function consents(claim: Claim, { meta }: Claim): boolean {
   return peer !== undefined && entryFor(claim.granted?.peers, meta) !== undefined && boundUid(claim, peer) === meta.uid;
 }
 
+/** A deleted claim keeps its peers until its last IP is gone. Its other parts can stay much longer. */
+const hasLeft = (world: World<Inputs>, { meta }: Claim): boolean =>
+  meta.deleting && !world.derive(isClaimUsed, keyOf(meta));
+
 /** The claims that a claim is peered with. */
 export const agreedPeers = (world: World<Inputs>, claim: Claim): readonly Claim[] =>
   (claim.spec.peers ?? [])
     .flatMap((peer) => world.get('VpcClaim', keyOf(peer)) ?? [])
-    .filter((other) => consents(claim, other) && consents(other, claim));
+    .filter(
+      (other) => consents(claim, other) && consents(other, claim) && !hasLeft(world, claim) && !hasLeft(world, other),
+    );
 
 /** What the first peer without a peering waits for. */
 export function awaitedPeer(world: World<Inputs>, claim: Claim): string | undefined {
@@ -38,6 +45,7 @@ export function awaitedPeer(world: World<Inputs>, claim: Claim): string | undefi
     const other = world.get('VpcClaim', keyOf(peer));
     if (!other || !entryFor(other.spec.peers, claim.meta))
       return `${keyOf(peer)} does not name ${keyOf(claim.meta)} in spec.peers, or does not exist.`;
+    if (hasLeft(world, other)) return `${keyOf(peer)} is being deleted. Remove it from spec.peers.`;
     if (peer.uid !== other.meta.uid)
       return `${keyOf(peer)} is another object than the one that you agreed to. If you trust it, write uid: ${other.meta.uid} in its entry of spec.peers.`;
     if (!consents(other, claim))

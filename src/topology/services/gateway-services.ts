@@ -283,7 +283,9 @@ const refused = (reason: string, message: string): GatewayServing => ({
 function noGateway(key: string, subnets: readonly string[], vpcs: readonly string[]): GatewayServing {
   return refused(
     'NoGateway',
-    `Service ${key} is in Vpc ${vpcs.join(', ') || '(none)'}, which has no Gateway on Subnet ${subnets.join(' or ')}. Ask the network admin to create one there.`,
+    vpcs.length === 0
+      ? `Service ${key} is in no Vpc yet, so no Gateway can serve it. It waits for its namespace to get a network.`
+      : `Service ${key} is in Vpc ${vpcs.join(', ')}, which has no Gateway on Subnet ${subnets.join(' or ')}. Ask the network admin to create one there.`,
   );
 }
 

@@ -59,6 +59,7 @@ describe('a tenant', () => {
     assert.deepEqual(details('Pod/atelier/painter-0'), {
       eth0: '10.64.0.2, fd00:10:64::2 of Subnet atelier--main--pods',
       claim: 'atelier/main',
+      'not shown': 'policies and floating addresses: kubectl -n atelier get networkpolicies,ips',
     });
     assert.match(
       JSON.stringify(details('VpcClaim/atelier/main')),

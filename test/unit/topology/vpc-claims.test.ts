@@ -2,9 +2,12 @@
 import assert from 'node:assert/strict';
 import { why } from '../../../src/explain/why.ts';
 import { idOf } from '../../../src/manifests/complete.ts';
+import { ipsByGateway } from '../../../src/model/indexes.ts';
 import { isInRanges } from '../../../src/net/cidr.ts';
 import { plan } from '../../../src/preview/plan/plan.ts';
+import { floatingWay } from '../../../src/topology/egress/floating-addresses.ts';
 import { parseCidrs } from '../../../src/topology/self-service/holdings.ts';
+import { gatewayServing } from '../../../src/topology/services/gateway-services.ts';
 import { campus, History, sketch } from '../../support/topology/history.ts';
 
 const offer = (more = '', cidr = '10.64.0.0/16'): string =>
@@ -170,6 +173,42 @@ describe('a VpcClaim', () => {
       false,
       true,
       false,
+    ]);
+  });
+
+  it('stays Ready while the deletion of a peer takes long', () => {
+    const naming = (namespace: string) => `peers: [{namespace: ${namespace}, name: main}]`;
+    // The peering is a part of the claim that comes first by name.
+    for (const [leaves, stays] of [
+      ['bank', 'shop'],
+      ['shop', 'bank'],
+    ]) {
+      const peered = start(offer(wayOut), claim(naming('bank')), claim(naming('shop'), 'bank'));
+      const ending = deleted(deleted(peered, `Gateway/${leaves}--main`), `VpcClaim/${leaves}/main`);
+      assert.match(ending.says(`VpcClaim/${stays}/main`), /^AwaitingPeer: .* is being deleted/);
+    }
+    const used = start(claim(naming('bank')), claim(naming('shop'), 'bank'), pod('web'));
+    assert.deepEqual(parts(deleted(used, main)), parts(used));
+  });
+
+  it('loses floating addresses and Services with the gateway of its class, although they use the Gateway', () => {
+    const open = start(
+      offer(wayOut),
+      claim(),
+      pod('web'),
+      'LoadBalancerIPPool out {subnet: campus}',
+      'Service shop/web {type: LoadBalancer, clusterIP: 10.96.0.9, ports: [{port: 80}]}',
+      'IP shop/door {subnet: campus, floating: true, target: {kind: Pod, name: web}}',
+    );
+    const states = ({ now: { world } }: History) => [
+      world.derive(floatingWay, 'shop/door').state,
+      world.derive(gatewayServing, 'shop/web').state,
+      world.count(ipsByGateway, 'shop--main'),
+    ];
+    const ending = deleted(open, 'Gateway/shop--main');
+    assert.deepEqual([ending, ending.apply(offer())].map(states), [
+      ['leads', 'served', 2],
+      ['closed', 'refused', 0],
     ]);
   });
 
