@@ -48,6 +48,9 @@ const [readMs, countsMs, compareMs] = [1000, 5000, 30_000];
 /** Milliseconds for which a node goes on announcing what others take over, so that routers have the new route before they lose the old one. */
 const HANDOVER_MS = 5_000;
 
+/** After so many milliseconds without a pulse, the speaker may have made its routes a last resort. */
+const STALL_MS = 20_000;
+
 /** The driver. Without a speaker to keep it has no timer. */
 export class SpeakerDriver {
   readonly #options: SpeakerDriverOptions;
@@ -68,6 +71,7 @@ export class SpeakerDriver {
   /** When each is due, in the time of `performance.now()`. */
   readonly #due = { compare: 0, read: 0, counts: 0, sweep: Number.POSITIVE_INFINITY };
   #timer: NodeJS.Timeout | undefined;
+  #pulses: NodeJS.Timeout | undefined;
   #running: Promise<void> | undefined;
   #isStopped = false;
 
@@ -78,6 +82,7 @@ export class SpeakerDriver {
   /** Sets what is wanted; `undefined` ends the speaker. */
   want(wanted: WantedSpeaker | undefined): void {
     this.#wanted = wanted;
+    this.#keepPulsing(wanted !== undefined && !this.#isStopped);
     const prefixes = wanted?.prefixes ?? [];
     this.#served = new Set(prefixes.filter((prefix) => this.#served.has(prefix)));
     // Withdrawals do not wait for this.
@@ -102,10 +107,33 @@ export class SpeakerDriver {
   /** Resolves when nothing is under way any more. The speaker goes on. */
   async stop(): Promise<void> {
     this.#isStopped = true;
+    this.#keepPulsing(false);
     clearTimeout(this.#timer);
     this.#disconnect();
     await this.#running;
     this.#disconnect();
+  }
+
+  /** The pulse has a timer of its own, so that a slow pass does not look like a lost agent. */
+  #keepPulsing(isWanted: boolean): void {
+    if (!isWanted) {
+      clearInterval(this.#pulses);
+      this.#pulses = undefined;
+      return;
+    }
+    let last = performance.now();
+    this.#pulses ??= setInterval(() => {
+      try {
+        this.#options.folder.pulse();
+      } catch (error) {
+        this.#warn(String(error));
+      }
+      if (performance.now() - last > STALL_MS) {
+        this.#options.log.warn('the agent has stalled, so BGP routers may have preferred other nodes meanwhile');
+        this.#compareNow();
+      }
+      last = performance.now();
+    }, readMs).unref();
   }
 
   #disconnect(): void {
@@ -216,7 +244,6 @@ export class SpeakerDriver {
   async #read(speaker: Speaker): Promise<void> {
     const { folder, reported, onStatus } = this.#options;
     this.#due.read = performance.now() + readMs / 2;
-    await folder.write('agent-pulse', [String(performance.now())]);
     const json = await this.#bgpd?.show('bgp neighbors json');
     const neighbours = json === undefined ? undefined : neighboursIn(json);
     this.#overflowed = [...(neighbours ?? [])].filter(([, each]) => each.prefixesConfigExceedMax).map(([name]) => name);

@@ -1,5 +1,5 @@
 /** The folder that agent and speaker share. The speaker runs a daemon while its file is there, and starts it from that file. */
-import { existsSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -26,6 +26,11 @@ export class SpeakerFolder {
   /** Whether the speaker applies last-resort.conf when agent-pulse stops changing. */
   get watchesAgent(): boolean {
     return existsSync(join(this.#path, 'watches-agent'));
+  }
+
+  /** Shows the speaker that the agent lives. It is synchronous, because on a starved node each turn of the event loop can take seconds. */
+  pulse(): void {
+    if (this.isInUse) writeFileSync(join(this.#path, 'agent-pulse'), `${performance.now()}\n`, { mode: 0o600 });
   }
 
   /** The lines of a file; none if it is missing. */

@@ -135,6 +135,7 @@ export function hostModules(
       if (!host.namespaces.has(path)) throw missing(path);
       return { type: 0x6e736673 };
     }),
+    via(fs, 'writeFileSync', (host, path, text) => void host.files.set(path, String(text))),
     via(fs, 'watch', () => Object.assign(new EventEmitter(), { close: () => {} })),
     via(fs, 'readFileSync', (host, path, options) =>
       /^\/proc\/(\d+|sys\/net)\//.test(path) ? host.read(path) : readFileSync(path, options),
