@@ -328,4 +328,26 @@ describe('self-service networks', function () {
     );
     assert.doesNotMatch(await cluster.kubectl('get', 'vpc,vsub,vgw,vpeer', '-o', 'name'), /bank|claims--/);
   });
+
+  it('a class without a gateway closes floating addresses and Services too', async () => {
+    const floating = (await read('ips', 'db')).status.ipv4;
+    const balanced = await cluster.kubectl(
+      '-n',
+      'shop',
+      'get',
+      'service/web',
+      '-o',
+      'jsonpath={.status.loadBalancer.ingress[0].ip}',
+    );
+    await seen(db.from, '192.0.2.1', floating);
+    await seen(host.from, balanced, '192.0.2.1', 80);
+    await cluster.apply(standard({}, { gateway: undefined }));
+    for (const probe of [tcp(db.from, '192.0.2.1', port), tcp(host.from, floating, port), tcp(host.from, balanced, 80)])
+      await untilBlocked('the class has no gateway', patience, probe, tcp(db.from, web.ipv4, port));
+    await eventually(
+      'the Gateway is gone',
+      patience,
+      async () => !(await cluster.kubectl('get', 'vgw', '-o', 'name')).includes('shop'),
+    );
+  });
 });
