@@ -183,7 +183,7 @@ function foreignSender(world: World<Inputs>, key: string, { node, ipv4 }: Inputs
   return { reason: 'Unsupported', message };
 }
 
-/** A sender by its address. The receiver must be a pod of the namespace, and says in which Vpc the address counts. */
+/** A sender by its address. A pod of the namespace must receive or forward, and says in which Vpc the address counts. */
 function senderAt(
   world: World<Inputs>,
   namespace: string,
@@ -202,6 +202,11 @@ function senderAt(
     if (receiver && (anywhere || receiver.key?.startsWith(`${namespace}/`)))
       return { vpc, end: podAt(world, vpc, address) ?? endAt(world, vpc, address) };
   }
+  const [behind, ...others] = world
+    .all('Vpc')
+    .filter((vpc) => forwarderOf(world, vpc, address)?.key?.startsWith(anywhere ? '' : `${namespace}/`));
+  if (others.length > 0) return notFound(`Pods of several Vpcs forward for ${address}. Trace to a pod of one of them.`);
+  if (behind !== undefined) return { vpc: behind, end: { address, kind: 'Outside' } };
   return notFound(
     `No pod of namespace ${namespace} has the address ${to}, and no Service or host port of it has that address and port. Ask in the namespace of the pod that sends or receives.`,
   );

@@ -39,6 +39,7 @@ describe('trace along a route to a pod', function () {
       assert.match(await trace('web', host), /office\/web leaves through pod office\/vpn to/);
       assert.match(await trace(host, 'web'), /5 reaches office\/web on TCP 80/);
     }
+    assert.match(await trace('192.168.7.5', '198.51.100.1'), /Dropped by .* to 198\.51\.100\.1/);
     assert.match(await trace('web', '192.168.8.5'), /office\/vpn may receive .* forwarding: true/);
   });
 });
