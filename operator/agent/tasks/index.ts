@@ -2,7 +2,6 @@
 
 import type { Core, Task } from '../task.ts';
 import { bgp } from './bgp.ts';
-import { blockedReplies } from './blocked-replies.ts';
 import { borderKey, borderSessions } from './border.ts';
 import { databaseFacts } from './database-facts.ts';
 import { domainNames } from './domain-names.ts';
@@ -42,7 +41,6 @@ export const tasks: readonly ((core: Core) => Task)[] = [
   successors,
   flowReports,
   dropCounts,
-  blockedReplies,
   outsideBytes,
   neighbourTables,
   pods,

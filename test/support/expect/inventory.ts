@@ -83,8 +83,8 @@ function byFirstWord(place: string, all: readonly string[]): Kinds {
 async function nodeInventory(cluster: Cluster, name: string): Promise<Kinds> {
   const node = cluster.bed.node(name);
   const vsctl = async (...args: readonly string[]): Promise<readonly string[]> => lines(await node.vsctl(...args));
-  const ofctl = async (command: string, ...filter: readonly string[]): Promise<string> =>
-    (await node.exec('ovs-ofctl', ['-O', 'OpenFlow15', command, 'br-int', ...filter])).stdout;
+  const ofctl = async (command: string): Promise<string> =>
+    (await node.exec('ovs-ofctl', ['-O', 'OpenFlow15', command, 'br-int'])).stdout;
   // Some folders exist only after their first use. Namespaces are files, too.
   const files = async (folder: string): Promise<readonly string[]> => {
     const find = ['-maxdepth', '1', '-name', basename(folder), '-exec', 'find', '{}', '-type', 'f', ';'];
@@ -96,8 +96,7 @@ async function nodeInventory(cluster: Cluster, name: string): Promise<Kinds> {
     vsctl('--bare', '--columns=external_ids', 'find', 'Interface', 'external_ids:iface-id!=""'),
     node.appctl('ovn-controller', 'ct-zone-list'),
     vsctl('--format=json', 'get', 'Bridge', 'br-int', 'external_ids'),
-    // OVN's flows. The agent's four come at a time of their own.
-    ofctl('dump-aggregate', 'cookie=0/0xffffffff00000000'),
+    ofctl('dump-aggregate'),
     ofctl('dump-groups'),
     ofctl('dump-meters'),
     files('/run/netns'),
