@@ -3,8 +3,8 @@
 import { existsSync } from 'node:fs';
 import { rm, writeFile } from 'node:fs/promises';
 import { dpdkKeys } from '../../../src/model/dpdk.ts';
-import { MISSING_MODULE, StepError } from './exit-codes.ts';
 import { switchStopSeconds } from '../timers.ts';
+import { MISSING_MODULE, StepError } from './exit-codes.ts';
 import { isNicTaken, returnNic } from './nic.ts';
 import {
   appctl,
