@@ -128,9 +128,10 @@ export class BusyNode extends TestNode {
       ['ceilings', ceilingObjects({ hostInterface: 'pod0', ifname: 'eth0', netns }, rates)],
       [
         'bgp',
-        learntRules({ sessions: [{ learn: [everything('ipv4'), everything('ipv6')] }] } as unknown as Speaker, [
-          'ovn0',
-        ]),
+        learntRules(
+          { sessions: [{ learn: [everything('ipv4'), everything('ipv6')], learnExactly: [] }] } as unknown as Speaker,
+          ['ovn0'],
+        ),
       ],
       ['pod-routes', [{ kind: 'PodRoutes', in: netns, device: 'eth0', peer: 'pod0', inMainTable: true, routes }]],
       ['moved', uplink(moved)],
