@@ -79,12 +79,8 @@ export async function configureDatabase(): Promise<void> {
   if (existsSync(booted)) return;
   // Ports of pods that ended with the node.
   const ports = await vsctl('--bare', '--columns=name', 'find', 'Port', 'other_config:transient=true');
-  await vsctl(
-    '--no-wait',
-    // ovn-controller or an interrupted takeover left it behind. With it ovs-vswitchd forwards nothing, also not to OVN's databases.
-    ...['remove', 'Open_vSwitch', '.', 'other_config', 'flow-restore-wait'],
-    ...(ports.match(/\S+/g) ?? []).flatMap((port) => ['--', '--if-exists', 'del-port', port]),
-  );
+  const deletions = (ports.match(/\S+/g) ?? []).flatMap((port) => ['--', '--if-exists', 'del-port', port]);
+  if (deletions.length > 0) await vsctl('--no-wait', ...deletions);
   await writeFile(booted, 'booted\n');
 }
 

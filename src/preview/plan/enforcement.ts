@@ -11,10 +11,10 @@ import { isProtected } from '../../topology/policies/notices.ts';
 import { isolatedBy, limits, setsOfPod } from '../../topology/policies/pod-set-members.ts';
 import { placeOfPod } from '../../topology/services/node-doors.ts';
 import { admits, type Door, doorsOf, hidesClients, type Known } from '../doors.ts';
-import type { InterfaceChange } from './interface-changes.ts';
+import type { Effect } from './feature.ts';
 
 /** What changes for one pod, by its key. */
-export function enforcementChanges(before: Known, after: Known, key: string): readonly InterfaceChange[] {
+export function enforcementChanges(before: Known, after: Known, key: string): readonly Effect[] {
   const { world } = after;
   const pod = world.get('Pod', key);
   const vpc = pod && placeOfPod(world, pod)?.vpc;

@@ -5,12 +5,7 @@ import type { Inputs } from '../../model/facts.ts';
 import type { World } from '../../store/store.ts';
 import { subnetRefusal } from '../../topology/addressing/ip-references.ts';
 import { attachmentsFor, isOnRequest, mainAttachmentFor } from '../../topology/attachments/attachments.ts';
-
-/** What changes for a pod, as in {@link PodChange}. */
-export interface InterfaceChange {
-  readonly effect: string;
-  readonly loss: boolean;
-}
+import { type Effect, without } from './feature.ts';
 
 /** An interface that a NetworkAttachment gives a pod. */
 interface Given {
@@ -26,7 +21,7 @@ interface Given {
 }
 
 /** What changes for the interfaces of one pod, by its key. */
-export function interfaceChanges(before: World<Inputs>, after: World<Inputs>, key: string): readonly InterfaceChange[] {
+export function interfaceChanges(before: World<Inputs>, after: World<Inputs>, key: string): readonly Effect[] {
   const was = interfacesOf(before, key);
   const is = interfacesOf(after, key);
   const names = [...new Set([...was.keys(), ...is.keys()])];
@@ -34,7 +29,7 @@ export function interfaceChanges(before: World<Inputs>, after: World<Inputs>, ke
 }
 
 /** Of eth0 only the device can change. */
-function mainChanges(before: World<Inputs>, after: World<Inputs>, key: string): readonly InterfaceChange[] {
+function mainChanges(before: World<Inputs>, after: World<Inputs>, key: string): readonly Effect[] {
   const [was, is] = [before, after].map((world) => {
     const pod = world.get('Pod', key);
     return pod && mainAttachmentFor(world, pod)?.spec.device;
@@ -86,7 +81,7 @@ function kindOf(device: Inputs['NetworkAttachment']['spec']['device']): string {
   return device?.resource === undefined ? 'a virtual Ethernet pair' : `a device of ${device.resource}`;
 }
 
-function changesOf(name: string, was: Given | undefined, is: Given | undefined): readonly InterfaceChange[] {
+function changesOf(name: string, was: Given | undefined, is: Given | undefined): readonly Effect[] {
   if (!is) return [{ effect: `have no interface ${name} after their next start`, loss: was?.refusal === undefined }];
   if (is.refusal !== undefined) {
     if (is.refusal === was?.refusal && is.onRequest === was?.onRequest) return [];
@@ -98,7 +93,6 @@ function changesOf(name: string, was: Given | undefined, is: Given | undefined):
     const moment = is.onRequest ? 'when they ask for it' : 'at their next start';
     return [{ effect: `get interface ${name} in Subnet ${is.subnet} ${moment}${caveat}`, loss: false }];
   }
-  const without = (left: readonly string[], right: readonly string[]) => left.filter((each) => !right.includes(each));
   const lost = without(was.routes, is.routes);
   const found = without(is.routes, was.routes);
   return [

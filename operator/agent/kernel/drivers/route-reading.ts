@@ -19,8 +19,8 @@ import { hasIPv6 } from '../../host/sysctl.ts';
 /** The arguments that narrow a listing to one interface, or none. */
 type Scope = readonly string[];
 
-/** The most bytes of a listing of all tables, which is about 8,000 routes, and of a listing of one table. */
-const maxBytes = { all: 1024 * 1024, table: 16 * 1024 * 1024 } as const;
+/** The most bytes of a listing of all tables, which is about 8,000 routes. One table may print as much as any command. */
+const MAX_LISTING_BYTES = 1024 * 1024;
 
 /** Milliseconds for which a listing that was too long is not tried again. */
 export const retryLongListingMs = 30_000;
@@ -55,7 +55,9 @@ export async function readListing(
     return listingOf(await place.run('ip', ['-j', '-batch', '-'], { ...options, input }));
   };
   if (place.path !== undefined) return readAll({});
-  return (await unlessTooLong(`all ${scope}`, () => readAll({ maxBytes: maxBytes.all }))) ?? readNeededTables(scope);
+  return (
+    (await unlessTooLong(`all ${scope}`, () => readAll({ maxBytes: MAX_LISTING_BYTES }))) ?? readNeededTables(scope)
+  );
 }
 
 async function readNeededTables(scope: Scope): Promise<Listing> {
@@ -88,9 +90,7 @@ async function readNeededTables(scope: Scope): Promise<Listing> {
 
 async function showRoutes(family: string, selector: readonly string[]): Promise<readonly RouteJson[]> {
   try {
-    return parseList(
-      await runCommand('ip', [family, '-j', 'route', 'show', ...selector], { maxBytes: maxBytes.table }),
-    );
+    return parseList(await runCommand('ip', [family, '-j', 'route', 'show', ...selector]));
   } catch (error) {
     if (error instanceof CommandError && error.stderr.includes('table does not exist')) return [];
     throw error;

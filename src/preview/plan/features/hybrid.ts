@@ -4,7 +4,7 @@ import type { HybridOverlayOmission } from '../../../api/index.ts';
 import { anyNode } from '../../../manifests/complete.ts';
 import { hybridPeers } from '../../../topology/hybrid/peers.ts';
 import type { PodNetwork } from '../../pod-network.ts';
-import { type Change, type Effect, gain, lose, type PlanFeature } from '../feature.ts';
+import { type Change, type Effect, gain, lose, type PlanFeature, without } from '../feature.ts';
 
 export const hybridPlan: PlanFeature = { networkEffects: hybridEffects, notes: newOmissions };
 
@@ -12,7 +12,7 @@ export const hybridPlan: PlanFeature = { networkEffects: hybridEffects, notes: n
 function hybridEffects(was: PodNetwork, is: PodNetwork): readonly Effect[] {
   const [before = [], after = []] = [was.hybrid?.ranges, is.hybrid?.ranges];
   const named = (left: readonly string[], right: readonly string[]): string | undefined => {
-    const all = left.filter((each) => !right.includes(each));
+    const all = without(left, right);
     return all.length === 0
       ? undefined
       : `${all.slice(0, 5).join(', ')}${all.length > 5 ? ` and ${all.length - 5} more` : ''}`;

@@ -1,7 +1,7 @@
 /** What a plan changes about the ways to a pod's Services. */
 
 import { closedDoors, closedDoorText } from '../../doors.ts';
-import { type Change, type Effect, lose, type PlanFeature } from '../feature.ts';
+import { type Change, type Effect, lose, type PlanFeature, without } from '../feature.ts';
 
 export const servicesPlan: PlanFeature = { podEffects: doorEffects };
 
@@ -9,5 +9,5 @@ export const servicesPlan: PlanFeature = { podEffects: doorEffects };
 function doorEffects({ before, after }: Change, key: string): readonly Effect[] {
   const closed = closedDoors(after, key).map(closedDoorText);
   const earlier = closed.length > 0 ? closedDoors(before, key).map(closedDoorText) : [];
-  return [...new Set(closed)].filter((text) => !earlier.includes(text)).map(lose);
+  return without([...new Set(closed)], earlier).map(lose);
 }
