@@ -51,7 +51,7 @@ export const appctl = (control: string, ...args: readonly string[]): Promise<str
 /** Whether a daemon runs behind a control socket. */
 export const answers = (control: string): Promise<boolean> => succeeds(appctl(control, 'version'));
 
-/** Whether ovs-vswitchd runs, even if it is too busy to answer. This starts no process. */
+/** Whether the control socket of ovs-vswitchd takes a connection. Unlike {@link answers}, this starts no process. */
 export const isSwitchListening = (): Promise<boolean> =>
   new Promise((resolve) => {
     const socket = connect(controls.switch, () => {

@@ -20,7 +20,7 @@ export type Neighbour =
 /** What FRR calls a neighbour. */
 export const nameOfNeighbour = (neighbour: Neighbour): string => neighbour.address ?? neighbour.interface;
 
-/** Below the Internet's table in either family, and above the 140,000 routes with which nodes worked before there was a limit. */
+/** Below the Internet's table in either family, and above the 140,000 routes that a node of release 0.2.0 can have. */
 const DEFAULT_MAX_LEARNT = 150_000;
 
 /** One session of a node. */
