@@ -30,6 +30,7 @@ const untilReady = `
 is_ready() {
   { printf 'GET /readyz HTTP/1.0\\r\\n\\r\\n' >&3 && read -r _ status _ <&3 && [ "$status" = 200 ]; } 3<>/dev/tcp/127.0.0.1/$1
 }
+trap '' PIPE # a connection can be reset before the request is written
 exec 4<> <(:) # never has a line: reading it pauses without a process
 until is_ready $1 2>/dev/null; do kill -0 $PPID || exit 1; read -r -t 0.1 -u 4 || true; done`;
 
