@@ -22,7 +22,7 @@ export async function images(): Promise<readonly Finding[]> {
       headline: what,
       unit: 'MB',
       value: await megabytes(ours.map(({ archive }) => archive)),
-      ceiling: { what: 'release fdd602e', value: await megabytes(theirs) },
+      ceiling: { what: 'version 0.2.0', value: await megabytes(theirs) },
       goal: { of: 'ratio', atMost: 0.6 },
       sizes: { images: ours.length, architecture: ownArchitecture },
       versions: { OVN: newInstallationOvnVersion },

@@ -64,7 +64,7 @@ export function nodeCost(): Promise<readonly Finding[]> {
       const [ours, theirs] = await scene.measure((round) => `s${round % subnetsFor(pods)}`);
       const common = { item: 'node-cost', sizes: sizesOf(pods), versions: await ovsdbVersions() } as const;
       const beside = `${pods.toLocaleString('en')} pods of its Vpc`;
-      for (const each of compared(beside, ours!, 'a node with the agent and the settings of fdd602e', theirs!))
+      for (const each of compared(beside, ours!, 'a node with the agent and the settings of version 0.2.0', theirs!))
         findings.push({
           ...common,
           ...each,

@@ -16,11 +16,11 @@ export interface PartResult {
 }
 
 /** A part as a section of Markdown. */
-export function section({ title, suite, commit, place, minutes, outcomes }: PartResult): string {
+export function section({ title, suite, place, minutes, outcomes }: PartResult): string {
   const list = (heading: string, text: string): readonly string[] => (text === '' ? [] : [`### ${heading}`, text]);
   return [
     `## ${title}`,
-    `${suite}, against commit ${commit}: ${place}. It ran for ${minutes} minutes.`,
+    `${suite}: ${place}. It ran for ${minutes} minutes.`,
     groupTable(outcomes),
     ...list('Failed', failureList(outcomes)),
     ...list('Skipped', skipList(outcomes)),
@@ -29,8 +29,15 @@ export function section({ title, suite, commit, place, minutes, outcomes }: Part
 
 const marker = '<!-- "DOCS=write make conformance" writes everything below. -->';
 
-/** The page with new sections. What stands above the marker is written by hand, and stays. */
-export function page(old: string, results: readonly PartResult[]): string {
+/**
+ * The page with new sections. What stands above the marker is written by hand, and stays.
+ * @throws if the parts ran on different commits
+ */
+export function page(old: string, version: string, results: readonly PartResult[]): string {
+  const commits = [...new Set(results.map(({ commit }) => commit))];
+  if (commits.length > 1)
+    throw new Error(`the parts ran on the commits ${commits.join(' and ')}: run all of them on one commit`);
+  const subject = `All results are from one commit of Subnetes ${version}. <!-- ${commits.join()} -->`;
   const [introduction = ''] = old.split(marker);
-  return `${[introduction.trimEnd(), marker, ...results.map(section)].join('\n\n')}\n`;
+  return `${[introduction.trimEnd(), marker, subject, ...results.map(section)].join('\n\n')}\n`;
 }

@@ -11,6 +11,7 @@
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import packageFile from '../../package.json' with { type: 'json' };
 import { run } from '../../tools/command.ts';
 import { networkPolicyApi } from '../../tools/network-policy-api/build.ts';
 import { type PartResult, page, section } from './document.ts';
@@ -22,7 +23,7 @@ import { countStates } from './table.ts';
 
 const titles = {
   nodes: 'sig-network',
-  kernel: 'sig-network: SCTP and fragments',
+  kernel: 'sig-network: SCTP, fragments and session affinity',
   policies: 'ClusterNetworkPolicy',
 } as const;
 type Part = keyof typeof titles;
@@ -147,6 +148,6 @@ async function writeDocument(): Promise<void> {
     return JSON.parse(text) as PartResult;
   });
   const document = join(root, 'docs/reference/conformance.md');
-  await writeFile(document, page(await readFile(document, 'utf8'), await Promise.all(last)));
+  await writeFile(document, page(await readFile(document, 'utf8'), packageFile.version, await Promise.all(last)));
   log(`written: ${document}`);
 }
