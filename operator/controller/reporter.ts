@@ -96,6 +96,7 @@ export class Reporter {
     }
     // Computed when its turn comes, because an earlier write of this process may have changed the object.
     const patch = (now: unknown) => {
+      if ((now as Reported).metadata.uid !== present.metadata.uid) return undefined;
       const latest = newStatus(said, now as Reported);
       return latest && { status: latest };
     };

@@ -25,6 +25,7 @@ export class Watch {
   readonly #line: Line<Inputs>;
   readonly #reflectors: ReadonlyMap<SourceKind, Reflector<KubeObject>>;
   readonly #listeners: FeedListener[] = [];
+  readonly #amendments = new Map<SourceKind, (facts: never) => Inputs[SourceKind]>();
   /** Kinds that were listed again after an outage, and whose list is not in the store yet. */
   readonly #notStored = new Set<SourceKind>();
 
@@ -52,6 +53,11 @@ export class Watch {
   /** Adds a listener. */
   listen(listener: FeedListener): void {
     this.#listeners.push(listener);
+  }
+
+  /** Adds to the facts of a kind what this process has decided and not written yet. */
+  amend<K extends SourceKind>(kind: K, amended: (facts: Inputs[K]) => Inputs[K]): void {
+    this.#amendments.set(kind, amended);
   }
 
   /** Starts all watches. */
@@ -147,7 +153,8 @@ export class Watch {
   #take(kind: SourceKind, key: string, event: ReflectorEvent<KubeObject>): void {
     if (event.type === 'put') {
       this.#line.submit(() => {
-        const facts = sources[kind].facts(event.object as never) as Inputs[SourceKind];
+        const read = sources[kind].facts(event.object as never) as Inputs[SourceKind];
+        const facts = this.#amendments.get(kind)?.(read as never) ?? read;
         this.#line.putNow(kind, key, facts as never, isOnlyRead(kind) ? undefined : event.object);
         for (const listener of this.#listeners) listener.put?.(kind, key, facts);
       });

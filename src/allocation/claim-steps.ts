@@ -19,7 +19,7 @@ import { isClaimUsed, isSubnetUsed, remainingParts } from '../topology/self-serv
 export type ClaimStep =
   /** Create these in order, and stop at one that exists: a Vpc of that name may be an admin's. */
   | { readonly step: 'create'; readonly parts: readonly NewPart[] }
-  /** Write `spec.allocated` and the finalizer. */
+  /** Write `spec.allocated` and the finalizer. No part is created before. */
   | { readonly step: 'record'; readonly allocated: VpcClaimAllocated }
   /** Its parts are gone: remove the finalizer. */
   | { readonly step: 'finish' };
@@ -43,21 +43,21 @@ export function claimStep(world: World<Inputs>, key: string): ClaimStep | undefi
   const { meta, spec, granted } = claim;
   if (meta.deleting) return meta.inUse && remainingParts(world, key).length === 0 ? { step: 'finish' } : undefined;
   if (!granted) return undefined;
-  const parts = world
-    .derive(expansionOf, key)
-    .filter((part) => part.claim === key && !world.get(part.kind, part.name) && hasOwnVpcs(world, claim, part));
-  if (parts.length > 0) return { step: 'create', parts: parts.map((part) => newPart(world, claim, part)) };
   const gateway = world.get('Gateway', partName(meta));
   const peers = boundPeers(world, claim);
   const { peers: _, ...before } = spec.allocated ?? {};
   const allocated = {
     ...before,
     // While an edit waits, the field may hold the ranges that are about to be granted.
-    ...(!isUndecided(claim) && { subnets: granted.ranges }),
+    ...((claim.isGrantUnwritten || !isUndecided(claim)) && { subnets: granted.ranges }),
     ...(gateway?.part?.claim === key && gateway.held.length > 0 && { addresses: gateway.held }),
     ...(peers.length > 0 && { peers }),
   };
-  return meta.inUse && equal(allocated, spec.allocated ?? {}) ? undefined : { step: 'record', allocated };
+  if (!meta.inUse || !equal(allocated, spec.allocated ?? {})) return { step: 'record', allocated };
+  const parts = world
+    .derive(expansionOf, key)
+    .filter((part) => part.claim === key && !world.get(part.kind, part.name) && hasOwnVpcs(world, claim, part));
+  return parts.length === 0 ? undefined : { step: 'create', parts: parts.map((part) => newPart(world, claim, part)) };
 }
 
 /** Whether the Vpcs that a part names exist and are parts too, or are created in the same step. An admin's Vpc may have taken the name since the grant. */

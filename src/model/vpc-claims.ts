@@ -23,6 +23,8 @@ export type PartKind = (typeof partKinds)[number];
 /** A VpcClaim, with what it holds. Only the controller can write that. */
 export interface VpcClaimFacts extends ResourceFacts<VpcClaimSpec> {
   readonly granted: VpcClaimGrant | undefined;
+  /** Whether only the leader knows the grant. The next status stores it. */
+  readonly isGrantUnwritten?: true;
   /** The reason and message of its condition Accepted, if that is False. */
   readonly refusal: string | undefined;
 }

@@ -17,6 +17,7 @@ import { withFinalizer } from '../finalizers.ts';
 import type { StageContext } from '../stage.ts';
 import { createIn, deleteAt, patchAt, replacing, Stage } from '../stage.ts';
 import { warnAbout } from '../warnings.ts';
+import { FirstGrants } from './first-grants.ts';
 
 /** The least milliseconds between two grants for one namespace. Each new Subnet makes ovn-northd compute all flows. */
 const GRANT_INTERVAL_MS = 5000;
@@ -29,12 +30,14 @@ export class VpcClaims {
   readonly #context: StageContext;
   readonly #events: EventRecorder;
   readonly #stage: Stage;
+  readonly #firstGrants: FirstGrants;
   /** When each namespace may get its next grant. */
   readonly #notBefore = new Map<string, number>();
 
   constructor(context: StageContext, events: EventRecorder) {
     this.#events = events;
     this.#context = context;
+    this.#firstGrants = new FirstGrants(context);
     this.#stage = new Stage('claims', context)
       // All grants have one key in the queue, so each batch is decided when the one before it is in the store.
       .add<readonly NewGrant[]>({
@@ -74,7 +77,7 @@ export class VpcClaims {
 
   async #grantAll(config: string, grants: readonly NewGrant[]): Promise<void> {
     for (const [namespace, time] of this.#notBefore) if (time <= performance.now()) this.#notBefore.delete(namespace);
-    const due = grants.filter(({ claim }) => !this.#notBefore.has(claim.namespace));
+    const due = this.#context.feed.doubtful ? [] : grants.filter(({ claim }) => !this.#notBefore.has(claim.namespace));
     // A claim that can't be written must not put the others into the queue's back-off.
     await Promise.all(
       due.map((grant) =>
@@ -86,8 +89,13 @@ export class VpcClaims {
     setTimeout(() => this.#stage.again('NetworkConfig', config), RETRY_MS).unref();
   }
 
+  async #grant(grant: NewGrant): Promise<void> {
+    if (!this.#firstGrants.offer(grant)) await this.#write(grant);
+    this.#notBefore.set(grant.claim.namespace, performance.now() + GRANT_INTERVAL_MS);
+  }
+
   /** The ranges go into the spec first. If the second write is lost, the next decision gives the same ones. */
-  async #grant({ claim, granted }: NewGrant): Promise<void> {
+  async #write({ claim, granted }: NewGrant): Promise<void> {
     const key = keyOf(claim);
     const isSame = ({ metadata }: KubeObject): boolean => metadata.uid === claim.uid && !metadata.deletionTimestamp;
     const recorded = await patchAt(this.#context, 'VpcClaim', key, (present) =>
@@ -99,7 +107,6 @@ export class VpcClaims {
     const status = (present: KubeObject) =>
       isSame(present) ? { status: { granted: replacing((present as VpcClaim).status?.granted, granted) } } : undefined;
     await patchAt(this.#context, 'VpcClaim', key, status, 'status');
-    this.#notBefore.set(claim.namespace, performance.now() + GRANT_INTERVAL_MS);
   }
 
   async #create(claim: Meta, parts: readonly NewPart[]): Promise<void> {

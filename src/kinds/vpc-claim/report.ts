@@ -106,13 +106,14 @@ function ready(world: World<Inputs>, claim: Claim): Verdict {
   return verdict('Ready', undefined, vpc?.part ? droppingNextHop(world, vpc) : '');
 }
 
-function statusOf(world: World<Inputs>, { meta, granted }: Claim): Report['status'] {
+function statusOf(world: World<Inputs>, { meta, granted, isGrantUnwritten }: Claim): Report['status'] {
   const name = granted?.class ?? classNameOf(world, meta.namespace);
   const offer = name === undefined ? undefined : world.get('VpcClass', name)?.spec;
   const named = granted && world.get('Gateway', partName(meta));
   const gateway = named?.part ? named : undefined;
   const [first, ...others] = granted?.ranges.flatMap(({ cidrs }) => cidrs) ?? [];
   return {
+    ...(isGrantUnwritten && { granted }),
     class: name,
     limits: offer?.limits,
     vpc: granted && (offer?.sharedVpc ?? partName(meta)),

@@ -1,5 +1,6 @@
 // Many VpcClaims at once with a real API server, and what tenants are told when Kubernetes refuses something.
 import assert from 'node:assert/strict';
+import type { VpcClaimGrant } from '../../../../src/api/generated/types.ts';
 import { apiVersion, classLabel } from '../../../../src/api/group.ts';
 import { ControllerBed, conditionOf, keyOf, object } from '../../../support/operator/controller/controller-bed.ts';
 
@@ -33,12 +34,17 @@ describe('tenants and the controller', function () {
     );
     await bed.until('the first range is written', () => bed.list('vpcclaims').some(({ spec }) => spec?.allocated));
     await bed.killController();
+    const recorded = bed.list('vpcclaims').filter(({ spec }) => spec?.allocated);
     await bed.startController();
     await bed.until(
       '64 are Ready, and the others wait',
       () => claims('Ready').length === 64 && claims('Exhausted').length === 36,
     );
     assert.equal(new Set(claims('Ready').map(({ status }) => status?.ranges)).size, 64);
+    for (const before of recorded) {
+      const granted = claims('Ready').find((claim) => keyOf(claim) === keyOf(before))?.status?.granted;
+      assert.deepEqual({ subnets: (granted as VpcClaimGrant).ranges }, before.spec?.allocated);
+    }
     assert.equal((await bed.ipOf(pod)).spec?.subnet, 'team-100--main--pods');
     const [oldest = ''] = claims('Exhausted').map(keyOf).sort();
     await api.call('DELETE', `${claimsOf('team-101')}/main`);
