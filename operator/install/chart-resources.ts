@@ -1,6 +1,6 @@
 /** The `resources` of containers in the Helm chart. Templates repeat the defaults, because `helm upgrade --reuse-values` does not read the new values.yaml. */
 import { dpdkDefaults } from './ovn-dpdk.ts';
-import { otherRequests, ovnRequests } from './requests.ts';
+import { otherRequests, ovnRequests, resourceName } from './requests.ts';
 import type { ContainerResources } from './settings.ts';
 
 /** Resources whose YAML {@link withResources} replaces. @param name a key of `ovnRequests` or `otherRequests` */
@@ -23,6 +23,47 @@ function expressionOf(name: string): string {
   const parts = [`(dict "requests" (dict "cpu" "${cpu}" "memory" "${memory}"))`, `(${value} | default dict)`];
   return ['mergeOverwrite', ...parts, ...(name === 'dpdk' ? [hugePages] : [])].join(' ');
 }
+
+/** The factor of each suffix of a quantity. */
+const factors = Object.fromEntries([
+  ...[...'num kMGTPE'].map((suffix, index) => [suffix.trim(), Number(`1e${3 * (index - 3)}`)]),
+  ...[...'KMGTPE'].map((prefix, index) => [`${prefix}i`, 1024 ** (index + 1)]),
+]);
+
+/** The expression for each container's resources, by the path of its value. */
+const resourcesByPath = [
+  ...['controller', 'agent'].map((name) => [`${name}.resources`, `.Values.${name}.resources | default dict`]),
+  ...Object.keys(otherRequests).map((name) => [`${name}.resources`, expressionOf(name)]),
+  ...Object.keys(ovnRequests).map((name) => [`ovn.resources.${name}`, expressionOf(name)]),
+];
+
+/** Refuses resources that the API server would refuse halfway through a release. Like the server, it rounds amounts up to thousandths. */
+export const rightResources = `{{- $factors := fromJson ${JSON.stringify(JSON.stringify(factors))} }}
+{{- $resources := dict }}
+${resourcesByPath.map(([path, expression]) => `{{- $_ := set $resources "${path}" (${expression}) }}`).join('\n')}
+{{- range $path, $chosen := $resources }}
+{{- $requested := dict }}
+{{- range $part := list "requests" "limits" }}
+{{- range $name, $quantity := get $chosen $part | default dict }}
+{{- if not (regexMatch "${resourceName.source}" $name) }}
+{{- fail (printf "%s names the unknown resource %q: write cpu or memory" $path $name) }}
+{{- end }}
+{{- $text := $quantity | default 0 | toString | trim }}
+{{- $number := regexFind "^[+]?([0-9]+[.]?[0-9]*|[.][0-9]+)([eE][-+]?[0-9]{1,2}$)?" $text }}
+{{- $factor := get $factors (trimPrefix $number $text) }}
+{{- if not (and $number $factor) }}
+{{- fail (printf "%s.%s.%s is %q, which is no amount: write for example %s" $path $part $name $text (ternary "500m or 2" "128Mi or 1Gi" (eq $name "cpu"))) }}
+{{- end }}
+{{- $amount := mulf $number $factor 1000 | ceil }}
+{{- if eq $part "requests" }}
+{{- $_ := set $requested $name $amount }}
+{{- else if and (not (kindIs "invalid" $quantity)) (lt $amount (get $requested $name | float64)) }}
+{{- fail (printf "%s has a limit of %s below the request of %v: raise the limit, or lower the request" $path $text (get $chosen.requests $name)) }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
+`;
 
 /** Replaces the placeholders in a template. */
 export const withResources = (template: string): string =>

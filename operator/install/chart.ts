@@ -10,7 +10,8 @@ import type { KindSchema } from '../../src/generate/json-schema.ts';
 import { podMonitor, prometheusRule } from '../monitoring/prometheus-operator.ts';
 import { selectorAdvice, selectorPattern } from '../ovn/databases/selector.ts';
 import { defaultResources, ovnPlaceholders, ovnVariables, withOvnVariables } from './chart-ovn.ts';
-import { resourcesPlaceholder, withResources } from './chart-resources.ts';
+import { resourcesPlaceholder, rightResources, withResources } from './chart-resources.ts';
+import { valueWarnings } from './chart-warnings.ts';
 import { configJob } from './config-job.ts';
 import { type Manifest, toYaml } from './manifest.ts';
 import { installation } from './objects.ts';
@@ -113,7 +114,7 @@ export function chartFiles(schemas: readonly KindSchema[]): ReadonlyMap<string, 
     ],
     [
       'templates/subnetes.yaml',
-      `${rightNamespace}${rightLeaseTimes}${withOwnSecret(toTemplate(all.filter((manifest) => !isDefinition(manifest))))}`,
+      `${rightNamespace}${rightLeaseTimes}${rightResources}${withOwnSecret(toTemplate(all.filter((manifest) => !isDefinition(manifest))))}`,
     ],
     ['templates/ovn.yaml', ovn()],
     ['templates/network.yaml', network()],
@@ -316,6 +317,7 @@ Warning: ${userspaceRisk}.
 
 No networkConfig was given, so the controller waits for NetworkConfig ${defaultName}, which says where OVN's databases are.
 {{- end }}
+${valueWarnings}
 `;
 
 /** values.yaml, with a sentence about each value. */

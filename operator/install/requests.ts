@@ -21,6 +21,9 @@ export const otherRequests = {
   jobs: { cpu: '5m', memory: '50Mi' },
 } as const;
 
+/** The names that a container's requests and limits may have. */
+export const resourceName = /^(cpu|memory|ephemeral-storage|hugepages-.+|.+[/].+)$/;
+
 /** The `resources` of a container. Requests that are left out keep their defaults. */
 export const withRequests = (
   defaults: NonNullable<ContainerResources['requests']>,

@@ -5,6 +5,44 @@
 {{- if not (and (lt 0.0 (float64 (.Values.controller.retryPeriodSeconds | default 2))) (lt (float64 (.Values.controller.retryPeriodSeconds | default 2)) (float64 (.Values.controller.renewDeadlineSeconds | default 10))) (lt (float64 (.Values.controller.renewDeadlineSeconds | default 10)) (float64 (.Values.controller.leaseDurationSeconds | default 15))) (eq (float64 (.Values.controller.leaseDurationSeconds | default 15)) (floor (float64 (.Values.controller.leaseDurationSeconds | default 15))))) }}
 {{- fail "controller: write 0 < retryPeriodSeconds < renewDeadlineSeconds < leaseDurationSeconds, the last one whole" }}
 {{- end }}
+{{- $factors := fromJson "{\"n\":1e-9,\"u\":0.000001,\"m\":0.001,\"\":1,\"k\":1000,\"M\":1000000,\"G\":1000000000,\"T\":1000000000000,\"P\":1000000000000000,\"E\":1000000000000000000,\"Ki\":1024,\"Mi\":1048576,\"Gi\":1073741824,\"Ti\":1099511627776,\"Pi\":1125899906842624,\"Ei\":1152921504606847000}" }}
+{{- $resources := dict }}
+{{- $_ := set $resources "controller.resources" (.Values.controller.resources | default dict) }}
+{{- $_ := set $resources "agent.resources" (.Values.agent.resources | default dict) }}
+{{- $_ := set $resources "bgp.resources" (mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "50Mi")) ((.Values.bgp | default dict).resources | default dict)) }}
+{{- $_ := set $resources "dpdk.resources" (mergeOverwrite (dict "requests" (dict "cpu" "1" "memory" "256Mi")) ((.Values.dpdk | default dict).resources | default dict) (ternary (dict) (dict "limits" (dict (print "hugepages-" ((.Values.dpdk).hugePageSize | default "2Mi")) (printf "%vGi" ((.Values.dpdk).memoryGiB | default 2)))) (eq ((.Values.dpdk).hugePageSize | default "2Mi") "None"))) }}
+{{- $_ := set $resources "jobs.resources" (mergeOverwrite (dict "requests" (dict "cpu" "5m" "memory" "50Mi")) ((.Values.jobs | default dict).resources | default dict)) }}
+{{- $_ := set $resources "ovn.resources.northbound" (mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "130Mi")) ((.Values.ovn.resources | default dict).northbound | default dict)) }}
+{{- $_ := set $resources "ovn.resources.southbound" (mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "130Mi")) ((.Values.ovn.resources | default dict).southbound | default dict)) }}
+{{- $_ := set $resources "ovn.resources.northd" (mergeOverwrite (dict "requests" (dict "cpu" "200m" "memory" "130Mi")) ((.Values.ovn.resources | default dict).northd | default dict)) }}
+{{- $_ := set $resources "ovn.resources.relay" (mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "150Mi")) ((.Values.ovn.resources | default dict).relay | default dict)) }}
+{{- $_ := set $resources "ovn.resources.controller" (mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "100Mi")) ((.Values.ovn.resources | default dict).controller | default dict)) }}
+{{- $_ := set $resources "ovn.resources.vswitchd" (mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "100Mi")) ((.Values.ovn.resources | default dict).vswitchd | default dict)) }}
+{{- $_ := set $resources "ovn.resources.ovsdb" (mergeOverwrite (dict "requests" (dict "cpu" "50m" "memory" "50Mi")) ((.Values.ovn.resources | default dict).ovsdb | default dict)) }}
+{{- $_ := set $resources "ovn.resources.keeper" (mergeOverwrite (dict "requests" (dict "cpu" "5m" "memory" "60Mi")) ((.Values.ovn.resources | default dict).keeper | default dict)) }}
+{{- $_ := set $resources "ovn.resources.certificates" (mergeOverwrite (dict "requests" (dict "cpu" "5m" "memory" "60Mi")) ((.Values.ovn.resources | default dict).certificates | default dict)) }}
+{{- range $path, $chosen := $resources }}
+{{- $requested := dict }}
+{{- range $part := list "requests" "limits" }}
+{{- range $name, $quantity := get $chosen $part | default dict }}
+{{- if not (regexMatch "^(cpu|memory|ephemeral-storage|hugepages-.+|.+[/].+)$" $name) }}
+{{- fail (printf "%s names the unknown resource %q: write cpu or memory" $path $name) }}
+{{- end }}
+{{- $text := $quantity | default 0 | toString | trim }}
+{{- $number := regexFind "^[+]?([0-9]+[.]?[0-9]*|[.][0-9]+)([eE][-+]?[0-9]{1,2}$)?" $text }}
+{{- $factor := get $factors (trimPrefix $number $text) }}
+{{- if not (and $number $factor) }}
+{{- fail (printf "%s.%s.%s is %q, which is no amount: write for example %s" $path $part $name $text (ternary "500m or 2" "128Mi or 1Gi" (eq $name "cpu"))) }}
+{{- end }}
+{{- $amount := mulf $number $factor 1000 | ceil }}
+{{- if eq $part "requests" }}
+{{- $_ := set $requested $name $amount }}
+{{- else if and (not (kindIs "invalid" $quantity)) (lt $amount (get $requested $name | float64)) }}
+{{- fail (printf "%s has a limit of %s below the request of %v: raise the limit, or lower the request" $path $text (get $chosen.requests $name)) }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
 apiVersion: v1
 kind: ServiceAccount
 metadata:

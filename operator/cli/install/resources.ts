@@ -1,6 +1,6 @@
 /** Refuses `resources` that the API server would refuse halfway through an installation. */
 import { amountOf } from '../../../src/manifests/server/defaults.ts';
-import { otherRequests, ovnRequests, withRequests } from '../../install/requests.ts';
+import { otherRequests, ovnRequests, resourceName, withRequests } from '../../install/requests.ts';
 import type { ContainerResources, InstallSettings, OvnContainer } from '../../install/settings.ts';
 import { UsageError } from '../errors.ts';
 
@@ -21,7 +21,7 @@ export function refuseWrongResources(settings: InstallSettings): void {
 
 function check(path: string, { requests = {}, limits = {} }: ContainerResources): void {
   for (const [name, quantity] of [...Object.entries(requests), ...Object.entries(limits)]) {
-    if (!/^(cpu|memory|ephemeral-storage|hugepages-.+|.+\/.+)$/.test(name))
+    if (!resourceName.test(name))
       throw new UsageError(`${path} names the unknown resource ${JSON.stringify(name)}: write cpu or memory`);
     if (numberOf(quantity) < 0) throw new UsageError(`${path} has the negative amount ${quantity}: write 0 or more`);
   }

@@ -167,6 +167,64 @@ describe('the Helm chart', function () {
     assert.match(await rendered({ ...open, controller: { replicas: '3', nodeSelector: null } }), /^ {2}replicas: 3$/m);
   });
 
+  it('refuses resources that the API server would refuse, whatever their units', async () => {
+    const rendered = async (values: object) =>
+      helm('template', 'subnetes', chart, '--values', await valuesFile({ crds: { enabled: false }, ...values }));
+    for (const [values, message] of [
+      [
+        { controller: { resources: { limits: { memory: '200M' } } } },
+        /controller.resources has a limit of 200M below the request of 200Mi/,
+      ],
+      [
+        { ovn: { resources: { northd: { limits: { cpu: 0.1 } } } } },
+        /ovn.resources.northd has a limit of 0.1 below the request of 200m/,
+      ],
+      [{ agent: { resources: { requests: { memory: '1GB' } } } }, /"1GB", which is no amount: write for example 128Mi/],
+      [{ bgp: { resources: { requests: { cpu: -1 } } } }, /bgp.resources.requests.cpu is "-1"/],
+      [{ jobs: { resources: { requests: { mem: '1Gi' } } } }, /unknown resource "mem"/],
+    ] as const)
+      await assert.rejects(rendered(values), message);
+    const equal = {
+      requests: { cpu: '700m', memory: '0.5Gi' },
+      limits: { cpu: 0.7, memory: 2 ** 29, 'example.com/nic': 1 },
+    };
+    assert.match(await rendered({ controller: { resources: equal }, agent: { resources: null } }), /cpu: 700m/);
+  });
+
+  it('names the values that the cluster needs, until they are set', async () => {
+    const api = await ApiServer.start();
+    try {
+      const service = { namespace: 'kube-system', name: 'coredns' };
+      const metadata = { ...service, labels: { 'k8s-app': 'kube-dns' } };
+      await api.kubectl(
+        ['create', '-f', '-'],
+        toYaml([
+          { apiVersion: 'v1', kind: 'Node', metadata: { name: 'n1' } },
+          { apiVersion: 'v1', kind: 'Service', metadata, spec: { ports: [{ port: 53 }] } },
+        ]),
+      );
+      const warnings = async (values: object): Promise<string> => {
+        const file = await valuesFile({ crds: { enabled: false }, ...values });
+        const flags = ['--install', '--create-namespace', '--kubeconfig', api.kubeconfig, '--values', file];
+        return ((await helm('upgrade', 'subnetes', chart, ...flags)).match(/^Warning: .*/gm) ?? []).join('\n');
+      };
+      const first = await warnings({});
+      assert.match(first, /Set apiServer\.host/);
+      assert.match(first, /controller\.replicas to 1\./);
+      assert.match(first, /serviceCidrs to \["[\d./]+"/);
+      assert.match(first, /clusterServices to \[\{namespace: kube-system, name: coredns\}\]/);
+      assert.match(first, /dns\.service to \{namespace: kube-system, name: coredns\}/);
+      const complete = {
+        apiServer: { host: '10.0.0.1' },
+        controller: { replicas: 1 },
+        networkConfig: { ...networkConfig, clusterServices: [], dns: { service } },
+      };
+      assert.equal(await warnings(complete), '');
+    } finally {
+      await api.stop();
+    }
+  });
+
   it('has no hook, which would run only after pods that wait for it', async () => {
     const file = await valuesFile({ networkConfig });
     // Argo CD names the kinds that the cluster serves.
@@ -236,6 +294,8 @@ describe('the Helm chart', function () {
       const to = ['--kubeconfig', api.kubeconfig];
       const uid = () =>
         api.kubectl(['get', 'networkconfig/default', '-o', 'jsonpath={.metadata.uid} {.spec.podCidrs[0]}']);
+      // With a node, the chart's notes read the NetworkConfig.
+      await api.kubectl(['create', '-f', '-'], toYaml([{ apiVersion: 'v1', kind: 'Node', metadata: { name: 'n1' } }]));
       await helm(
         'install',
         'subnetes',
