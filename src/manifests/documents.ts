@@ -26,7 +26,9 @@ export interface ManifestDocument {
   /** The place of a field, such as `spec.cidrs[0]`, or of its nearest parent that is written. */
   place(field?: string): Place;
   /** Where in the text the value of a field stands, when it is written there as one word; for a correction. */
-  scalar(field: string): { readonly start: number; readonly end: number; readonly value: unknown } | undefined;
+  scalar(
+    field: string,
+  ): { readonly start: number; readonly end: number; readonly text: string; readonly value: unknown } | undefined;
 }
 
 /** Something in a file that is no object. */
@@ -84,7 +86,7 @@ export function readManifest(file: string, text: string, tick?: Tick): ManifestF
     }
     for (const { item, path } of document.value === null ? [] : itemsOf(document.value, [])) {
       step();
-      const ways = waysBack(document.root, path, base, at);
+      const ways = waysBack(document.root, path, { text, base }, at);
       if (isObject(item)) documents.push({ object: decodedClientSide(item), written: item, ...ways });
       else if (!isMeantAsObject(item)) others++;
       else unreadable.push({ place: ways.place('metadata.name'), message: whatIsMissing(item) });
@@ -111,7 +113,7 @@ function placesIn(file: string, text: string): (offset: number) => Place {
 function waysBack(
   root: YamlNode,
   path: Path,
-  base: number,
+  { text, base }: { readonly text: string; readonly base: number },
   at: (offset: number) => Place,
 ): Pick<ManifestDocument, 'place' | 'scalar'> {
   return {
@@ -119,7 +121,8 @@ function waysBack(
     scalar: (field) => {
       const { node, isWhole } = follow(root, [...path, ...stepsOf(field)]);
       if (!isWhole || node.kind !== 'scalar') return undefined;
-      return { start: base + node.start, end: base + node.end, value: node.value };
+      const [start, end] = [base + node.start, base + node.end];
+      return { start, end, text: text.slice(start, end), value: node.value };
     },
   };
 }

@@ -12,6 +12,7 @@ import { refusals } from '../../manifests/server/refusals.ts';
 import type { Misfit } from '../../manifests/server/shape.ts';
 import { sources } from '../../model/sources.ts';
 import { domainNameFindings } from './cluster-policy-findings.ts';
+import { octalNumbers } from './octal-numbers.ts';
 
 /** How bad a finding is: an `error` does not work; a `warning` depends on the cluster, or is about something without effect. */
 export type Severity = 'error' | 'warning';
@@ -60,8 +61,11 @@ export function fieldFindings(document: ManifestDocument): readonly LintFinding[
     ...(kind === undefined ? [] : emptyFields(ruleTrees[kind], written)),
     ...doubtfulNulls(written, knownKind(object)?.shape).map((path) => ({ path, message: doubt })),
   ];
+  // A refused object may have any depth.
+  const octal = findings.length === 0 ? octalNumbers(document) : [];
   return [
     ...findings,
+    ...octal.map(({ field, message }) => finding('warning', 'OctalNumber', field, message)),
     ...empty.map(({ path, message }) => finding('warning', 'EmptyValue', path, `${path} ${message}`)),
   ];
 }

@@ -55,6 +55,15 @@ describe('lint of manifests as people have them', () => {
     [service('ports: [{port: 80}, {port: 443, name: b}]'), /ports\[0\].name is missing/],
     [service('type: NodePort, ports: [{port: 80, nodePort: 8080}]'), /^4 warning InvalidField.*30000 to 32767$/],
     [ours('Vpc', 'clusterServices: [{namespace: a, name: b}, {namespace: a, name: c}]'), /^(?!.*InvalidField)/s],
+    [
+      ours('QoSPolicy', 'podSelector: {}, egress: {dscp: 056}'),
+      /^4 warning OctalNumber: spec.egress.dscp is 46, .* write 56 or 46$/m,
+    ],
+    [
+      policy('ingress: [{ports: [{port: 07}, {port: 080}, {port: 0443}]}]'),
+      /^4 warning OctalNumber: .*\[2\].port is 291.*$/,
+    ],
+    [deployment('app: web', 2, 'volumes: [{name: a, secret: {secretName: a, defaultMode: 0644}}]'), /^$/],
     [ours('Vpc', 'nodeAttachment: '), /^4 warning EmptyValue/],
     [object('subnetes.io/v1alpha1', 'Vpc', 'spec: &a {nodeAttachment: *a}'), /^4 error Unreadable.*contain itself$/],
     [`${policy('')}spec: {}\n`, /^5 warning Ignored: spec is here again, so kubectl ignores the one in line 4/],
