@@ -38,6 +38,7 @@ import { doing, type Format, type Level, marked, result } from '../report.ts';
 import { ovnAdvice } from './ovn-advice.ts';
 import { processesOf } from './processes.ts';
 import { countServices, type OutgrownRequest, outgrownLines, outgrownRequests } from './request-advice.ts';
+import { riskKinds, riskObjects, risksOf } from './risks.ts';
 import { type StaleReports, staleReports } from './stale-reports.ts';
 import { unreadableKinds } from './unreadable-kinds.ts';
 
@@ -88,6 +89,8 @@ export interface Status extends FeatureSummaries {
   readonly unreadableKinds?: readonly string[] | undefined;
   /** Absent while the requests of memory fit the cluster's size. It does not count for `ready`. */
   readonly outgrownRequests?: readonly OutgrownRequest[];
+  /** What works today and is fragile. It does not count for `ready`. */
+  readonly risks?: readonly string[];
   readonly nodesNotReady: readonly { readonly name: string; readonly message: string }[];
   readonly objects: { readonly total: number; readonly notReady: number; readonly expired: number };
   /** The first objects that are not Ready. */
@@ -193,6 +196,12 @@ export async function readStatus(api: Api): Promise<Status> {
     dns: await unlessForbidden(clusterDns(api, (config as NetworkConfig | undefined)?.spec)),
     ...summaries,
     ...(outgrown.length > 0 && { outgrownRequests: outgrown }),
+    risks: risksOf({
+      nodes: nodeList,
+      settings: settings ?? {},
+      controllers: workloads.find(({ name }) => name === 'controller')?.wanted,
+      ...riskObjects(all),
+    }),
     nodesNotReady,
     objects: { total, notReady, expired },
     problems,
@@ -236,7 +245,7 @@ function lagOf(lease: Observed | undefined): DatabaseLag {
 async function readObjects(api: Api) {
   const problems: Problem[] = [];
   const kept = new Map<string, unknown[]>(
-    ['Vpc', 'Subnet', ...statusViews.flatMap((view) => view.kinds ?? [])].map((kind) => [kind, []]),
+    ['Vpc', 'Subnet', ...riskKinds, ...statusViews.flatMap((view) => view.kinds ?? [])].map((kind) => [kind, []]),
   );
   const ipsBySubnet = new Map<string, number>();
   let [total, notReady, expired, addresses] = [0, 0, 0, 0];
@@ -295,7 +304,7 @@ export function screen(status: Status): string {
     ...outgrownLines(status.outgrownRequests ?? []),
     ...statusViews.flatMap((view) => view.lines(status)),
     ...(status.dns?.ready === false ? [marked('warning', `cluster DNS: ${dnsAdvice(status.dns)}`)] : []),
-    ...(status.unreadableKinds ?? []).map((text) => marked('warning', text)),
+    ...[...(status.unreadableKinds ?? []), ...(status.risks ?? [])].map((text) => marked('warning', text)),
     ...nodesNotReady.map(({ name, message }) => line(false, `node ${name} is not Ready: ${message}`)),
     line(
       objects.notReady === 0,

@@ -40,6 +40,7 @@ import { reportedProblem } from './own-conditions.ts';
 import { placementFindings, withDatabaseTolerations } from './placement.ts';
 import { testPods } from './pod-test.ts';
 import { type Finding, kubernetesVersion, preflight, settingsFindings } from './preflight.ts';
+import { prometheusFindings, withPrometheusLabels } from './prometheus.ts';
 import { readyNodes } from './ready-nodes.ts';
 import { refuseWrongResources } from './resources.ts';
 import { Rollouts } from './rollouts.ts';
@@ -89,7 +90,8 @@ export async function install(flags: InstallFlags, signal: AbortSignal): Promise
     const found = await readCluster(api);
     const flannel = flags.fromFlannel === true ? await planBesideFlannel(api, found, given) : undefined;
     const facts = flannel?.facts ?? found;
-    const settings = await completed(api, facts, merged(given, flannel?.settings ?? {}), flags);
+    const chosen = await completed(api, facts, merged(given, flannel?.settings ?? {}), flags);
+    const settings = await withPrometheusLabels(api, chosen);
     refuseWrongLease(settings);
     refuseWrongResources(settings);
     api.retries.advice = checksumAdvice(facts.nodes, settings);
@@ -105,6 +107,7 @@ export async function install(flags: InstallFlags, signal: AbortSignal): Promise
       ...ovnVersionFindings(installed, settings, schema),
       ...(await helmFindings(api)),
       ...(await heldNamespaceFindings(api)),
+      ...(await prometheusFindings(api, settings)),
       ...(await pullSecretFindings(api, settings)),
       ...(await databaseFindings(api, facts, settings, flags)),
     ];

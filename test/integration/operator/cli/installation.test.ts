@@ -79,6 +79,34 @@ describe('subnetes install', function () {
     assert.match(said, /the nodes of kind .* "ethtool -K VETH tx off"/);
   });
 
+  it("gives its objects the labels of the cluster's Prometheus, and says what else keeps that from them", async () => {
+    const flags = ['--prometheus-operator', '--metrics-address', '0.0.0.0'];
+    assert.match((await dryRun(...flags)).said, /✘ the cluster has no kind PodMonitor/);
+    const group = 'monitoring.coreos.com';
+    const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } };
+    const versions = [{ name: 'v1', served: true, storage: true, schema }];
+    const plurals = { Prometheus: 'prometheuses', PodMonitor: 'podmonitors', PrometheusRule: 'prometheusrules' };
+    for (const [kind, plural] of Object.entries(plurals))
+      await api.apply({
+        apiVersion: 'apiextensions.k8s.io/v1',
+        kind: 'CustomResourceDefinition',
+        metadata: { name: `${plural}.${group}` },
+        spec: { group, scope: 'Namespaced', names: { kind, plural }, versions },
+      });
+    await eventually('the kinds are served', 30, async () => {
+      const served = await server.kubectl(['api-resources', '--api-group', group, '-o', 'name']);
+      return Object.values(plurals).every((plural) => served.includes(plural));
+    });
+    const selector = { matchLabels: { release: 'stack' } };
+    const spec = { podMonitorSelector: selector, podMonitorNamespaceSelector: {}, ruleSelector: selector };
+    const prometheus = { apiVersion: `${group}/v1`, kind: 'Prometheus', metadata: { name: 'main' }, spec };
+    await server.kubectl(['create', '-f', '-'], JSON.stringify(prometheus));
+    const { stdout, stderr } = await runSubnetes(server.kubeconfig, ['install', '--dry-run', ...flags]);
+    assert.equal(stdout.match(/^ +release: stack$/gm)?.length, 2);
+    assert.doesNotMatch(stderr, /PodMonitor/);
+    assert.match(stderr, /no Prometheus selects the PrometheusRule: let spec.ruleNamespaceSelector of default\/main/);
+  });
+
   it('keeps the OVN that Helm or kubectl has installed', async () => {
     await applyWorkload('ovn-central');
     await applyWorkload('ovn-keeper');
@@ -105,6 +133,16 @@ describe('subnetes install', function () {
     const { stdout } = await runSubnetes(server.kubeconfig, ['status']);
     assert.match(stdout, /^! OVN 25\.03 is out of support.*--ovn-version 26\.03/m);
     assert.match(stdout, /^! cluster DNS: Service kube-system\/kube-dns has no ready pod/m);
+  });
+
+  it('is followed by a status that names databases on one of three nodes', async () => {
+    const others = ['n2', 'n3'];
+    for (const name of others) await api.apply({ apiVersion: 'v1', kind: 'Node', metadata: { name } });
+    await api.apply(settingsObject({ ovn: { databaseNodes: [{ name: 'n1' }] } }));
+    const { stdout } = await runSubnetes(server.kubeconfig, ['status']);
+    await api.apply(settingsObject(earlierSettings));
+    await server.kubectl(['delete', 'node', ...others]);
+    assert.match(stdout, /^! the databases are placed on one node/m);
   });
 
   it('goes on to the agents while Open vSwitch runs without being ready, and waits for it afterwards', async () => {

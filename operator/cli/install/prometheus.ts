@@ -1,0 +1,73 @@
+/** Makes the cluster's Prometheus select the PodMonitor and the alerts. It ignores others without any message. */
+import { type LabelSelector, systemNamespace } from '../../../src/api/index.ts';
+import { namespaces, v1Type } from '../../../src/kube/built-in.ts';
+import { servedVersions } from '../../../src/kube/discovery.ts';
+import { selects } from '../../../src/model/kubernetes/selector.ts';
+import { installationLabels } from '../../install/manifest.ts';
+import type { InstallSettings } from '../../install/settings.ts';
+import { podMonitor, prometheusRule } from '../../monitoring/prometheus-operator.ts';
+import { type Api, resourceOf, unlessForbidden } from '../cluster/api.ts';
+import type { Finding } from './preflight.ts';
+
+const prometheuses = v1Type('monitoring.coreos.com', 'prometheuses', 'Prometheus', true);
+
+/** Our objects, each with its value and the prefix of its two selectors in a Prometheus. */
+const parts = [
+  { manifest: podMonitor, value: 'podMonitor', prefix: 'podMonitor' },
+  { manifest: prometheusRule, value: 'prometheusRule', prefix: 'rule' },
+] as const;
+
+type Part = (typeof parts)[number];
+
+interface Prometheus {
+  readonly metadata: { readonly namespace: string; readonly name: string };
+  /** Without a selector it selects nothing. Without one for namespaces it looks only in its own. */
+  readonly spec: Readonly<Partial<Record<`${Part['prefix']}${'' | 'Namespace'}Selector`, LabelSelector>>>;
+}
+
+const enabledParts = ({ metrics }: InstallSettings): readonly Part[] =>
+  parts.filter(({ value }) => metrics?.[value]?.enabled === true);
+
+const serversOf = async (api: Api): Promise<readonly Prometheus[]> =>
+  (await unlessForbidden(api.listAll<Prometheus>(prometheuses))) ?? [];
+
+/** Adds the labels that the cluster's only Prometheus asks for, unless the settings have labels. */
+export async function withPrometheusLabels(api: Api, settings: InstallSettings): Promise<InstallSettings> {
+  const enabled = enabledParts(settings);
+  if (enabled.length === 0 || settings.metrics?.labels !== undefined) return settings;
+  const [server, ...others] = await serversOf(api);
+  if (server === undefined || others.length > 0) return settings;
+  const asked = enabled
+    .flatMap(({ prefix }) => Object.entries(server.spec[`${prefix}Selector`]?.matchLabels ?? {}))
+    .filter(([key]) => !Object.hasOwn(installationLabels, key));
+  if (asked.length === 0) return settings;
+  return { ...settings, metrics: { ...settings.metrics, labels: Object.fromEntries(asked) } };
+}
+
+/** Refuses objects whose kinds are not installed, and warns of those that no Prometheus selects. */
+export async function prometheusFindings(api: Api, settings: InstallSettings): Promise<readonly Finding[]> {
+  const findings = await Promise.all(enabledParts(settings).map((part) => findingOf(api, settings, part)));
+  return findings.filter((finding) => finding !== undefined);
+}
+
+async function findingOf(api: Api, { metrics }: InstallSettings, part: Part): Promise<Finding | undefined> {
+  const { manifest, value, prefix } = part;
+  if ((await servedVersions((path) => api.read(path), resourceOf(manifest))).length === 0) {
+    const message = `the cluster has no kind ${manifest.kind}: install the CRDs of Prometheus Operator first, or go without it (metrics.${value}.enabled: false)`;
+    return { check: 'metrics', level: 'error', message };
+  }
+  const namespaceLabels = {
+    ...installationLabels,
+    'kubernetes.io/metadata.name': systemNamespace,
+    ...(await api.find(namespaces, systemNamespace))?.metadata.labels,
+  };
+  const cures = (await serversOf(api)).map(({ metadata: { namespace, name }, spec }) => {
+    const [ofObjects, ofNamespaces] = [spec[`${prefix}Selector`], spec[`${prefix}NamespaceSelector`]];
+    if (ofNamespaces ? !selects(ofNamespaces, namespaceLabels) : namespace !== systemNamespace)
+      return `let spec.${prefix}NamespaceSelector of ${namespace}/${name} select ${systemNamespace}`;
+    if (ofObjects && selects(ofObjects, { ...installationLabels, ...metrics?.labels })) return undefined;
+    return `make the value metrics.labels and spec.${prefix}Selector of ${namespace}/${name} match`;
+  });
+  if (cures.length === 0 || cures.includes(undefined)) return undefined;
+  return { check: 'metrics', level: 'warning', message: `no Prometheus selects the ${manifest.kind}: ${cures[0]}` };
+}

@@ -1,0 +1,57 @@
+import assert from 'node:assert/strict';
+import { type RiskFacts, risksOf } from '../../../../operator/cli/commands/risks.ts';
+import { linuxNodes } from '../../../../operator/install/programs.ts';
+
+const nodes = [1, 2, 3].map((number) => ({
+  metadata: { name: `n${number}`, labels: { ...linuxNodes, rack: `${number}` } },
+  status: { addresses: [{ type: 'InternalIP', address: `10.0.0.${number}` }] },
+}));
+const object = <T>(name: string, spec: object, status: object = {}): T => ({ metadata: { name }, spec, status }) as T;
+
+const risks = (facts: Partial<RiskFacts>): string =>
+  risksOf({ nodes, settings: {}, controllers: 2, gateways: [], subnets: [], nodeNetworks: [], ...facts }).join('\n');
+
+describe('the risks in subnetes status', () => {
+  it('name a missing standby controller once a node can run it, unless the admin wants none', () => {
+    assert.match(risks({ controllers: 1 }), /no standby.*"subnetes install" again/);
+    assert.equal(risks({ controllers: 1, nodes: nodes.slice(2) }), '');
+    assert.equal(risks({ controllers: 1, settings: { controller: { replicas: 1 } } }), '');
+    assert.equal(risks({ controllers: 1, settings: { controller: { nodeSelector: { rack: '1' } } } }), '');
+  });
+
+  it('name databases with one member in a cluster that has room for three', () => {
+    const settings = { ovn: { databaseSelector: 'rack=1' } };
+    assert.match(risks({ settings }), /placed on one node/);
+    assert.equal(risks({ settings, nodes: nodes.slice(0, 2) }), '');
+    assert.equal(risks({ settings: { ovn: { databaseSelector: 'rack' } } }), '');
+    const named = { databaseSelector: 'rack', databaseNodes: [{ name: 'n1' }] };
+    assert.match(risks({ settings: { ovn: named } }), /placed on one node/);
+  });
+
+  it('name Gateways that cannot fail over, or only slowly', () => {
+    const gateways = (replicas: number, standby: number): RiskFacts['gateways'] => [
+      object('edge', { placement: { replicas } }, { activeNode: 'n1', standby }),
+    ];
+    assert.match(risks({ gateways: gateways(2, 0) }), /without a standby node: edge\./);
+    assert.match(risks({ gateways: gateways(2, 1), nodes: nodes.slice(0, 2) }), /add a third node/);
+    assert.equal(risks({ gateways: [...gateways(1, 0), ...gateways(2, 1)] }), '');
+  });
+
+  it('name nodes that lack a tunnel address while others have one outside of their Node', () => {
+    const withTunnels = (...addresses: readonly string[]): string =>
+      risks({ nodeNetworks: addresses.map((address, index) => object(`n${index + 1}`, { tunnel: { address } })) });
+    assert.match(withTunnels('192.0.2.1'), /pods on nodes n2, n3 .* tunnels of node n1/);
+    assert.equal(withTunnels('10.0.0.1'), '');
+    assert.equal(withTunnels('192.0.2.1', '192.0.2.2', '192.0.2.3'), '');
+  });
+
+  it('name a Subnet that has grown downwards, until its spec has the router', () => {
+    const grown = (earlier: string, router: string, spec: object = {}): string =>
+      risks({
+        subnets: [object('web', spec, { cidrs: ['10.1.0.0/23'], earlierCidrs: [earlier], gateways: [router] })],
+      });
+    assert.match(grown('10.1.1.0/24', '10.1.1.1'), /web\. Copy status\.gateways/);
+    assert.equal(grown('10.1.1.0/24', '10.1.1.1', { gateways: ['10.1.1.1'] }), '');
+    assert.equal(grown('10.1.0.0/24', '10.1.0.1'), '');
+  });
+});
