@@ -1,6 +1,6 @@
 // Three machines in podman's containers, and what an administrator does to them with kind, kubeadm and kubectl.
-import assert from 'node:assert/strict';
 import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { run } from '../../../tools/command.ts';
 import { kubeadmVersion } from '../../../tools/kind/kubeadm.ts';
@@ -40,7 +40,10 @@ export class KindCluster {
     const image = await nodeImage(progress);
     progress("loading kind's node image");
     await this.host.run(['podman', 'load', '--input', image.archive]);
-    const flags = [`--name=${clusterName}`, `--image=${image.name}`, `--config=${pathOf('kind.yaml')}`, '--retain'];
+    const config = join(this.host.directory, 'kind.yaml');
+    const template = await readFile(pathOf('kind.yaml'), 'utf8');
+    await writeFile(config, template.replace('PATCHES', JSON.stringify(pathOf('patches'))));
+    const flags = [`--name=${clusterName}`, `--image=${image.name}`, `--config=${config}`, '--retain'];
     await runAloud(this.host.enter, ['kind', 'create', 'cluster', ...flags]);
     await this.host.run([
       ...['podman', 'run', '--detach', '--tty', `--name=${spare}`, `--hostname=${spare}`, '--network=kind'],
@@ -50,7 +53,6 @@ export class KindCluster {
       ...[`--label=io.x-k8s.kind.cluster=${clusterName}`, '--label=io.x-k8s.kind.role=worker', image.name],
     ]);
     await this.#finishBoot();
-    await this.#keepSlowApiServer();
   }
 
   /** Runs a command as root on a machine, and returns its standard output. */
@@ -98,7 +100,6 @@ export class KindCluster {
     await this.host.run(['podman', 'exec', '--interactive', controlPlane, 'tee', '/root/kubeadm.yaml'], { input });
     await this.on(controlPlane, 'kubeadm', 'init', '--config=/root/kubeadm.yaml', skipPreflight);
     await writeFile(this.host.kubeconfig, await this.on(controlPlane, 'cat', '/etc/kubernetes/admin.conf'));
-    await this.#keepSlowApiServer();
     await Promise.all([this.join(worker), this.join(spare)]);
   }
 
@@ -130,17 +131,6 @@ export class KindCluster {
       rows.find((row) => row.startsWith(`${name} `))?.split(/ +/)[2];
     const tagged = digestOf(tag);
     return tagged !== undefined && tagged === digestOf(id);
-  }
-
-  /** On a busy host, the kubelet would kill the API server for being slow, and again during each of its starts. */
-  async #keepSlowApiServer(): Promise<void> {
-    const manifest = '/etc/kubernetes/manifests/kube-apiserver.yaml';
-    await this.on(controlPlane, 'sed', '-i', 's/failureThreshold: .*/failureThreshold: 1000/', manifest);
-    await until('the API server has restarted with patient probes', 180, async () => {
-      const pod = ['--namespace=kube-system', `pod/kube-apiserver-${controlPlane}`];
-      assert.deepEqual(await this.get('.spec.containers[0].livenessProbe.failureThreshold', ...pod), ['1000']);
-      await this.kubectl('get', '--raw=/readyz');
-    });
   }
 
   async #finishBoot(): Promise<void> {

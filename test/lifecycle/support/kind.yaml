@@ -5,6 +5,11 @@ networking:
   disableDefaultCNI: true
 nodes:
   - role: control-plane
+    extraMounts: [{hostPath: PATCHES, containerPath: /patches, readOnly: true}]
+    kubeadmConfigPatches:
+      - |
+        kind: InitConfiguration
+        patches: {directory: /patches}
   - role: worker
 # With one control-plane node, an election only restarts these programs when the machine is busy.
 kubeadmConfigPatches:
