@@ -15,6 +15,7 @@ import { outsideBytes } from './outside-bytes.ts';
 import { pods } from './pods.ts';
 import { routeRescue } from './route-rescue.ts';
 import { routedGateways } from './routed-gateways.ts';
+import { sequenceCheck } from './sequence-check.ts';
 import { services } from './services.ts';
 import { standIns } from './stand-ins.ts';
 import { tunnelProbes } from './tunnel-probes.ts';
@@ -24,6 +25,7 @@ import { uplinks } from './uplinks.ts';
 export const tasks: readonly ((core: Core) => Task)[] = [
   hostWatch,
   ovnPrograms,
+  sequenceCheck,
   databaseFacts,
   standIns,
   gateways,

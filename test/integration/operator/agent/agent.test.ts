@@ -380,6 +380,13 @@ describe('the agent of a node', function () {
       await node.vsctl('remove', 'Open_vSwitch', '.', 'external_ids', 'ovn-managed-flow-restore-wait');
     });
 
+    it("switches off the userspace datapath's check of TCP sequence numbers after that restart", async function () {
+      if (kernelDatapath) this.skip();
+      await eventually('the check is off', 30, async () =>
+        (await node.appctl('ovs-vswitchd', 'dpctl/ct-get-tcp-seq-chk')).includes('disabled'),
+      );
+    });
+
     it('keeps ovn0 when its NodeNetwork is deleted, and makes that anew', async () => {
       const before = await nodeNetwork();
       await bed.kubectl('delete', 'nodenetwork', 'n1');

@@ -1,0 +1,31 @@
+/**
+ * Switches off the check of TCP sequence numbers on the userspace datapath. Unlike the kernel's connection tracker, that one drops the acknowledgement
+ * with which a server answers a reused port, so about one connection in a thousand from a node to a Service would time out.
+ */
+import { local } from '../../../src/node/facts.ts';
+import { askSwitch } from '../host/control-socket.ts';
+import { Retrigger } from '../host/retrigger.ts';
+import type { Core, Task } from '../task.ts';
+
+/** ovs-vswitchd forgets the setting when it ends, and refuses it until it has its datapath. */
+export function sequenceCheck({ followed, log }: Core): Task {
+  let isNeeded = false;
+  const due = new Retrigger(
+    async () => {
+      if (isNeeded) await askSwitch('dpctl/ct-disable-tcp-seq-chk', 'netdev@ovs-netdev');
+    },
+    { onError: (error) => log.debug('cannot switch off the check of TCP sequence numbers yet', { error }) },
+  );
+  followed.add(
+    'sequence check',
+    (world) => {
+      const host = world.get('Host', local);
+      return { started: host?.datapath === 'Userspace' ? host.switchStarted : undefined };
+    },
+    ({ started }) => {
+      isNeeded = started !== undefined;
+      due.raise();
+    },
+  );
+  return { stop: () => due.stop() };
+}
