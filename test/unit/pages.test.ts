@@ -25,12 +25,15 @@ const anchor = (heading: string): string =>
 const anchorsOf = async (file: string): Promise<ReadonlySet<string>> =>
   new Set([...(await readFile(file, 'utf8')).matchAll(/^#+ (.*)$/gm)].map(([, heading = '']) => anchor(heading)));
 
+/** Links within the repository, inline or as the definition of a reference. */
+const links = /(?:\]\(|^\[[\w-]+\]: )(?![a-z]+:)([^)\s]+)/gm;
+
 describe('the pages', () => {
   for (const page of pages) {
     it(`${page}: every link leads to a file and heading that exist`, async () => {
       const path = join(repository, page);
       const broken: string[] = [];
-      for (const [, link = ''] of (await readFile(path, 'utf8')).matchAll(/\]\((?![a-z]+:)([^)\s]+)\)/g)) {
+      for (const [, link = ''] of (await readFile(path, 'utf8')).matchAll(links)) {
         const [file = '', heading] = link.split('#');
         const target = file === '' ? path : join(dirname(path), file);
         if (!existsSync(target)) broken.push(link);

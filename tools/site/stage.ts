@@ -9,6 +9,9 @@ const staged = fileURLToPath(new URL('pages', import.meta.url));
 const isPage = (path: string): boolean => path.endsWith('.md');
 const isPicture = (path: string): boolean => /\.(png|svg)$/.test(path);
 
+/** The paths in links, and in the definitions of reference links. */
+const localLinks = /(?<=\]\(|^\[[\w-]+\]: )(?![a-z]+:)[^)\s#]+/gm;
+
 /** A README is its folder's index. Source files get an ending with which browsers show them. */
 function sitePath(path: string): string {
   if (isPage(path)) return path.replace(/README\.md$/, 'index.md');
@@ -22,7 +25,7 @@ for (const path of paths) {
   const source = join(repository, path);
   const target = join(staged, sitePath(path));
   if (isPage(path)) {
-    const text = (await readFile(source, 'utf8')).replaceAll(/(?<=\]\()(?![a-z]+:)[^)\s#]+/g, (link) => {
+    const text = (await readFile(source, 'utf8')).replaceAll(localLinks, (link) => {
       paths.add(join(dirname(path), link));
       return sitePath(link);
     });
