@@ -227,6 +227,7 @@ function databaseFacts(database: OvsdbClient): Inputs['Database'] {
   const [root] = database.replica.table('NB_Global').rows();
   const values = (table: string, column: string) =>
     database.schema.tables.get(table)?.columns.get(column)?.key.enum ?? [];
+  const isAtLeast = (version: string) => database.schema.version.localeCompare(version, 'en', { numeric: true }) >= 0;
   // A server has both or none (OVN 23.06).
   const tiers = database.schema.tables.get('ACL')?.columns.has('tier') && values('ACL', 'action').includes('pass');
   return {
@@ -238,10 +239,12 @@ function databaseFacts(database: OvsdbClient): Inputs['Database'] {
       ...(database.schema.tables.get('ACL')?.columns.has('sample_new') ? (['acl-samples'] as const) : []),
       ...(tiers ? (['acl-tiers'] as const) : []),
       // OVN 26.03. EVPN has only options, so no column shows it.
-      ...(database.schema.version.localeCompare('7.18.0', 'en', { numeric: true }) >= 0 ? (['evpn'] as const) : []),
+      ...(isAtLeast('7.18.0') ? (['evpn'] as const) : []),
       ...(values('Load_Balancer', 'selection_fields').includes('ipv6_src') ? (['ipv6-hash'] as const) : []),
       // OVN 24.03.
       ...(database.schema.tables.get('NAT')?.columns.has('match') ? (['nat-match'] as const) : []),
+      // OVN 25.03. No column shows it.
+      ...(isAtLeast('7.11.0') ? (['router-affinity'] as const) : []),
     ],
   };
 }

@@ -30,9 +30,9 @@ export interface DatabaseFacts {
 
 /**
  * Something that only newer servers can: tiers of ACLs (`ACL.tier`, and the action `pass`), samples of what ACLs decide (`ACL.sample_new`), NAT
- * with `NAT.match`, EVPN, load balancers that choose by `ipv6_src`.
+ * with `NAT.match`, EVPN, load balancers that choose by `ipv6_src`, `affinity_timeout` on a router with the userspace datapath.
  */
-export type NorthboundFeature = 'acl-samples' | 'acl-tiers' | 'evpn' | 'ipv6-hash' | 'nat-match';
+export type NorthboundFeature = 'acl-samples' | 'acl-tiers' | 'evpn' | 'ipv6-hash' | 'nat-match' | 'router-affinity';
 
 /** Where a gateway's router port is, as the southbound database shows it (`Port_Binding` of type chassisredirect), by its `Logical_Router_Port.name`. */
 export interface GatewayPortFacts {

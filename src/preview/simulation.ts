@@ -111,7 +111,7 @@ class Run implements Simulation {
       connected: true,
       schema: '7.0.0',
       root: '00000000-0000-0000-0000-000000000000',
-      features: ['acl-samples', 'acl-tiers', 'evpn', 'ipv6-hash', 'nat-match'],
+      features: ['acl-samples', 'acl-tiers', 'evpn', 'ipv6-hash', 'nat-match', 'router-affinity'],
     });
     const all = [...manifests, ...manifests.flatMap(podsOf)].filter(isSource).map(complete);
     for (const object of all) this.#putFacts(object);

@@ -35,9 +35,9 @@ const isUserspaceNode: Derivation<Inputs, boolean> = {
 /** Where a load balancer is. */
 export type BalancerPlace = 'switch' | 'gateway';
 
-/** Whether a new client's first TCP connection survives. On a router it does with both datapaths since OVN 25.03, which has the hash for IPv6. */
+/** Whether a new client's first TCP connection survives. On a router it does with both datapaths since OVN 25.03. */
 export const canRemember = (world: World<Inputs>, place: BalancerPlace): boolean =>
-  (place === 'gateway' && world.get('Database', 'northbound')?.features?.includes('ipv6-hash') === true) ||
+  (place === 'gateway' && world.get('Database', 'northbound')?.features?.includes('router-affinity') === true) ||
   world.derive(hasKernelDatapaths, '');
 
 /** For how many seconds OVN remembers a client; `undefined` if it remembers none. */
