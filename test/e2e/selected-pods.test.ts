@@ -4,7 +4,9 @@ import assert from 'node:assert/strict';
 import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
 import { type ExternalHost, underlayHostAddress } from '../support/bed/external.ts';
 import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
+import { runSubnetes } from '../support/bed/subnetes.ts';
 import { endpointSlices, namespaceNamed, service, subnet } from '../support/expect/objects.ts';
+import { inspect } from '../support/expect/traces.ts';
 import { eventually } from '../support/packets/traffic.ts';
 import { seenAs, serveWhoAsks, untilSeen } from '../support/packets/who-asks.ts';
 
@@ -48,6 +50,9 @@ describe('Egress', function () {
     const server = { netns: cluster.bed.external.underlayHost.netns, addresses: to, port };
     await untilSeen(`how the outside sees ${pod.name}`, 45, pod.from, server, as);
   }
+
+  const trace = async (to: string): Promise<string> =>
+    (await runSubnetes(cluster.bed.kube.kubeconfig, ['trace', 'default/pay', to, String(port)])).stdout;
 
   before(async () => {
     cluster = await borrowCluster();
@@ -135,6 +140,11 @@ describe('Egress', function () {
     await assertSeen(web, ['192.0.2.100', 'fd02::100']);
     await assertSeen(pay, [known.ipv4, 'fd02::100']);
     await eventually('nothing is shadowed', 45, async () => (await podsOf('all')) === '2 0');
+    assert.match(await trace(far.ipv4), /Gateway edge .* The outside sees 192.0.2.101, because of Egress pay\./);
+    assert.match(await trace(far.ipv6), /The outside sees fd02::100, because of Egress all\./);
+    const packet = { pod: 'pay', to: far.ipv4, protocol: 'TCP', port } as const;
+    const [forTenant] = await inspect(cluster, [{ namespace: 'default', packet }]);
+    assert.match(forTenant?.answer ?? '', /sees 192.0.2.101, because of its Egress\./);
     await patch('egresses.subnetes.io/all', { spec: { priority: 400 } });
     await assertSeen(pay, ['192.0.2.100', 'fd02::100']);
     await reason('pay', 'Shadowed');
@@ -149,6 +159,7 @@ describe('Egress', function () {
     for (const [index, address] of ['192.0.2.100', 'fd02::100'].entries())
       await router.route(pay.addresses[index]!, address);
     await assertSeen(pay, pay.addresses);
+    assert.match(await trace(far.ipv4), new RegExp(`The outside sees ${pay.ipv4},`));
     await cluster.kubectl('delete', 'egresses.subnetes.io/pay');
   });
 
@@ -219,6 +230,7 @@ describe('Egress', function () {
     await serveWhoAsks(cluster.bed.manifest, old.netns, port);
     await patch('egresses.subnetes.io/pay', { spec: { gateways: ['edge', 'plain'], snatAddresses: null } });
     await assertSeen(pay, ['198.18.0.100', undefined]);
+    assert.match(await trace(far.ipv6), /Dropped by Egress pay: it selects default\/pay/);
     await assertSeen(web, node);
   });
 });

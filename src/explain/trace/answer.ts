@@ -12,6 +12,7 @@ import { remoteEndpoints } from '../../topology/services/remote-endpoints.ts';
 import { type AgreedPeering, agreedPeering, isLinkUp } from '../../topology/services/remote-peerings.ts';
 import { attachedVpcOf, serviceRoutes } from '../../topology/services/services.ts';
 import { dropReason } from './drops.ts';
+import { withSource } from './egress.ts';
 import { forwarderOf } from './ends.ts';
 import { Names } from './names.ts';
 import type { OvnTrace, Step } from './ovn-trace.ts';
@@ -59,8 +60,7 @@ function endingOf(story: Story): Ending {
   if (across) return leftCluster(story, across);
   const beforeOverlay = hybridDrop(story);
   if (beforeOverlay) return beforeOverlay;
-  if (trace.ending.kind !== 'output')
-    return asksOutside(story) ? left(story, wayOutside(story, 'localnet')) : dropReason(story);
+  if (trace.ending.kind !== 'output') return asksOutside(story) ? leftOutside(story, 'localnet') : dropReason(story);
   const { port, type } = trace.ending;
   const sender = names.end(packet.from);
   const traffic = onPort(packet);
@@ -101,7 +101,7 @@ function endingOf(story: Story): Ending {
   }
   const peer = node !== undefined && other === packet.vpc ? peerAt(world, packet.to.address) : undefined;
   if (peer) return left(story, `node ${node} and the hybrid overlay (${describePeer(peer.name)})`);
-  return left(story, node === undefined ? wayOutside(story, type) : `node ${node}`);
+  return node === undefined ? leftOutside(story, type) : left(story, `node ${node}`);
 }
 
 /** Whether a router has replaced a floating address on the way. */
@@ -191,13 +191,19 @@ function asksOutside({ world, trace, rows }: Story): boolean {
   return asked && kind === 'subnet' && world.get('Subnet', name)?.spec.type === 'External';
 }
 
-/** The Gateway whose router the packet passed last, or what else is at the end of its way. */
-function wayOutside({ packet, trace, rows, names }: Story, type: string): string {
+/** Leaves through the Gateway whose router the packet passed last, if there is one. */
+function leftOutside(story: Story, type: string): Ending {
+  const { trace, rows, names } = story;
   const passed = trace.steps.flatMap(
     ({ pipeline }) => /^gateway\/(.+)$/.exec(rows.datapath(pipeline.datapath) ?? '')?.[1] ?? [],
   );
   const gateway = passed.at(-1);
-  if (gateway !== undefined) return names.of('Gateway', gateway);
+  if (gateway === undefined) return left(story, wayOutside(story, type));
+  return withSource(story, gateway, left(story, names.of('Gateway', gateway)));
+}
+
+/** What else is at the end of its way. */
+function wayOutside({ packet, trace, rows, names }: Story, type: string): string {
   // A Vpc's own way to the node.
   if (type === 'localport') return packet.node === undefined ? 'its node' : `node ${packet.node}`;
   const [, subnet] = /^subnet\/([^/]+)/.exec(rows.datapath(trace.steps.at(-1)?.pipeline.datapath ?? '') ?? '') ?? [];

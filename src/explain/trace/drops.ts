@@ -9,6 +9,7 @@ import { remotePeeringsOf } from '../../topology/peerings/peerings.ts';
 import { isolatedBy } from '../../topology/policies/pod-set-members.ts';
 import { dnsService } from '../../topology/services/dns-service.ts';
 import { addressesOfService, serviceRoutes } from '../../topology/services/services.ts';
+import { pathOf } from './egress.ts';
 import type { Step } from './ovn-trace.ts';
 import { type AclRow, aclsBehind } from './rows.ts';
 import { type Decider, type Ending, onPort, podOfPort, type Story, trafficOf } from './story.ts';
@@ -147,6 +148,12 @@ function byRouter({ world, names, packet, rows }: Story, { stage, priority, pipe
       return plain(`Dropped by ${router}: its policy route with priority ${route} says so.`, [owner]);
     if (priority === routerPriority.unserved)
       return plain(`Dropped by ${router}: no Service answers at ${receiver}.`, [owner]);
+    const { by } = pathOf({ world, packet }) ?? {};
+    if (by?.kind === 'Egress' && priority >= routerPriority.egressRest && priority < routerPriority.floating)
+      return plain(
+        `Dropped by ${names.of(by.kind, by.name)}: it selects ${names.end(packet.from)}, and has no Gateway that is ready and has an address of the same family as ${receiver}.`,
+        [[by.kind, by.name]],
+      );
     return plain(
       `Dropped by ${router}: the Subnet of ${names.end(packet.from)} has no egress path to ${receiver} now. See its spec.egress and the Gateways that it names.`,
       [owner],
