@@ -7,7 +7,7 @@ import { underlayHostAddress as outside } from '../support/bed/external.ts';
 import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
 import { type EndpointPod, endpointSlices, service } from '../support/expect/objects.ts';
 import { assertBlocked, tcp, untilBlocked } from '../support/packets/blocked.ts';
-import { askUdp, eventually, fetchHttp, type Runner, serveUdp } from '../support/packets/traffic.ts';
+import { askUdp, eventually, fetchHttp, fetchTcp, type Runner, serveUdp } from '../support/packets/traffic.ts';
 import { forwardedFrom, seenAs, serveWhoAsks } from '../support/packets/who-asks.ts';
 
 const http = (nodePort?: number) => ({ name: 'http', protocol: 'TCP', port: 80, ...(nodePort ? { nodePort } : {}) });
@@ -178,6 +178,45 @@ describe('Services on node addresses', function () {
       await assertSeen(host, address, 80, (await hiddenBy('n1'))[index]);
     await balanced(['192.0.2.0/24', '2001:db8:ffff::/48']);
     for (const address of Object.values(external)) await keptOut(host, address, 80);
+  });
+
+  it('share the address of a pool, each with its own port, endpoints and source ranges', async () => {
+    await cluster.apply({
+      apiVersion: 'subnetes.io/v1alpha1',
+      kind: 'LoadBalancerIPPool',
+      metadata: { name: 'shared' },
+      spec: { cidrs: ['203.0.113.96/29', '2001:db8:113:1::/120'] },
+    });
+    await Promise.all([one, two].map((pod) => cluster.serve(pod, 8082)));
+    await serveUdp(cluster.bed.manifest, two.netns, 8082, 'two');
+    for (const [index, address] of ['203.0.113.98', '2001:db8:113:1::98'].entries()) {
+      await cluster.bed.external.underlayHost.route(address, addressesOf('n1')[index]!);
+      const share = (name: string, pod: RunningPod, protocol: string, port: number, more: object = {}) => {
+        const spec = { type: 'LoadBalancer', loadBalancerIP: address, ...more };
+        return serviceOf(name, [pod], spec, [{ name, protocol, port }], [{ name, protocol, port: 8082 }]);
+      };
+      const answers = (pod: RunningPod, ask: () => Promise<string | undefined>) =>
+        eventually(`${pod.name} answers at ${address}`, 15, async () => (await ask())?.trim() === pod.name);
+      await share('first', one, 'TCP', 53);
+      await share('second', two, 'UDP', 53);
+      await share('third', two, 'TCP', 54);
+      for (const from of [host, client.from, cluster.fromNode('n2')]) {
+        await answers(one, () => fetchTcp(from, address, 53, 1));
+        await answers(two, () => fetchTcp(from, address, 54, 1));
+        await answers(two, () => askUdp(from, address, 53, 40_054, 0.3));
+      }
+      await share('third', two, 'TCP', 54, { loadBalancerSourceRanges: ['192.0.2.0/24', '2001:db8:ffff::/48'] });
+      for (const from of [host, client.from]) {
+        await keptOut(from, address, 54);
+        await answers(one, () => fetchTcp(from, address, 53, 1));
+      }
+      await cluster.kubectl('delete', 'service/first', 'service/third');
+      await keptOut(host, address, 53);
+      for (const from of [host, client.from]) await answers(two, () => askUdp(from, address, 53, 40_055, 0.3));
+      await cluster.kubectl('delete', 'service/second');
+      await host('ip', ['route', 'delete', address]);
+    }
+    await cluster.kubectl('delete', 'loadbalancerippool/shared');
   });
 
   it('forward to endpoints that are not pods, such as the API server', async () => {
