@@ -159,6 +159,26 @@ describe('policies at the doors of nodes', function () {
     await assertPaths(doorsOutside(), [...nodePorts(stranger.from), ...atJoin, ...fromNode('n2')]);
   });
 
+  it('count what another program masquerades as a client outside', async () => {
+    const onNode = cluster.fromNode('n1');
+    const direct = paths(host, server.addresses, port);
+    const chain = 'chain out { type nat hook postrouting priority srcnat; oifname "ovn0" meta iif != 0 masquerade; }';
+    await onNode('nft', [`table inet containers { ${chain}; }`]);
+    for (const [index, address] of server.addresses.entries())
+      await cluster.bed.external.underlayHost.route(address, at('n1')[index]!);
+    try {
+      await setPolicy('server', { policyTypes: ['Ingress'] });
+      await assertPaths(fromNode('n1'), direct);
+      const forwarded = blocks(...(await list('vpc/default', '.status.forwardedCidrs')));
+      await setPolicy('server', { ingress: [{ from: forwarded }] });
+      await assertPaths(direct, []);
+    } finally {
+      for (const address of server.addresses) await host('ip', ['route', 'delete', address]);
+      const forget = ['ipv4', 'ipv6'].map((family) => `flush set inet subnetes masqueraded-${family}`);
+      await onNode('nft', [['delete table inet containers', ...forget].join('; ')]);
+    }
+  });
+
   it('keep other nodes out of "the Internet only", in both directions', async () => {
     const otherNode = paths(stranger.from, [...at('n2'), ...(await joinOf('n2'))], 2222);
     await setPolicy('server', { ingress: [{ from: internetOnly }] });

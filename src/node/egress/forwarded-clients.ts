@@ -1,6 +1,7 @@
 /** Under the strict verdict a node hides the clients that it forwards into a Vpc behind a second address, which no policy exempts. */
 import { isMarked, unmark } from '../../kernel/hidden-mark.ts';
 import { chain, ipOf } from '../../kernel/nft.ts';
+import type { Family } from '../../net/address.ts';
 import { formatCidr, parseCidr } from '../../net/cidr.ts';
 import { internalRanges } from '../../net/internal-ranges.ts';
 import type { World } from '../../store/store.ts';
@@ -8,10 +9,20 @@ import { forwardingAddress } from '../../topology/addressing/enforcement.ts';
 import { nodeAttachments } from '../attachments/node-attachments.ts';
 import type { AgentInputs } from '../facts.ts';
 
-/** The chains for the node's table; none under the legacy verdict. No interface has the second address, so no process sends from it. */
+/**
+ * Pairs of client and destination that another program, such as Docker, has masqueraded to the node's own address. A connection is translated only
+ * once. So the node drops the packet that shows this, and hides the client first when it tries again.
+ */
+const masqueraded = (family: Family): string => `masqueraded-${family}`;
+
+const masqueradedSet = (family: Family): string =>
+  `  set ${masqueraded(family)} { type ${family}_addr . ${family}_addr; size 65535; flags dynamic, timeout; timeout 1h; }`;
+
+/** The sets and chains for the node's table; none under the legacy verdict. No interface has the second address, so no process sends from it. */
 export function forwardedClientChains(world: World<AgentInputs>, node: string): readonly string[] {
   const hiding: string[] = [];
   const guards: string[] = [];
+  const checks: string[] = [];
   for (const { vpc, interface: device, cidrs } of world.derive(nodeAttachments, node) ?? []) {
     const ranges = (world.get('Vpc', vpc)?.forwardedCidrs ?? []).flatMap((text) => parseCidr(text) ?? []);
     for (const cidr of cidrs) {
@@ -27,6 +38,13 @@ export function forwardedClientChains(world: World<AgentInputs>, node: string): 
         `oifname "${device}" ${ip} saddr ${internalRanges.nodeCables[family]} meta iif != 0 ${hide}`,
         // What the node itself sends came in through no interface.
         `oifname "${device}" meta nfproto ${family} meta iif != 0 ${isMarked} ${hide} fully-random`,
+        `oifname "${device}" meta iif != 0 ${ip} saddr . ${ip} daddr @${masqueraded(family)} ${hide} fully-random`,
+      );
+      const passesAsNode = `oifname "${device}" meta iif != 0 ${ip} saddr ${own} ct status & (snat | confirmed) == snat`;
+      // Two rules, because a full set ends the first.
+      checks.push(
+        `${passesAsNode} add @${masqueraded(family)} { ct original ${ip} saddr . ${ip} daddr }`,
+        `${passesAsNode} drop`,
       );
       guards.push(
         `${ip} daddr ${second} drop`,
@@ -37,8 +55,10 @@ export function forwardedClientChains(world: World<AgentInputs>, node: string): 
   }
   if (hiding.length === 0) return [];
   return [
+    ...(['ipv4', 'ipv6'] as const).map(masqueradedSet),
     ...chain('guard-forwarded', 'type filter hook forward priority -10; policy accept;', guards),
     // Before the tables of node links and of Services, which would masquerade.
     ...chain('hide-forwarded', 'type nat hook postrouting priority 85; policy accept;', hiding),
+    ...chain('check-forwarded', 'type filter hook postrouting priority 110; policy accept;', checks),
   ];
 }

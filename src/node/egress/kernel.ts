@@ -1,6 +1,6 @@
 /**
- * The table that masquerades pods and keeps Vpcs apart (nft(8)). Its sets stand in the rules, without names, so that every change of one changes
- * a rule, which the agent notices.
+ * The table that masquerades pods and keeps Vpcs apart (nft(8)). The sets that the agent fills stand in the rules, without names, so that every change
+ * of one changes a rule, which the agent notices.
  */
 import { cables, chain, ipOf, quoted, set } from '../../kernel/nft.ts';
 import { type Table, table } from '../../kernel/objects.ts';

@@ -108,11 +108,12 @@ export class TableDriver implements Driver<Table> {
     throw new CommandError(['nft'], 'failed', 'another program keeps changing it');
   }
 
-  /** A table as nft prints it, without counters; empty when there is none. */
+  /** A table as nft prints it, without counters and the sets that packets fill; empty when there is none. */
   async #read(place: Place, table: Table): Promise<string> {
     this.#trusted.add(table);
     try {
-      return await place.run('nft', ['-s', 'list', 'table', ...tableId(table).split(' ')]);
+      const text = await place.run('nft', ['-s', 'list', 'table', ...tableId(table).split(' ')]);
+      return text.replace(/^\tset \S+ \{\n(?:\t\t.*\n)*/gm, (set) => (set.includes('flags dynamic') ? '' : set));
     } catch (error) {
       this.#trusted.delete(table);
       if (error instanceof CommandError && error.stderr.includes('No such file or directory')) return '';

@@ -3,7 +3,9 @@ import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { transactionOf } from '../../../../src/kernel/objects.ts';
+import { TableDriver } from '../../../../operator/agent/kernel/drivers/tables.ts';
+import { Place } from '../../../../operator/agent/kernel/place.ts';
+import { type Table, transactionOf } from '../../../../src/kernel/objects.ts';
 import { egressKernel } from '../../../../src/node/egress/kernel.ts';
 import type { AgentInputs } from '../../../../src/node/facts.ts';
 import type { World } from '../../../../src/store/store.ts';
@@ -27,17 +29,20 @@ const attached = (...vpcs: readonly [vpc: string, device: string, address: strin
     },
   });
 
-/** The text for a node in a world. */
-function textOf(...objects: readonly AnyObject[]): string | undefined {
+/** The tables for a node in a world. */
+function tablesOf(...objects: readonly AnyObject[]): readonly Table[] | undefined {
   const { world } = storeOf([
     { ...config({ serviceCidrs: ['10.96.0.0/16'] }), status: { defaultsCreated: true } },
     node('n1', '192.0.2.11'),
     ...objects,
   ]);
-  return egressKernel(world as World<AgentInputs>, 'n1')
+  return egressKernel(world as World<AgentInputs>, 'n1');
+}
+
+const textOf = (...objects: readonly AnyObject[]): string | undefined =>
+  tablesOf(...objects)
     ?.map(transactionOf)
     .join('');
-}
 
 const one = vpc('a', { nodeAttachment: { cidrs: ['100.64.0.0/16', 'fd00:100:64::/112'] } });
 const other = vpc('b', { nodeAttachment: { cidrs: ['100.65.0.0/24'], interface: 'ovn1' } });
@@ -144,6 +149,24 @@ table inet subnetes {
       assert.match(apply(textOf(other, attached(['b', 'ovn1', '100.65.0.2']))), /meta nfproto ipv6 drop/);
     } finally {
       rmSync(folder, { recursive: true });
+      netns.remove();
+    }
+  });
+
+  it('does not take the clients that it has learnt for damage', async function () {
+    this.timeout(20_000);
+    const netns = makeNetns();
+    try {
+      const strict = { ...one, status: { forwardedCidrs: ['100.64.128.0/17', 'fd00:100:64::8000/113'] } };
+      const tables = tablesOf(strict, attached(['a', 'ovn0', '100.64.0.2']))!;
+      const driver = new TableDriver();
+      const plan = () => driver.plan(new Place(netns.path), tables);
+      for (const step of await plan()) if ('run' in step) await step.run();
+      netns.exec('nft', 'add element inet subnetes masqueraded-ipv4 { 172.17.0.2 . 10.1.0.5, 172.17.0.3 . 10.1.0.5 }');
+      assert.equal((await plan()).length, 0);
+      netns.exec('nft', 'flush chain inet subnetes check-forwarded');
+      assert.equal((await plan()).length, 1);
+    } finally {
       netns.remove();
     }
   });
