@@ -64,6 +64,7 @@ const agent = new Agent({
   nodeRoot: values['node-root'],
   datapath: datapathOf(values.datapath),
   probes: intervalMs > 0 ? { intervalMs } : undefined,
+  resumesConnections: true,
   version: packageFile.version,
   log,
   observeCall: metrics.observeCall,

@@ -5,8 +5,8 @@ import { message, messageTypes } from './openflow.ts';
 import { eachField, extended } from './packet-ins.ts';
 
 const ANY = 0xffffffff;
-const multiparts = { flows: 1, meters: 9, meterConfigs: 10 } as const;
-const basic = (number: number): number => (0x8000 << 7) | number;
+export const multiparts = { flows: 1, meters: 9, meterConfigs: 10 } as const;
+export const basic = (number: number): number => (0x8000 << 7) | number;
 const fields = {
   inPort: basic(0),
   datapath: basic(2),
@@ -23,33 +23,38 @@ const PRIORITY_OFFSET = 1000;
 /** The ACLs of the ingress pipeline, which has the senders' policies, are in tables below this. Those of the egress pipeline are above. */
 const BETWEEN_PIPELINES = 40;
 
-function field(name: number, ...parts: readonly Buffer[]): Buffer {
+export function field(name: number, ...parts: readonly Buffer[]): Buffer {
   const value = Buffer.concat(parts);
   return Buffer.concat([word(((name << 9) | (parts.length > 1 ? 0x100 : 0) | value.length) >>> 0), value]);
 }
 
-function word(value: number): Buffer {
+export function word(value: number): Buffer {
   const result = Buffer.alloc(4);
   result.writeUInt32BE(value);
   return result;
 }
 
 /** Asks for the flows of a table that match at least these fields. */
-function flowsRequest(table: number, ...matched: readonly Buffer[]): Buffer {
+export function flowsRequest(table: number, ...matched: readonly Buffer[]): Buffer {
   const head = Buffer.alloc(40);
   head.writeUInt16BE(multiparts.flows, 0);
   head.writeUInt8(table, 8);
   for (const offset of [12, 16]) head.writeUInt32BE(ANY, offset); // any port, any group
+  return message(messageTypes.multipartRequest, Buffer.concat([head, paddedMatch(...matched)]));
+}
+
+/** The match of a message (7.2.3.1). */
+export function paddedMatch(...matched: readonly Buffer[]): Buffer {
   const all = Buffer.concat(matched);
   const match = Buffer.alloc(Math.ceil((4 + all.length) / 8) * 8);
   match.writeUInt16BE(1, 0); // OFPMT_OXM
   match.writeUInt16BE(4 + all.length, 2);
   all.copy(match, 4);
-  return message(messageTypes.multipartRequest, Buffer.concat([head, match]));
+  return match;
 }
 
 /** The entries of all replies of one type. @param lengthAt where an entry has its length */
-function entriesOf(replies: readonly Buffer[], type: number, lengthAt: number): readonly Buffer[] {
+export function entriesOf(replies: readonly Buffer[], type: number, lengthAt: number): readonly Buffer[] {
   const entries: Buffer[] = [];
   for (const reply of replies) {
     if (reply[1] !== messageTypes.multipartReply || reply.readUInt16BE(8) !== type) continue;

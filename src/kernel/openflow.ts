@@ -6,13 +6,18 @@ export const messageTypes = {
   error: 1,
   echoRequest: 2,
   echoReply: 3,
+  experimenter: 4,
   packetOut: 13,
   flowMod: 14,
   multipartRequest: 18,
   multipartReply: 19,
   barrierRequest: 20,
   barrierReply: 21,
+  meterMod: 29,
 } as const;
+
+/** The experimenter of Open vSwitch's extensions. */
+export const NICIRA = 0x2320;
 
 /** Above the flow with which a bridge forwards everything. */
 const PRIORITY = 100;
@@ -37,15 +42,16 @@ export function flowMod(command: 'add' | 'delete', port: number): Buffer {
   return message(messageTypes.flowMod, Buffer.concat([head, matchOf(port)]));
 }
 
-/** OFPT_PACKET_OUT (7.3.7) with one action: output to OFPP_NORMAL. */
-export function packetOut(frame: Buffer): Buffer {
-  const head = Buffer.alloc(32);
+/** OFPAT_OUTPUT to OFPP_NORMAL. */
+const switchNormally = Buffer.from('00000010fffffffa0000000000000000', 'hex');
+
+/** OFPT_PACKET_OUT (7.3.7). */
+export function packetOut(frame: Buffer, actions: Buffer = switchNormally): Buffer {
+  const head = Buffer.alloc(16);
   head.writeUInt32BE(0xffffffff, 0); // no buffered packet
   head.writeUInt32BE(0xfffffffd, 4); // from OFPP_CONTROLLER
-  head.writeUInt16BE(16, 8); // length of all actions
-  head.writeUInt16BE(16, 18); // length of this one
-  head.writeUInt32BE(0xfffffffa, 20);
-  return message(messageTypes.packetOut, Buffer.concat([head, frame]));
+  head.writeUInt16BE(actions.length, 8);
+  return message(messageTypes.packetOut, Buffer.concat([head, actions, frame]));
 }
 
 /** OFPMP_FLOW (7.3.5.2) for all flows that match router advertisements. */

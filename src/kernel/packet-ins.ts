@@ -1,14 +1,12 @@
 /** The packets that OVN's action `log` hands to controllers (ovs-fields(7); Open vSwitch's NXT_PACKET_IN2), and their headers. */
 import { formatAddress } from '../net/address.ts';
-import { message } from './openflow.ts';
+import { message, messageTypes, NICIRA } from './openflow.ts';
 
-const EXPERIMENTER = 4;
 const SET_CONFIG = 9;
-const NICIRA = 0x2320;
 const SET_PACKET_IN_FORMAT = 16;
 const PACKET_IN2 = 30;
 /** Properties of that message. */
-const properties = { packet: 0, metadata: 6, userdata: 7 } as const;
+const properties = { packet: 0, table: 3, metadata: 6, userdata: 7 } as const;
 /** OVN's ACTION_OPCODE_LOG. The ACL's name follows 8 bytes of header, the verdict and the severity. */
 const LOG = 7;
 const NAME_AT = 10;
@@ -21,7 +19,7 @@ export function subscription(): Buffer {
   format.writeUInt32BE(NICIRA, 0);
   format.writeUInt32BE(SET_PACKET_IN_FORMAT, 4);
   format.writeUInt32BE(2, 8); // NXPIF_NXT_PACKET_IN2
-  return Buffer.concat([message(EXPERIMENTER, format), message(SET_CONFIG, Buffer.from([0, 0, 0, 128]))]);
+  return Buffer.concat([message(messageTypes.experimenter, format), message(SET_CONFIG, Buffer.from([0, 0, 0, 128]))]);
 }
 
 /** The headers of an IP packet. */
@@ -46,9 +44,18 @@ export interface LoggedPacket extends Headers {
   readonly called?: { readonly address: string; readonly port: number };
 }
 
-/** `undefined` for every other message, and for a packet without IP headers or ports to read. */
-export function readLoggedPacket(text: Buffer): LoggedPacket | undefined {
-  if (text.length < 16 || text[1] !== EXPERIMENTER) return undefined;
+/** A packet that a flow handed to controllers. */
+export interface PacketIn {
+  readonly frame: Buffer;
+  readonly table: number | undefined;
+  /** Registers and the like, for {@link eachField}. */
+  readonly metadata: Buffer;
+  readonly userdata: Buffer;
+}
+
+/** `undefined` for every other message. */
+export function readPacketIn(text: Buffer): PacketIn | undefined {
+  if (text.length < 16 || text[1] !== messageTypes.experimenter) return undefined;
   if (text.readUInt32BE(8) !== NICIRA || text.readUInt32BE(12) !== PACKET_IN2) return undefined;
   const found = new Map<number, Buffer>();
   for (let at = 16; at + 4 <= text.length; ) {
@@ -56,12 +63,20 @@ export function readLoggedPacket(text: Buffer): LoggedPacket | undefined {
     found.set(text.readUInt16BE(at), text.subarray(at + 4, at + length));
     at += Math.ceil(length / 8) * 8;
   }
-  const [frame, userdata] = [found.get(properties.packet), found.get(properties.userdata)];
-  if (!frame || !userdata || userdata.length < NAME_AT || userdata.readUInt32BE(0) !== LOG) return undefined;
+  const read = (name: keyof typeof properties): Buffer => found.get(properties[name]) ?? Buffer.alloc(0);
+  return { frame: read('packet'), table: read('table')[0], metadata: read('metadata'), userdata: read('userdata') };
+}
+
+/** `undefined` for every other message, and for a packet without IP headers or ports to read. */
+export function readLoggedPacket(text: Buffer): LoggedPacket | undefined {
+  const packet = readPacketIn(text);
+  if (!packet) return undefined;
+  const { frame, metadata, userdata } = packet;
+  if (userdata.length < NAME_AT || userdata.readUInt32BE(0) !== LOG) return undefined;
   const headers = readHeaders(frame);
   if (!headers) return undefined;
   const acl = userdata.toString('latin1', NAME_AT);
-  const called = calledOf(found.get(properties.metadata) ?? Buffer.alloc(0));
+  const called = calledOf(metadata);
   const isTranslated =
     called && headers.port > 0 && (called.address !== headers.destination || called.port !== headers.port);
   return isTranslated ? { ...headers, acl, called } : { ...headers, acl };
@@ -98,15 +113,27 @@ function calledOf(metadata: Buffer): LoggedPacket['called'] {
 const addressOf = (bytes: Buffer): string =>
   bytes.length === 4 ? bytes.join('.') : formatAddress({ family: 'ipv6', value: BigInt(`0x${bytes.toString('hex')}`) });
 
+/** The parts of an Ethernet frame with an IP packet. */
+export interface IPFrame {
+  /** All before the IP header. */
+  readonly link: Buffer;
+  readonly protocol: number;
+  readonly from: Buffer;
+  readonly to: Buffer;
+  /** All after the IP headers. */
+  readonly rest: Buffer;
+}
+
 /** Reads an Ethernet frame, which a pod wrote and which may end anywhere. */
-export function readHeaders(frame: Buffer): Headers | undefined {
+export function readIPFrame(frame: Buffer): IPFrame | undefined {
   const start = frame.length >= 18 && frame.readUInt16BE(12) === 0x8100 ? 18 : 14;
   if (frame.length < start + 20) return undefined;
-  const [type, ip] = [frame.readUInt16BE(start - 2), frame.subarray(start)];
+  const [type, link, ip] = [frame.readUInt16BE(start - 2), frame.subarray(0, start), frame.subarray(start)];
   if (type === 0x0800) {
     // Only the first fragment has ports.
     if ((ip.readUInt16BE(6) & 0x1fff) !== 0) return undefined;
-    return withTransport(ip[9]!, ip.subarray(12, 16), ip.subarray(16, 20), ip.subarray((ip[0]! & 15) * 4));
+    const rest = ip.subarray((ip[0]! & 15) * 4);
+    return { link, protocol: ip[9]!, from: ip.subarray(12, 16), to: ip.subarray(16, 20), rest };
   }
   if (type !== 0x86dd || ip.length < 40) return undefined;
   let [protocol, rest] = [ip[6]!, ip.subarray(40)];
@@ -115,10 +142,14 @@ export function readHeaders(frame: Buffer): Headers | undefined {
     if (rest.length < 8 || (protocol === 44 && rest.readUInt16BE(2) >> 3 !== 0)) return undefined;
     [protocol, rest] = [rest[0]!, rest.subarray(protocol === 44 ? 8 : (rest[1]! + 1) * 8)];
   }
-  return withTransport(protocol, ip.subarray(8, 24), ip.subarray(24, 40), rest);
+  return { link, protocol, from: ip.subarray(8, 24), to: ip.subarray(24, 40), rest };
 }
 
-function withTransport(protocol: number, from: Buffer, to: Buffer, rest: Buffer): Headers | undefined {
+/** The headers of such a frame. */
+export function readHeaders(frame: Buffer): Headers | undefined {
+  const packet = readIPFrame(frame);
+  if (!packet) return undefined;
+  const { protocol, from, to, rest } = packet;
   const [source, destination] = [addressOf(from), addressOf(to)];
   const plain = { protocol, source, destination, sourcePort: 0, port: 0, opens: true, sequence: 0 };
   if (protocol === 1 || protocol === 58) {

@@ -2,6 +2,7 @@
 
 import type { Core, Task } from '../task.ts';
 import { bgp } from './bgp.ts';
+import { blockedReplies } from './blocked-replies.ts';
 import { borderKey, borderSessions } from './border.ts';
 import { databaseFacts } from './database-facts.ts';
 import { domainNames } from './domain-names.ts';
@@ -43,6 +44,7 @@ export const tasks: readonly ((core: Core) => Task)[] = [
   successors,
   flowReports,
   dropCounts,
+  blockedReplies,
   outsideBytes,
   neighbourTables,
   pods,

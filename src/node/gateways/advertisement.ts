@@ -1,5 +1,6 @@
 /** The Ethernet frames that tell neighbours the MAC address of an address. */
 import { familyOf, parseAddress } from '../../net/address.ts';
+import { checksumOf } from '../../net/checksum.ts';
 import type { Announcement } from './gateways-on-node.ts';
 
 const broadcast = 'ff:ff:ff:ff:ff:ff';
@@ -47,11 +48,3 @@ const bytesOf = (address: string): Buffer =>
   Buffer.from(parseAddress(address)!.value.toString(16).padStart(32, '0'), 'hex');
 
 const macBytes = (mac: string): Buffer => Buffer.from(mac.replaceAll(':', ''), 'hex');
-
-/** The Internet checksum of an even number of bytes (RFC 1071). */
-function checksumOf(bytes: Buffer): number {
-  let sum = 0;
-  for (let at = 0; at < bytes.length; at += 2) sum += bytes.readUInt16BE(at);
-  while (sum > 0xffff) sum = (sum & 0xffff) + (sum >> 16);
-  return ~sum & 0xffff;
-}

@@ -1,6 +1,7 @@
 // Everything that grows with pods, by kind, wherever it lies: for comparing before and after. More than what the product itself writes:
 // also what OVN, Open vSwitch and the container runtime derive from it.
 import { basename, dirname } from 'node:path';
+import { replyMeter } from '../../../src/kernel/blocked-replies.ts';
 import type { Cluster } from '../bed/cluster.ts';
 import { nodeSnapshot } from './node-snapshot.ts';
 import { northboundSnapshot } from './northbound-snapshot.ts';
@@ -80,11 +81,13 @@ function byFirstWord(place: string, all: readonly string[]): Kinds {
   return [...kinds].map(([word, list]) => [`${place} ${word}`, list]);
 }
 
+const isOvnMeter = (line: string): boolean => line.startsWith('meter=') && !line.startsWith(`meter=${replyMeter.id} `);
+
 async function nodeInventory(cluster: Cluster, name: string): Promise<Kinds> {
   const node = cluster.bed.node(name);
   const vsctl = async (...args: readonly string[]): Promise<readonly string[]> => lines(await node.vsctl(...args));
-  const ofctl = async (command: string): Promise<string> =>
-    (await node.exec('ovs-ofctl', ['-O', 'OpenFlow15', command, 'br-int'])).stdout;
+  const ofctl = async (command: string, ...filter: readonly string[]): Promise<string> =>
+    (await node.exec('ovs-ofctl', ['-O', 'OpenFlow15', command, 'br-int', ...filter])).stdout;
   // Some folders exist only after their first use. Namespaces are files, too.
   const files = async (folder: string): Promise<readonly string[]> => {
     const find = ['-maxdepth', '1', '-name', basename(folder), '-exec', 'find', '{}', '-type', 'f', ';'];
@@ -96,7 +99,8 @@ async function nodeInventory(cluster: Cluster, name: string): Promise<Kinds> {
     vsctl('--bare', '--columns=external_ids', 'find', 'Interface', 'external_ids:iface-id!=""'),
     node.appctl('ovn-controller', 'ct-zone-list'),
     vsctl('--format=json', 'get', 'Bridge', 'br-int', 'external_ids'),
-    ofctl('dump-aggregate'),
+    // OVN's flows. The agent's four and their meter outlast the connection that a policy has cut.
+    ofctl('dump-aggregate', 'cookie=0/0xffffffff00000000'),
     ofctl('dump-groups'),
     ofctl('dump-meters'),
     files('/run/netns'),
@@ -109,7 +113,7 @@ async function nodeInventory(cluster: Cluster, name: string): Promise<Kinds> {
     ['conntrack zones of br-int', [...zoneNames.join(' ').matchAll(/(ct-zone-[^=]+)=/g)].map(([, key]) => key ?? '')],
     ['OpenFlow flows', [/flow_count=(\d+)/.exec(flows)?.[1] ?? flows]],
     ['OpenFlow groups', [String(lines(groups).length)]],
-    ['OpenFlow meters', [String(lines(meters).length)]],
+    ['OpenFlow meters', [String(lines(meters).filter(isOvnMeter).length)]],
     ['network namespaces', namespaces],
     ['remembered results of CNI', results],
     ["files of the agent's", state],

@@ -33,5 +33,5 @@ export const flowsDriver: Driver<Flows> = {
 
 /** Lets a bridge forward Ethernet frames as a learning switch does. It learns nothing from them. */
 export async function sendFrames(bridge: string, frames: readonly Buffer[]): Promise<void> {
-  await exchange(bridge, Buffer.concat(frames.map(packetOut)), 5 * TIMEOUT_MS);
+  await exchange(bridge, Buffer.concat(frames.map((frame) => packetOut(frame))), 5 * TIMEOUT_MS);
 }

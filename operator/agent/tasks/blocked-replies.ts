@@ -1,0 +1,53 @@
+/** Resumes connections that a policy allows again, as src/kernel/blocked-replies.ts describes. */
+import type { Socket } from 'node:net';
+import {
+  blockingFlowsRequest,
+  flowChanges,
+  keepaliveOut,
+  replySubscription,
+} from '../../../src/kernel/blocked-replies.ts';
+import { integrationBridge } from '../../../src/model/port-names.ts';
+import { connectBridge, exchange } from '../host/bridge-socket.ts';
+import { CommandError } from '../host/command.ts';
+import { Poller } from '../host/poller.ts';
+import type { Core, Task } from '../task.ts';
+
+/** Nothing reports the first blocked reply, nor that ovn-controller has deleted all flows. A server retransmits for minutes, so a gap only delays it. */
+const CHECK_MS = 5_000;
+
+const ask = (request: Buffer): Promise<readonly Buffer[]> => exchange(integrationBridge, request, CHECK_MS);
+
+/** The task. */
+export function blockedReplies({ options: { resumesConnections, onBug }, log }: Core): Task {
+  if (!resumesConnections) return {};
+  let socket: Socket | undefined;
+
+  // The next check tries again. Other tasks report a switch that does not answer.
+  function failed(error: unknown): undefined {
+    if (error instanceof CommandError) log.debug('cannot resume connections that a policy had denied', { error });
+    else onBug(error);
+  }
+
+  function answer(text: Buffer): void {
+    const keepalive = keepaliveOut(text);
+    if (keepalive && socket?.writableNeedDrain === false) socket.write(keepalive);
+  }
+
+  const poller = new Poller(
+    CHECK_MS,
+    () => ask(blockingFlowsRequest()).then(flowChanges).catch(failed),
+    async (changes) => {
+      if (!changes) return;
+      if (!socket || socket.destroyed)
+        socket = connectBridge(integrationBridge, replySubscription(), { message: answer, done() {}, failed });
+      if (changes.length > 0) await ask(Buffer.concat(changes)).catch(failed);
+    },
+  );
+  return {
+    run: () => poller.start(),
+    stop() {
+      poller.stop();
+      socket?.destroy();
+    },
+  };
+}

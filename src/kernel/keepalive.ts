@@ -1,0 +1,32 @@
+/** A TCP keepalive (RFC 9293, 3.8.4): a segment without data and with an old sequence number. Its receiver discards it, and sends an acknowledgement. */
+import { checksumOf } from '../net/checksum.ts';
+import { type IPFrame, readIPFrame } from './packet-ins.ts';
+
+const TCP = 6;
+const HEADER = 20;
+const HOPS = 64;
+const flags = { reset: 0x04, ack: 0x10 } as const;
+
+/**
+ * The keepalive of the connection and direction that a frame has; `undefined` if it is no segment of an open TCP connection. Apart from addresses
+ * and ports, only the numbers that connection tracking checks are copied: sequence, acknowledgement and window.
+ */
+export function keepaliveFor(frame: Buffer): Buffer | undefined {
+  const packet = readIPFrame(frame);
+  if (packet?.protocol !== TCP || packet.rest.length < HEADER) return undefined;
+  const { link, from, to, rest } = packet;
+  if ((rest.readUInt8(13) & (flags.reset | flags.ack)) !== flags.ack) return undefined;
+  const segment = Buffer.alloc(HEADER);
+  rest.copy(segment, 0, 0, 16);
+  segment.writeUInt32BE((rest.readUInt32BE(4) - 1) >>> 0, 4);
+  segment.set([(HEADER / 4) << 4, flags.ack], 12);
+  segment.writeUInt16BE(checksumOf(Buffer.concat([from, to, Buffer.of(0, TCP, 0, HEADER), segment])), 16);
+  return Buffer.concat([link, ipHeader(packet), segment]);
+}
+
+function ipHeader({ from, to }: IPFrame): Buffer {
+  if (from.length === 16) return Buffer.concat([Buffer.of(0x60, 0, 0, 0, 0, HEADER, TCP, HOPS), from, to]);
+  const header = Buffer.concat([Buffer.of(0x45, 0, 0, 20 + HEADER, 0, 0, 0x40, 0, HOPS, TCP, 0, 0), from, to]);
+  header.writeUInt16BE(checksumOf(header), 10);
+  return header;
+}
