@@ -167,11 +167,11 @@ describe('policies at the doors of nodes', function () {
     for (const [index, address] of server.addresses.entries())
       await cluster.bed.external.underlayHost.route(address, at('n1')[index]!);
     try {
-      await setPolicy('server', { policyTypes: ['Ingress'] });
-      await assertPaths(fromNode('n1'), direct);
       const forwarded = blocks(...(await list('vpc/default', '.status.forwardedCidrs')));
       await setPolicy('server', { ingress: [{ from: forwarded }] });
       await assertPaths(direct, []);
+      await setPolicy('server', { policyTypes: ['Ingress'] });
+      await assertPaths(fromNode('n1'), direct);
     } finally {
       for (const address of server.addresses) await host('ip', ['route', 'delete', address]);
       const forget = ['ipv4', 'ipv6'].map((family) => `flush set inet subnetes masqueraded-${family}`);
