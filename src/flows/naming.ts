@@ -1,6 +1,6 @@
 /** Gives names to what a node saw: the ends of the connection, the Service that was called, and who decided. */
 
-import { joinAddresses, podAcross, podAt, serviceAt } from '../explain/trace/ends.ts';
+import { type AskedPort, joinAddresses, podAcross, podAt, serviceAt } from '../explain/trace/ends.ts';
 import type { Inputs } from '../model/facts.ts';
 import type { Flow, FlowDecider, FlowEnd } from '../model/flows/flow.ts';
 import { digestOf, type Mark, readMark, type Sighting } from '../model/flows/sightings.ts';
@@ -53,10 +53,11 @@ export class Naming {
   readonly #digested = new Set<string>();
   /** Names by address, for each kind of list. */
   #lists = new Map<string, ReadonlyMap<string, string>>();
+  /** Several Services may share an address. */
+  #services: Map<string, string[]> | undefined;
   #listedAt = 0;
   /** What holds for one report. */
   #ends = new Map<string, Found>();
-  #services = new Map<string, string | undefined>();
   #hasDigested = false;
 
   constructor(world: World<Inputs>) {
@@ -65,8 +66,8 @@ export class Naming {
 
   /** The halves in one report of a node. It leaves out what has no pod at either end. */
   halves(node: string, sightings: readonly Sighting[], now: number): readonly Half[] {
-    if (now - this.#listedAt > LISTS_MS) [this.#lists, this.#listedAt] = [new Map(), now];
-    [this.#ends, this.#services, this.#hasDigested] = [new Map(), new Map(), false];
+    if (now - this.#listedAt > LISTS_MS) [this.#lists, this.#services, this.#listedAt] = [new Map(), undefined, now];
+    [this.#ends, this.#hasDigested] = [new Map(), false];
     return sightings.flatMap((sighting) => this.#half(node, sighting) ?? []);
   }
 
@@ -75,18 +76,21 @@ export class Naming {
     const mark = readMark(sighting.mark);
     const vpc = mark && this.#object(mark.vpc)?.key;
     if (!mark || vpc === undefined) return undefined;
-    const to = this.#end(node, vpc, destination);
+    const protocol = protocols.get(sighting.protocol) ?? 'Other';
+    const found = this.#end(node, vpc, destination);
+    const owner = found.end.kind === 'Service' ? this.#service(vpc, destination, { protocol, port }) : undefined;
+    const to: Found = owner === undefined ? found : { end: { ...found.end, ...named(owner) } };
     // A pod that reaches itself through its Service.
     const isHairpin = source === hairpinAddresses.ipv4 || source === hairpinAddresses.ipv6;
     const from = isHairpin ? to : this.#end(node, vpc, source);
     if (from.ip === undefined && to.ip === undefined) return undefined;
-    const protocol = protocols.get(sighting.protocol) ?? 'Other';
     const hasPorts = protocol !== 'ICMP' && protocol !== 'Other';
     const [subject, other] = mark.direction === 'egress' ? [from, to] : [to, from];
     const service =
       called === undefined || mark.direction === 'ingress'
         ? undefined
-        : (this.#service(vpc, called) ?? this.#nodePort(vpc, called, protocol, calledPort));
+        : (this.#service(vpc, called, { protocol, port: calledPort }) ??
+          this.#nodePort(vpc, called, protocol, calledPort));
     const flow: Flow = {
       time: new Date(sighting.time).toISOString(),
       from: from.end,
@@ -179,16 +183,16 @@ export class Naming {
     return { kind: 'Pod', address, ...named(key), ...(workload ? { workload } : {}), labels, node, vpc };
   }
 
-  #service(vpc: string, address: string): string | undefined {
+  #service(vpc: string, address: string, asked?: AskedPort): string | undefined {
     const world = this.#world;
-    const any = this.#list('services', world.all.bind(world, 'Service'), (key) => {
-      const { clusterIPs, externalIPs } = addressesOfService(world, world.get('Service', key)!);
-      return [...clusterIPs, ...externalIPs];
-    }).get(address);
-    if (any === undefined) return undefined;
-    // Several Services may share an address.
-    const find = () => (serviceAt(world, vpc, address, [any]) ?? serviceAt(world, vpc, address))?.key;
-    return getOrCreate(this.#services, `${vpc} ${address}`, find);
+    if (!this.#services) {
+      this.#services = new Map();
+      for (const key of world.all('Service')) {
+        const { clusterIPs, externalIPs } = addressesOfService(world, world.get('Service', key)!);
+        for (const each of [...clusterIPs, ...externalIPs]) getOrCreate(this.#services, each, () => []).push(key);
+      }
+    }
+    return serviceAt(world, vpc, address, asked, this.#services.get(address) ?? [])?.key;
   }
 
   #nodePort(vpc: string, address: string, protocol: string, port = 0): string | undefined {

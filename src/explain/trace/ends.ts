@@ -52,13 +52,23 @@ function foreignAt(world: World<Inputs>, vpc: string, address: string): End | un
   return key === undefined ? undefined : { address, kind: 'Pod', key };
 }
 
+/** What tells the Services apart that share an address. */
+export interface AskedPort {
+  readonly protocol: string;
+  readonly port?: number | undefined;
+}
+
+/** Whether a Service has a port. */
+const hasPort = (world: World<Inputs>, key: string, { protocol, port }: AskedPort): boolean =>
+  world.get('Service', key)?.ports.some((each) => each.protocol === protocol && each.port === port) === true;
+
 /** Who has an address, for a packet that is in a Vpc. */
-export function endAt(world: World<Inputs>, vpc: string, address: string): End {
+export function endAt(world: World<Inputs>, vpc: string, address: string, asked?: AskedPort): End {
   return (
     podAt(world, vpc, address) ??
     foreignAt(world, vpc, address) ??
     podAcross(world, vpc, address) ??
-    serviceAt(world, vpc, address) ??
+    serviceAt(world, vpc, address, asked) ??
     nodeAt(world, vpc, address) ?? { address, kind: 'Outside' }
   );
 }
@@ -69,13 +79,15 @@ export function podAcross(world: World<Inputs>, vpc: string, address: string): E
   return side && podAt(world, side.vpc, address);
 }
 
-/** The Service that has an address for the pods of a Vpc. */
+/** The Service that has an address for the pods of a Vpc. Of several, the one with the port. */
 export function serviceAt(
   world: World<Inputs>,
   vpc: string,
   address: string,
+  asked: AskedPort | undefined,
   among: readonly string[] = world.all('Service'),
 ): End | undefined {
+  let first: End | undefined;
   for (const key of among) {
     const service = world.get('Service', key);
     if (!service) continue;
@@ -85,9 +97,12 @@ export function serviceAt(
     const isUsed =
       world.derive(serviceInVpcs, key).some((each) => each.vpc === vpc) ||
       world.derive(clusterServices, vpc).some((each) => each.key === key);
-    if (isUsed) return { address, kind: 'Service', key };
+    if (!isUsed) continue;
+    const end: End = { address, kind: 'Service', key };
+    if (!asked || hasPort(world, key, asked)) return end;
+    first ??= end;
   }
-  return undefined;
+  return first;
 }
 
 /** A node, by an address of its own or by its address in the Vpc's join network. */

@@ -38,7 +38,7 @@ export function idleSenderAnswer(
     hops: [],
   });
   const vpc = vpcOfPod({ world }, template);
-  const seen = endAt(world, vpc, named.address);
+  const seen = endAt(world, vpc, named.address, transport);
   const target = targetOf(world, named.kind === 'Outside' ? seen : named, transport);
   if (!target) return answer('Rejected', `Refused by ${receiver}: it has no ready endpoint on that port.`);
   const pod = target.pod?.hostNetwork ? undefined : target.pod;

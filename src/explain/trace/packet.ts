@@ -84,7 +84,7 @@ export function packetOf(
       : podNamed(world, other, pod, address);
   if (isFinding(start)) return start;
   const { vpc, end } = start;
-  const to = endAt(world, vpc, address);
+  const to = endAt(world, vpc, address, { protocol, port });
   if (end.ip !== undefined && end.ip === to.ip)
     return { reason: 'Unsupported', message: 'A pod reaches its own address without sending a packet.' };
   const entry = entryOf(world, vpc, end, to);

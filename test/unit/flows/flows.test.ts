@@ -4,6 +4,7 @@ import { statusReader } from '../../../operator/cli/cluster/flow-stream.ts';
 import { filterOf } from '../../../operator/cli/commands/flows.ts';
 import { History, mostInHistory } from '../../../operator/controller/flows/history.ts';
 import { type InspectionFlowsStatus, type InspectionStatus, systemNamespace } from '../../../src/api/index.ts';
+import { endAt } from '../../../src/explain/trace/ends.ts';
 import { readSelector, viewOf } from '../../../src/flows/filter.ts';
 import { Joining } from '../../../src/flows/joining.ts';
 import { type Half, Naming } from '../../../src/flows/naming.ts';
@@ -50,6 +51,16 @@ const objects = [
   ...podWith('other', 'spy-0', 'red', '10.1.0.12'),
   ...podWith('blue', 'twin-0', 'blue', '10.1.0.10'),
   service('shop', 'db', { clusterIPs: ['10.96.0.5'], ports: [{ port: 80 }] }),
+  ...[53, 54].flatMap((port) => [
+    service('shop', `p${port}`, { clusterIPs: [`10.96.0.${port}`], externalIPs: ['203.0.113.5'], ports: [{ port }] }),
+    object({
+      kind: 'EndpointSlice',
+      metadata: { name: `p${port}`, namespace: 'shop', labels: { 'kubernetes.io/service-name': `p${port}` } },
+      addressType: 'IPv4',
+      ports: [{ port: 5432 }],
+      endpoints: [{ addresses: ['10.1.0.11'], targetRef: { kind: 'Pod', name: 'db-0', namespace: 'shop' } }],
+    }),
+  ]),
   ...['db-only', 'deny'].map((name) =>
     object({
       kind: 'NetworkPolicy',
@@ -97,6 +108,15 @@ const lines = (flows: readonly Flow[]) => flows.map(flowLine);
 const drop = 'shop/web-0 → shop/db-0:5432 TCP dropped by NetworkPolicy shop/db-only and NetworkPolicy shop/deny';
 
 describe('names of flows', () => {
+  it('tell the Services of a shared address apart by the port, as traces do', () => {
+    const address = '203.0.113.5';
+    for (const port of [53, 54]) {
+      assert.equal(half('egress', { called: address, calledPort: port }).flow.service?.name, `p${port}`);
+      assert.equal(half('egress', { destination: address, port, outcome: 'SourceRanges' }).flow.to.name, `p${port}`);
+      assert.equal(endAt(world, 'red', address, { protocol: 'TCP', port }).key, `shop/p${port}`);
+    }
+  });
+
   it('are those of pods, nodes and domains, in the Vpc of the packet', () => {
     const halves = [
       dropped(),
