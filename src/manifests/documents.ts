@@ -173,6 +173,8 @@ function isMeantAsObject(value: unknown): boolean {
 
 function whatIsMissing(value: unknown): string {
   if (isFields(value) && value.kind === 'List' && !value.apiVersion) return 'apiVersion is missing: write v1';
+  if (isFields(value) && !value.kind && value.name && value.version)
+    return 'describes a Helm chart: check its output instead: helm template CHART | subnetes lint -';
   const metadata: Fields = isFields(value) && isFields(value.metadata) ? value.metadata : {};
   const field = ['name', 'namespace'].find((each) => ['number', 'boolean'].includes(typeof metadata[each]));
   return field === undefined

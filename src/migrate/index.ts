@@ -7,10 +7,11 @@ import { type LintFinding, lint } from '../preview/lint/lint.ts';
 import { calico } from './calico/index.ts';
 import { cilium } from './cilium/index.ts';
 import { type Effect, effectOf } from './effect.ts';
+import { listEmbedded, textKind } from './embedded.ts';
 import type { Field, Remainder, Source } from './field.ts';
 import { kubeOvn } from './kube-ovn/index.ts';
 import { metalLb } from './metallb/index.ts';
-import { Migration, type MigrationOptions, ofTools, type Plugin } from './migration.ts';
+import { isPolicy, Migration, type MigrationOptions, ofTools, type Plugin } from './migration.ts';
 import { ovnKubernetes } from './ovn-kubernetes/index.ts';
 import { listLoadBalancers } from './pools.ts';
 
@@ -69,7 +70,8 @@ export function migrate(
   const migration = new Migration(plugin, objects, options);
   plugin.convert(migration);
   listLoadBalancers(migration);
-  const kept = migration.current.filter((source) => !listRest(plugin, source));
+  for (const source of migration.current) if (!plugin.groups.test(source.group)) listEmbedded(plugin, source);
+  const kept = migration.current.filter((source) => source.kind !== textKind && !listRest(plugin, source));
   const rank = ({ kind }: ManifestObject): number => (order.includes(kind) ? order.indexOf(kind) : order.length);
   const written = migration.objects.toSorted((a, b) => rank(a) - rank(b));
   let text: string | undefined;
@@ -135,9 +137,6 @@ const sharedKeys = /^(k8s\.v1\.cni\.cncf\.io|v1\.multus-cni\.io)\/|^kubernetes\.
 
 const lookUp = <T>(table: Readonly<Record<string, T>> | undefined, key: string): T | undefined =>
   table && Object.hasOwn(table, key) ? table[key] : undefined;
-
-const isPolicy = (kind: string): boolean =>
-  /(NetworkPolicy|Firewall|SecurityGroup|HostEndpoint)$/.test(kind) && !kind.startsWith('Staged');
 
 /** The policies that need no migration. */
 const isEnforced = ({ kind, group }: Source): boolean =>

@@ -4,7 +4,7 @@ import type { ManifestObject } from '../manifests/documents.ts';
 import { knownKind } from '../manifests/server/kinds.ts';
 import { equal } from '../store/equal.ts';
 import { getOrCreate } from '../store/get-or-create.ts';
-import { type Field, type Fields, Source } from './field.ts';
+import { type Field, type Fields, type Mark, Source } from './field.ts';
 import type { Enforcement } from './rules.ts';
 import { nameLabel, numbered, written } from './values.ts';
 
@@ -16,6 +16,8 @@ export interface Plugin {
   readonly keys: RegExp;
   /** ConfigMaps that hold its settings, by `name` or `namespace/name`, with the advice for each. */
   readonly configMaps?: Readonly<Record<string, string>>;
+  /** Settings that change connections, as lines of its ConfigMap, of a chart's values or of any other object. */
+  readonly switches?: readonly { readonly line: RegExp; readonly advice: string; readonly mark: Mark }[];
   /** The advice for an object of which nothing was converted, by its kind. */
   readonly kinds: Readonly<Record<string, string>>;
   /** Kinds without which some packets no longer arrive. */
@@ -49,6 +51,10 @@ const versions: Readonly<Record<string, string>> = {
 /** Keys by which tools know the objects that they manage. On another object they would make a tool adopt or prune it. */
 export const ofTools =
   /^(kubectl\.kubernetes\.io|(meta\.)?helm\.sh|argocd\.argoproj\.io|\w+\.toolkit\.fluxcd\.io)\/|^app\.kubernetes\.io\/(managed-by|instance)$/;
+
+/** Whether the objects of a kind allow or deny connections. */
+export const isPolicy = (kind: string): boolean =>
+  /(NetworkPolicy|Firewall|SecurityGroup|HostEndpoint)$/.test(kind) && !kind.startsWith('Staged');
 
 /** The kinds that a migration writes. */
 export type WrittenKind = KindName | 'NetworkPolicy' | 'ClusterNetworkPolicy';
@@ -87,7 +93,11 @@ export class Migration {
       const id = JSON.stringify([group, source.kind, source.namespace, source.name]);
       const earlier = last.get(id);
       if (equal(earlier?.value, source.value)) earlier?.unneeded('These files have it twice.');
-      else earlier?.leave('These files have it again with another content, and the last one counts.');
+      else
+        earlier?.leave(
+          'These files have it again with another content, and the last one counts.',
+          isPolicy(source.kind) && 'both',
+        );
       last.set(id, source);
     }
     for (const source of last.values()) {

@@ -97,10 +97,12 @@ function podCidrsOf({ options, objects }: Migration): readonly string[] {
 /** The namespaces of the files, and one for each selector that selects none of them. */
 export function namespacesFor(migration: Migration, sets: readonly PodSetFacts[]): readonly ManifestObject[] {
   const all = new Map(migration.knownNamespaces.map((name) => [name, migration.labelsOfNamespace(name)]));
+  const known = new Set(all.keys());
   for (const { namespaceSelector } of sets) {
     const labels = labelsFor(namespaceSelector);
     const name = labels[nameLabel] ?? labelsText(labels).replaceAll('/', '.');
-    if (!all.has(name) && ![...all.values()].some((each) => selects(namespaceSelector, each))) all.set(name, labels);
+    const isMet = [...all].some(([other, own]) => known.has(other) && selects(namespaceSelector, own));
+    if (!all.has(name) && !isMet) all.set(name, labels);
   }
   return [...all].map(([name, labels]) => ({ kind: 'Namespace', metadata: { name, labels } }));
 }

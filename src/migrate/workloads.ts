@@ -31,7 +31,7 @@ function podMetadata(source: Source): Field | undefined {
 }
 
 /** The workloads of some files. */
-export class Workloads {
+class Workloads {
   readonly all: readonly Workload[];
   readonly #byNamespace = new Map<string, Workload[]>();
 
@@ -76,6 +76,8 @@ export class Workloads {
       );
   }
 }
+
+export type { Workloads };
 
 const found = new WeakMap<Migration, Workloads>();
 

@@ -4,6 +4,7 @@ import { dirname, join, relative, resolve, sep } from 'node:path';
 import { groupOf } from '../../../src/manifests/complete.ts';
 import type { ManifestObject } from '../../../src/manifests/documents.ts';
 import { type Fields, isFields } from '../../../src/manifests/server/shape.ts';
+import { applicationsOf } from './application-sets.ts';
 import { isComponent, isFolder, kustomizationIn, type Overlay, partsOf } from './kustomize.ts';
 import { type Variables, variablesOf } from './variables.ts';
 
@@ -18,12 +19,18 @@ export interface Input {
 
 /** The manifests below a folder, sorted. A folder for which `isWhole` holds is listed instead of its content. */
 export function manifestsBelow(folder: string, isWhole: (folder: string) => boolean = () => false): readonly string[] {
+  return pathsBelow(folder, isWhole).filter((path) => /\.(ya?ml|json)$/i.test(path) || isFolder(path));
+}
+
+/** The files below a folder from which other tools create manifests. */
+export const programsBelow = (folder: string): readonly string[] =>
+  pathsBelow(folder, () => false).filter((path) => /\.(jsonnet|cue|ya?ml\.(j2|tpl|tmpl|gotmpl|tftpl))$/i.test(path));
+
+function pathsBelow(folder: string, isWhole: (folder: string) => boolean): readonly string[] {
   if (isWhole(folder)) return [folder];
   const names = readdirSync(folder).filter((name) => name !== 'node_modules' && name !== '.git');
   const paths = names.map((name) => join(folder, name));
-  return paths
-    .flatMap((path) => (isFolder(path) ? manifestsBelow(path, isWhole) : /\.(ya?ml|json)$/i.test(path) ? [path] : []))
-    .sort();
+  return paths.flatMap((path) => (isFolder(path) ? pathsBelow(path, isWhole) : [path])).sort();
 }
 
 /** The plain files and the outermost kustomizations of a folder, without the bases and components of those. */
@@ -45,35 +52,50 @@ export interface Delivery {
   readonly inputs: readonly Input[];
   /** Its settings that change the objects, and are not applied here. */
   readonly ignored: readonly string[];
+  /** Its path, if that is in none of the folders that the user named. */
+  readonly outside?: string;
 }
 
 /**
- * The folders within `root` that an object deploys.
+ * The folders within `roots` that an object deploys.
  * @param origin where the object was read. A path that leads back there means another repository, or adds nothing.
  * @param known the objects that were read so far
  */
 export function deliveriesOf(
   object: ManifestObject,
   origin: string,
-  root: string,
+  roots: readonly string[],
   known: () => readonly ManifestObject[],
 ): readonly Delivery[] {
+  if (roots.length === 0) return [];
   const spec = isFields(object.spec) ? object.spec : {};
-  const folderOf = ({ path }: Fields): readonly string[] => {
-    const folder = typeof path === 'string' ? folderAt(path, root) : undefined;
-    return folder === undefined || isWithin(origin, folder) ? [] : [folder];
+  const foldersAt = (path: string): readonly string[] => roots.flatMap((root) => folderAt(path, root) ?? []);
+  const deliver = ({ path }: Fields, by: (folder: string) => Delivery): readonly Delivery[] => {
+    if (typeof path !== 'string') return [];
+    const folders = foldersAt(path);
+    if (folders.length === 0) return [{ inputs: [], ignored: [], outside: path }];
+    return folders.filter((folder) => !isWithin(origin, folder)).map(by);
   };
-  if (object.kind === 'Kustomization' && groupOf(object) === 'kustomize.toolkit.fluxcd.io')
-    return folderOf(spec).map((folder) =>
-      byFlux(
-        folder,
-        spec,
-        isFields(spec.postBuild) ? variablesOf(object.metadata.name, spec.postBuild, known()) : undefined,
-      ),
-    );
-  if (object.kind !== 'Application' || groupOf(object) !== 'argoproj.io') return [];
-  const sources = [spec.sources ?? spec.source].flat().filter(isFields);
-  return sources.flatMap((source) => folderOf(source).map((folder) => byArgo(folder, source, spec.destination)));
+  const ofApplication = ({ source, sources = source, destination }: Fields): readonly Delivery[] =>
+    [sources]
+      .flat()
+      .filter(isFields)
+      .flatMap((each) => deliver(each, (folder) => byArgo(folder, each, destination)));
+  const { name } = object.metadata;
+  switch (`${object.kind}.${groupOf(object)}`) {
+    case 'Kustomization.kustomize.toolkit.fluxcd.io':
+      return deliver(spec, (folder) =>
+        byFlux(folder, spec, isFields(spec.postBuild) ? variablesOf(name, spec.postBuild, known()) : undefined),
+      );
+    case 'Application.argoproj.io':
+      return ofApplication(spec);
+    case 'ApplicationSet.argoproj.io':
+      return (
+        applicationsOf(spec, foldersAt)?.flatMap(ofApplication) ?? [{ inputs: [], ignored: [`ApplicationSet ${name}`] }]
+      );
+    default:
+      return [];
+  }
 }
 
 /** Such a path counts from the top of the repository, which is `root` or a folder above it. */
@@ -98,10 +120,16 @@ function byFlux(folder: string, spec: Fields, variables: Variables | undefined):
 
 function byArgo(folder: string, source: Fields, destination: unknown): Delivery {
   const namespace = isFields(destination) ? destination.namespace : undefined;
+  const directory = isFields(source.directory) ? source.directory : {};
+  const paths = rootsIn(folder);
+  const isDeeper = (path: string): boolean => relative(folder, isFolder(path) ? path : dirname(path)) !== '';
+  const ignored = [
+    ...['kustomize', 'helm', 'plugin'].filter((field) => source[field]),
+    ...['include', 'exclude'].filter((field) => directory[field]).map((field) => `directory.${field}`),
+    ...(!directory.recurse && paths.some(isDeeper) ? ['directory.recurse: false'] : []),
+  ];
   return {
-    inputs: rootsIn(folder).map((path) => (typeof namespace === 'string' ? { path, namespace } : { path })),
-    ignored: ['kustomize', 'helm', 'plugin']
-      .filter((field) => source[field])
-      .map((field) => `Argo CD's source.${field}`),
+    inputs: paths.map((path) => (typeof namespace === 'string' ? { path, namespace } : { path })),
+    ignored: ignored.map((field) => `Argo CD's source.${field}`),
   };
 }

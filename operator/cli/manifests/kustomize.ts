@@ -76,15 +76,18 @@ const builders = [
 ] as const;
 
 async function run(folder: string, args: readonly string[], maxBuffer: number): Promise<Buffer> {
-  const cure = `Build it as you deploy it, and give - as the path: kubectl kustomize ${folder} | subnetes … -`;
+  const cure = (): string => {
+    const flag = [folder, ...partsOf(folder)].some((each) => contentOf(each).helmCharts) ? '--enable-helm ' : '';
+    return `Build it as you deploy it, and give - as the path: kubectl kustomize ${flag}${folder} | subnetes … -`;
+  };
   for (const [program, command] of builders) {
     try {
       return (await promisify(execFile)(program, [command, ...args], { encoding: 'buffer', maxBuffer })).stdout;
     } catch (error) {
       const { code, stderr = '', message } = error as NodeJS.ErrnoException & { readonly stderr?: Buffer };
       if (code !== 'ENOENT')
-        throw new UsageError(`${program} can't build ${folder}: ${String(stderr).trim() || message}\n${cure}`);
+        throw new UsageError(`${program} can't build ${folder}: ${String(stderr).trim() || message}\n${cure()}`);
     }
   }
-  throw new UsageError(`${folder} needs kustomize, but neither kustomize nor kubectl is installed.\n${cure}`);
+  throw new UsageError(`${folder} needs kustomize, but neither kustomize nor kubectl is installed.\n${cure()}`);
 }

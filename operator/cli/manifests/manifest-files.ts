@@ -12,7 +12,7 @@ import { fieldFindings, type LintFinding, textFindings } from '../../../src/prev
 import { counted, some } from '../../../src/preview/words.ts';
 import { UsageError } from '../errors.ts';
 import { doing, progress } from '../report.ts';
-import { deliveriesOf, type Input, manifestsBelow, rootsIn, sourcesOf } from './folders.ts';
+import { deliveriesOf, type Input, manifestsBelow, programsBelow, rootsIn, sourcesOf } from './folders.ts';
 import { InputReader, type NamedManifest } from './inputs.ts';
 import { isComponent, isFolder, kustomizationIn } from './kustomize.ts';
 
@@ -32,19 +32,19 @@ export async function readManifests(paths: readonly string[]): Promise<readonly 
   await read(found);
   const folders = paths.filter(isFolder);
   const [delivered, replaced, ignored] = [new Set<string>(), new Set<string>(), new Set<string>()];
+  const outside = new Set<string>();
   const objectsOf = (result: NamedManifest | Error): readonly ManifestObject[] =>
     result instanceof Error ? [] : result.documents.map(({ object }) => object);
   const known = (): readonly ManifestObject[] => [...results.values()].flatMap(objectsOf);
   // The loop also visits what it adds, because a delivered folder may deliver others.
   for (const [{ path }, result] of results) {
     const objects = objectsOf(result);
-    for (const delivery of objects.flatMap((object) =>
-      folders.flatMap((root) => deliveriesOf(object, path, root, known)),
-    )) {
+    for (const delivery of objects.flatMap((object) => deliveriesOf(object, path, folders, known))) {
       const inputs = delivery.inputs.filter((input) => !delivered.has(keyOf(input)));
       for (const input of inputs) delivered.add(keyOf(input));
       for (const source of inputs.flatMap(sourcesOf)) replaced.add(resolve(source));
       for (const setting of delivery.ignored) ignored.add(setting);
+      if (delivery.outside !== undefined) outside.add(delivery.outside);
       await read(inputs);
     }
   }
@@ -53,6 +53,11 @@ export async function readManifests(paths: readonly string[]): Promise<readonly 
   refuseAlternatives(manifests);
   for (const setting of ignored)
     progress('warning', `${setting} is not applied here, so the deployed objects may differ`);
+  if (outside.size > 0)
+    progress('warning', `Flux or Argo CD also deploys ${some([...outside])}: name such a folder if it should be read`);
+  const programs = folders.flatMap(programsBelow);
+  if (programs.length > 0)
+    progress('warning', `not read: ${some(programs)}. If such a file creates objects, name its output too`);
   if (manifests.some(({ isBuilt }) => isBuilt)) tellUnused(folders, [...results.keys()]);
   return manifests;
 }
@@ -145,7 +150,11 @@ export const isFatal = ({ severity, cause, about }: Found): boolean =>
 
 /** The objects of every manifest below the paths, without empty values. @throws UsageError when one cannot be read */
 export async function readObjects(paths: readonly string[], namespace?: string): Promise<readonly ManifestObject[]> {
-  const manifests = await readManifests(paths);
+  return objectsIn(await readManifests(paths), namespace);
+}
+
+/** The same for manifests that are read already. */
+export function objectsIn(manifests: readonly ManifestFile[], namespace?: string): readonly ManifestObject[] {
   refuse(findingsIn(manifests).filter(isFatal));
   if (namespace === undefined) tellAssumed(manifests, 'default');
   return manifests.flatMap(({ documents }) =>

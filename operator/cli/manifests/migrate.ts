@@ -1,5 +1,6 @@
 /** `subnetes migrate`: objects of other network plugins as objects of Subnetes, what is left over, and who loses or gains connections. */
 import type { Effect } from '../../../src/migrate/effect.ts';
+import { textKind } from '../../../src/migrate/embedded.ts';
 import type { Remainder } from '../../../src/migrate/field.ts';
 import { type Checked, migrate as convert, type Migrated, type PluginName } from '../../../src/migrate/index.ts';
 import type { MigrationOptions } from '../../../src/migrate/migration.ts';
@@ -11,7 +12,7 @@ import { UsageError } from '../errors.ts';
 import { usualNetwork } from '../install/usual-network.ts';
 import { tellReach } from '../reach.ts';
 import { doing, type Format, print, progress, result } from '../report.ts';
-import { readObjects } from './manifest-files.ts';
+import { objectsIn, readManifests } from './manifest-files.ts';
 
 export type { PluginName };
 
@@ -30,9 +31,13 @@ export async function migrate(plugin: PluginName, paths: readonly string[], flag
     podCidrs: networks('--pod-cidrs', flags.podCidrs),
     joinCidrs: networks('--join-cidrs', flags.joinCidrs),
   };
-  const input = await readObjects(paths, flags.namespace);
+  const manifests = await readManifests(paths);
+  const input = objectsIn(manifests, flags.namespace);
+  const texts = manifests
+    .filter(({ documents }) => documents.length === 0)
+    .map(({ file, text }) => ({ kind: textKind, metadata: { name: file }, text }));
   doing(`converting ${counted(input.length, 'object')}`);
-  const migrated = convert(plugin, input, options);
+  const migrated = convert(plugin, [...input, ...texts], options);
   const { objects, remainders, unneeded, kept } = migrated;
   if (objects.length + remainders.length + unneeded.length === 0)
     throw new UsageError(`${paths.join(', ')} has no objects of ${plugin}: write them with kubectl get -o yaml`);

@@ -48,7 +48,12 @@ function policyOf(migration: Migration, source: Source): readonly Ordered[] {
   spec.without('It tunes Calico.', 'performanceHints');
   spec.explain({ applyOnForward: 'Policies apply to pods, not to what nodes forward.' }, true);
   if (subjects.some(({ namespaces }) => namespaces.length === 0) && spec.at('namespaceSelector').peek === '')
-    spec.at('selector').note('It now selects pods only. HostEndpoints that it selects lose their protection.');
+    spec
+      .at('selector')
+      .note(
+        'It now selects pods only. HostEndpoints that it selects lose their protection.',
+        !subjects.every((set) => looksLikePods(migration, set)),
+      );
   const has = (direction: Direction): boolean => spec.at(direction).items().length > 0;
   const types = spec
     .at('types')

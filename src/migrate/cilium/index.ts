@@ -15,7 +15,7 @@ import {
   writeServicePool,
 } from '../pools.ts';
 import { nameLabel, networkOf, noBgp, type Requirement, requirementsOf, selectorFrom } from '../values.ts';
-import { migrateLimits, Workloads } from '../workloads.ts';
+import { migrateLimits, workloadsOf } from '../workloads.ts';
 import { migrateBgp } from './bgp.ts';
 import { migrateCiliumPolicies } from './policies.ts';
 
@@ -30,6 +30,37 @@ export const cilium: Plugin = {
     'cilium-config':
       'Only the ranges of pods are read. Write other settings into the NetworkConfig, for example spec.encryption.',
   },
+  switches: [
+    { line: /^ *(gatewayClassName|ingressClassName|className): *["']?cilium["']? *$/m, advice: noProxy, mark: 'less' },
+    {
+      line: /^ *(enable-policy|policyEnforcementMode): *["']?always\b/m,
+      advice: 'Pods that no policy selects are open. Write a NetworkPolicy that denies all into each namespace.',
+      mark: true,
+    },
+    {
+      line: /^ *((enable-policy|policyEnforcementMode): *["']?never|(policy-audit-mode|policyAuditMode): *["']?true)\b/m,
+      advice:
+        'With this setting Cilium drops nothing, and Subnetes enforces every policy. Apply only those that are complete.',
+      mark: 'less',
+    },
+    {
+      line: /^ *enable-k8s-networkpolicy: *["']?false\b/m,
+      advice:
+        "Cilium ignores Kubernetes' NetworkPolicies, and Subnetes enforces them. Delete those that you do not want.",
+      mark: 'both',
+    },
+    {
+      line: /^ *allow-localhost: *["']?policy\b/m,
+      advice: "A pod's own node always reaches the pod.",
+      mark: true,
+    },
+    {
+      line: /^ *(flavor: *["']?cilium\b|ciliumNetworkPolic(y|ies): *true\b)/m,
+      advice:
+        'The chart creates policies of Cilium, which stop working. Switch it to those of Kubernetes, or add its output to these files.',
+      mark: 'both',
+    },
+  ],
   kinds: {
     CiliumBGPAdvertisement: noBgp,
     CiliumBGPClusterConfig: noBgp,
@@ -58,7 +89,7 @@ export const cilium: Plugin = {
     'lb-ipam-sharing-key': shareAddress,
   },
   convert(migration) {
-    const workloads = new Workloads(migration);
+    const workloads = workloadsOf(migration);
     const own = migration.of('CiliumPodIPPool').flatMap(podPoolOf);
     const pools = [...clusterPool(migration, own), ...own];
     writePodPools(migration, workloads, pools, asking);
@@ -84,10 +115,6 @@ function clusterPool(migration: Migration, others: readonly PodPool[]): readonly
   const source = migration.named('ConfigMap', 'cilium-config', coreGroup);
   if (!source) return [];
   const data = source.at('data');
-  if (data.at('enable-policy').peek === 'always')
-    data
-      .at('enable-policy')
-      .leave('Pods that no policy selects are open. Write a NetworkPolicy that denies all into each namespace.', true);
   if (!['', 'cluster-pool'].includes(data.at('ipam').peek) || others.some(({ name }) => name === 'default')) return [];
   const cidrs = ['ipv4', 'ipv6']
     .filter((family) => data.at(`enable-${family}`).peek !== 'false')

@@ -94,6 +94,10 @@ function policyOf(migration: Migration, from: Source, spec: Field, index: number
 const noSelector =
   "Policies select by the labels of pods and namespaces, not by service accounts or Cilium's reserved labels.";
 
+/** Labels that are no part of a pod's identity. */
+const ignoredLabel =
+  /^(statefulset\.kubernetes\.io\/pod-name|apps\.kubernetes\.io\/pod-index|pod-template-(hash|generation)|controller-revision-hash|(batch\.kubernetes\.io\/)?controller-uid)$/;
+
 /** Cilium's labels have a source in front, and those of an endpoint include the name and the labels of its namespace. A text says why there is no set. */
 function podSetOf(migration: Migration, field: Field): PodSet | string {
   const selector = field.selector();
@@ -110,6 +114,11 @@ function podSetOf(migration: Migration, field: Field): PodSet | string {
         return `It selects pods of another cluster than "${cluster}". If that is not this cluster's name, give --cluster-name.`;
     } else if (/:|^(io\.cilium|reserved)\./.test(key)) return noSelector;
     else pods.push({ ...requirement, key });
+    if (ignoredLabel.test(key))
+      field.note(
+        `By default Cilium does not see the label ${key} of pods, and Subnetes does. Check whom it selects.`,
+        'both',
+      );
   }
   return selector ? { namespaces, pods } : noSelector;
 }
@@ -150,6 +159,12 @@ function rulesOf(reading: Reading, field: Field): readonly Rule[] {
     leaveRule(field, narrower(allows), 'It is no rule.');
     return [];
   }
+  if (entries.length > 0 && lists.length > 0 && lists.every(({ list }) => list.items().length === 0))
+    return omit(
+      reading,
+      field,
+      'An empty list of peers means nobody, but meant everybody in earlier releases of Cilium.',
+    );
   // A rule with neither peers nor ports matches nothing. It only makes the pods drop the rest.
   const peers: readonly Peer[] = lists.length === 0 && entries.length > 0 ? [{ type: 'anybody' }] : named;
   if (peers.length === 0 || (entries.length > 0 && ports.length === 0)) {

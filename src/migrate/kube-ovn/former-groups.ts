@@ -1,47 +1,97 @@
-/** Kube-OVN's SecurityGroups as it enforces them: the rules of all groups by priority, then a drop that comes before every NetworkPolicy. */
+/** Reads Kube-OVN's SecurityGroups. It enforces the rules of all groups by priority, then a drop that comes before every NetworkPolicy. */
 import { directions } from '../cluster-policies.ts';
 import type { Field, Source } from '../field.ts';
-import type { Peer, PodSet, Policy, Port, Rule, Tier } from '../rules.ts';
-import { peekCidrs } from '../values.ts';
+import type { Direction, Peer, PodSet, Policy, Port, Rule, Tier } from '../rules.ts';
+import { cidrsOf } from '../values.ts';
 
-/** @param members the pods of each group */
-export function groupTier(members: ReadonlyMap<Source, readonly PodSet[]>): Tier {
-  const policies = [...members].map(
-    ([from, subjects]): Policy => ({ from, name: from.name, namespace: undefined, subjects, isolates: directions }),
-  );
-  const podsOf = (group: string): readonly Peer[] =>
-    (policies.find(({ name }) => name === group)?.subjects ?? []).map((set) => ({ type: 'pods', set }));
-  const peersOf = (rule: Field): readonly Peer[] =>
-    rule.at('remoteType').peek === 'securityGroup'
-      ? podsOf(rule.at('remoteSecurityGroup').peek)
-      : peekCidrs(rule.at('remoteAddress')).map((cidr) => ({ type: 'networks', cidr, except: [] }));
-  const rules = policies.flatMap((policy) =>
-    directions.flatMap((direction): readonly Rule[] => {
-      const common = { policy, direction, subjects: policy.subjects };
-      const same = policy.from.spec.at('allowSameGroupTraffic');
-      const listed = policy.from.spec
-        .at(`${direction}Rules`)
-        .items()
-        .filter((field) => field.at('protocol').peek !== 'icmp' && field.at('policy').peek !== 'pass')
-        .map((field) => ({
-          ...common,
-          field,
-          allows: field.at('policy').peek === 'allow',
-          peers: peersOf(field),
-          ports: portsOf(field),
-        }));
-      return same.isSet
-        ? [...listed, { ...common, field: same, allows: true, peers: podsOf(policy.name), ports: [] }]
-        : listed;
-    }),
-  );
-  const priorityOf = ({ field }: Rule): number => Number(field.at('priority').value ?? Number.MAX_SAFE_INTEGER);
-  return { policies, rules: rules.sort((a, b) => priorityOf(a) - priorityOf(b)) };
+/** A rule of a group, or its `allowSameGroupTraffic`. */
+export interface GroupRule {
+  readonly field: Field;
+  readonly direction: Direction;
+  /** Absent for `pass`, and for what is unknown. */
+  readonly action: 'allow' | 'drop' | 'deny' | undefined;
+  /** The smaller number wins. */
+  readonly priority: number;
+  /** The other end is this group, or else the networks. */
+  readonly group: string | undefined;
+  readonly cidrs: readonly string[];
+  /** Empty for all protocols; absent if its range has no port. */
+  readonly ports: readonly Port[] | undefined;
 }
 
-function portsOf(rule: Field): readonly Port[] {
-  const protocol = rule.at('protocol').peek.toUpperCase();
-  if (protocol !== 'TCP' && protocol !== 'UDP') return [];
-  const [port, last] = [Number(rule.at('portRangeMin').value) || 1, Number(rule.at('portRangeMax').value)];
-  return [{ protocol, port, endPort: last > port ? last : undefined }];
+/** A group that pods name. */
+export interface Group {
+  readonly from: Source;
+  readonly rules: readonly GroupRule[];
+}
+
+const LAST = Number.MAX_SAFE_INTEGER;
+
+export function readGroup(from: Source): Group {
+  const field = from.spec.at('allowSameGroupTraffic');
+  const same = { field, action: 'allow', priority: LAST, group: from.name, cidrs: [], ports: [] } as const;
+  const rules = directions.flatMap((direction) => [
+    ...(field.flag() ? [{ ...same, direction }] : []),
+    ...from.spec
+      .at(`${direction}Rules`)
+      .items()
+      .map((each) => readRule(each, direction)),
+  ]);
+  return { from, rules };
+}
+
+function readRule(field: Field, direction: Direction): GroupRule {
+  const isGroup = field.at('remoteType').oneOf('securityGroup', 'address') === 'securityGroup';
+  for (const key of ['sourcePortRangeMin', 'sourcePortRangeMax']) field.at(key).oneOf(0);
+  return {
+    field,
+    direction,
+    action: field.at('policy').oneOf('allow', 'drop', 'deny'),
+    priority: Number(field.at('priority').value ?? Number.NaN),
+    group: isGroup ? field.at('remoteSecurityGroup').text() : undefined,
+    cidrs: isGroup ? [] : cidrsOf(field.at('remoteAddress')),
+    ports: readPorts(field),
+  };
+}
+
+function readPorts(rule: Field): readonly Port[] | undefined {
+  const protocol = rule.at('protocol').oneOf('all', 'icmp', 'tcp', 'udp')?.toUpperCase() ?? 'ALL';
+  if (protocol === 'ALL') return [];
+  if (protocol === 'ICMP') return [{ protocol }];
+  const port = Math.max(rule.at('portRangeMin').number() ?? 0, 1);
+  const endPort = rule.at('portRangeMax').number() ?? 0;
+  if (endPort < port) return undefined;
+  return [port === 1 && endPort === 65_535 ? { protocol } : { protocol, port, ...(endPort > port && { endPort }) }];
+}
+
+/** @param members the pods of each group */
+export function groupTier(members: ReadonlyMap<Group, readonly PodSet[]>): Tier {
+  const groups = [...members].map(([{ from, rules }, subjects]) => {
+    const policy: Policy = { from, name: from.name, namespace: undefined, subjects, isolates: directions };
+    return { policy, rules };
+  });
+  const policies = groups.map(({ policy }) => policy);
+  const peersOf = ({ group, cidrs }: GroupRule): readonly Peer[] => [
+    ...(policies.find(({ name }) => name === group)?.subjects ?? []).map((set): Peer => ({ type: 'pods', set })),
+    ...cidrs.map((cidr): Peer => ({ type: 'networks', cidr, except: [] })),
+  ];
+  const rules = groups
+    .flatMap(({ policy, rules: own }) => own.map((rule) => ({ ...rule, policy })))
+    .sort((a, b) => (a.priority || LAST - 1) - (b.priority || LAST - 1))
+    .flatMap((rule): readonly Rule[] => {
+      const { policy, field, direction, action, ports } = rule;
+      if (!action || !ports || ports[0]?.protocol === 'ICMP') return [];
+      return [
+        {
+          policy,
+          field,
+          direction,
+          allows: action === 'allow',
+          subjects: policy.subjects,
+          peers: peersOf(rule),
+          ports,
+        },
+      ];
+    });
+  return { policies, rules };
 }

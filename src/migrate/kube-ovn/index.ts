@@ -5,7 +5,7 @@ import { migrateAdminPolicies } from '../admin-network-policies.ts';
 import type { Migration, Plugin } from '../migration.ts';
 import { kubernetesTier } from '../rules.ts';
 import { routeGateways, writeEvpn } from '../values.ts';
-import { migrateLimits, Workloads } from '../workloads.ts';
+import { migrateLimits, workloadsOf } from '../workloads.ts';
 import { migrateSpeakers } from './bgp.ts';
 import { groupTier } from './former-groups.ts';
 import { migrateGateways } from './gateways.ts';
@@ -100,7 +100,7 @@ export const kubeOvn: Plugin = {
 
 function convert(migration: Migration): void {
   const networks = new Networks(migration);
-  const workloads = new Workloads(migration);
+  const workloads = workloadsOf(migration);
   migrateVpcs(migration);
   for (const network of migration.of('ProviderNetwork')) migrateProviderNetwork(migration, network);
   const gateways = migrateGateways(migration, networks);

@@ -5,11 +5,12 @@
 import { isIPv6Text } from '../../net/text.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import { type Direction, directions, leaveRule } from '../cluster-policies.ts';
-import type { Field, Fields, Source } from '../field.ts';
+import type { Fields } from '../field.ts';
 import type { Migration } from '../migration.ts';
-import { inNamespace, type PodSet } from '../rules.ts';
-import { anyOverlap, cidrsOf, partsOf, peekCidrs, requirementsOf, withoutDots, written } from '../values.ts';
+import { inNamespace, type PodSet, type Port } from '../rules.ts';
+import { anyOverlap, partsOf, requirementsOf, withoutDots, written } from '../values.ts';
 import type { Workload, Workloads } from '../workloads.ts';
+import { type Group, type GroupRule, readGroup } from './former-groups.ts';
 import { cidrsOfSubnet, prefix } from './networks.ts';
 
 const annotation = `${prefix}security_groups`;
@@ -24,8 +25,8 @@ const groupsOf = ({ annotations }: Workload): readonly string[] => annotations.a
 export function migrateSecurityGroups(
   migration: Migration,
   workloads: Workloads,
-): ReadonlyMap<Source, readonly PodSet[]> {
-  const selected = new Map<Source, PodSet[]>();
+): ReadonlyMap<Group, readonly PodSet[]> {
+  const selected = new Map<Group, PodSet[]>();
   const members = new Map<string, Workload[]>();
   for (const workload of workloads.all) {
     const field = workload.annotations.at(annotation);
@@ -40,7 +41,10 @@ export function migrateSecurityGroups(
   const withPolicies = new Set(
     migration.of('NetworkPolicy', /^networking\.k8s\.io$/).map(({ namespace }) => namespace),
   );
-  for (const group of migration.of('SecurityGroup')) {
+  const all = migration.of('SecurityGroup').map(readGroup);
+  const byName = new Map(all.map((each) => [each.from.name, each]));
+  for (const read of all) {
+    const group = read.from;
     const { name, spec } = group;
     const own = members.get(name) ?? [];
     if (own.length === 0) {
@@ -48,10 +52,8 @@ export function migrateSecurityGroups(
       continue;
     }
     // The rules of all groups of a pod are in one order.
-    const beside = [...new Set(own.flatMap(groupsOf))].flatMap(
-      (other) => migration.named('SecurityGroup', other) ?? [],
-    );
-    const [ingress, egress] = directions.map((direction) => rulesOf(migration, group, direction, beside, namespacesOf));
+    const beside = [...new Set(own.flatMap(groupsOf))].flatMap((other) => byName.get(other) ?? []);
+    const [ingress, egress] = directions.map((direction) => rulesOf(migration, read, direction, beside, namespacesOf));
     spec.explain({ tier: 'A pod accepts what any of its SecurityGroups allows.' }, true);
     for (const namespace of namespacesOf(name)) {
       const podSelector = workloads.selectorFor(own.filter((each) => each.namespace === namespace));
@@ -62,7 +64,7 @@ export function migrateSecurityGroups(
         );
         continue;
       }
-      getOrCreate(selected, group, () => []).push({ ...inNamespace(namespace), pods: requirementsOf(podSelector) });
+      getOrCreate(selected, read, () => []).push({ ...inNamespace(namespace), pods: requirementsOf(podSelector) });
       const actual = migration.add(
         'SecurityGroup',
         groupNamed(name),
@@ -84,92 +86,62 @@ export function migrateSecurityGroups(
 /** The rules of one direction, joined by their ports. Kube-OVN drops what no rule allows, and so does Subnetes. */
 function rulesOf(
   migration: Migration,
-  group: Source,
+  { from, rules }: Group,
   direction: Direction,
-  beside: readonly Source[],
+  beside: readonly Group[],
   namespacesOf: (group: string) => readonly string[],
 ): readonly Fields[] {
-  const list = ({ spec }: Source): Field => spec.at(`${direction}Rules`);
-  const members = (name: string): readonly Fields[] =>
-    namespacesOf(name).map((namespace) => ({ group: groupNamed(name), namespace }));
-  const byPorts = new Map<string, Map<string, Fields>>();
-  const allow = (ports: string, peers: readonly Fields[]): void => {
-    for (const peer of peers) getOrCreate(byPorts, ports, () => new Map()).set(JSON.stringify(peer), peer);
-  };
-  if (group.spec.at('allowSameGroupTraffic').flag()) allow('all', members(group.name));
-  const allowing = beside.flatMap((each) => list(each).items()).filter((each) => each.at('policy').value === 'allow');
-  const amongThemselves = beside.some(({ spec }) => spec.at('allowSameGroupTraffic').value === true);
+  const byPorts = new Map<string, { readonly ports: readonly Port[]; readonly peers: Map<string, Fields> }>();
+  const allowing = beside
+    .flatMap((each) => each.rules)
+    .filter((each) => each.direction === direction && each.action === 'allow');
   const hasIPv6 = migration.of('Subnet').some((subnet) => cidrsOfSubnet(subnet).some((cidr) => isIPv6Text(cidr)));
-  for (const rule of list(group).items()) {
-    if (rule.at('policy').oneOf('allow') === undefined) {
-      const isDropped = ['drop', 'deny'].includes(rule.at('policy').peek) && !amongThemselves;
-      if (isDropped && !allowing.some((other) => isBefore(rule, other) && mayMeet(rule, other)))
-        rule.unneeded('What no rule allows is dropped.');
-      else rule.leave('Rules of a SecurityGroup only allow. Write a ClusterNetworkPolicy that denies this.', true);
+  for (const rule of rules.filter((each) => each.direction === direction)) {
+    const { field, action, group, cidrs, ports } = rule;
+    if (action !== 'allow') {
+      if (action && !allowing.some((other) => mayOverrule(rule, other)))
+        field.unneeded('What no rule allows is dropped.');
+      else field.leave('Rules of a SecurityGroup only allow. Write a ClusterNetworkPolicy that denies this.', true);
       continue;
     }
-    const isGroup = rule.at('remoteType').oneOf('securityGroup', 'address') === 'securityGroup';
-    const remote = isGroup ? rule.at('remoteSecurityGroup').text() : '';
-    const peers = isGroup ? members(remote) : cidrsOf(rule.at('remoteAddress')).map((cidr) => ({ cidr }));
-    rule.without('remoteType names the other one.', isGroup ? 'remoteAddress' : 'remoteSecurityGroup');
-    rule.without('Rules that allow have no order.', 'priority');
-    if (isGroup && hasIPv6 && rule.at('ipVersion').isSet)
-      rule.at('ipVersion').leave('A rule about a group applies to both families.', true);
-    else rule.without('The addresses show it.', 'ipVersion');
-    for (const key of ['sourcePortRangeMin', 'sourcePortRangeMax']) rule.at(key).oneOf(0);
-    const ports = portsOf(rule);
-    if (ports === undefined || rule.rest.length > 0) leaveRule(rule, 'less', 'It has no ports.');
+    const isGroup = group !== undefined;
+    const peers = isGroup
+      ? namespacesOf(group).map((namespace) => ({ group: groupNamed(group), namespace }))
+      : cidrs.map((cidr) => ({ cidr }));
+    field.without('remoteType names the other one.', isGroup ? 'remoteAddress' : 'remoteSecurityGroup');
+    field.without('Rules that allow have no order.', 'priority');
+    if (isGroup && hasIPv6 && field.at('ipVersion').isSet)
+      field.at('ipVersion').leave('A rule about a group applies to both families.', true);
+    else field.without('The addresses show it.', 'ipVersion');
+    if (ports?.every(({ protocol }) => protocol === 'ICMP'))
+      field.without('This protocol has no ports.', 'portRangeMin', 'portRangeMax');
+    if (ports === undefined || field.rest.length > 0) leaveRule(field, 'less', 'It has no ports.');
     else if (peers.length === 0)
-      rule.leave(isGroup ? `These files have no pods of SecurityGroup ${remote}.` : 'It has no address.', 'less');
-    else allow(ports, peers);
+      field.leave(isGroup ? `These files have no pods of SecurityGroup ${group}.` : 'It has no address.', 'less');
+    else
+      for (const peer of peers)
+        getOrCreate(byPorts, nameOf(ports), () => ({ ports, peers: new Map() })).peers.set(JSON.stringify(peer), peer);
   }
-  const found = [...byPorts].flatMap(([ports, all]) =>
+  const found = [...byPorts].flatMap(([name, { ports, peers: all }]) =>
     partsOf([...all.values()], mostPeers).map((peers, part) =>
-      written({
-        name: `${ports}${part === 0 ? '' : `-part-${part + 1}`}`,
-        peers,
-        ports: ports === 'all' ? undefined : [portNamed(ports)],
-      }),
+      written({ name: `${name}${part === 0 ? '' : `-part-${part + 1}`}`, peers, ports }),
     ),
   );
   if (found.length > mostRules)
-    list(group).leave(
-      `A SecurityGroup has at most ${mostRules} rules in one direction. Write the others into a second one: groups add up.`,
-      'less',
-    );
+    from.spec
+      .at(`${direction}Rules`)
+      .leave(
+        `A SecurityGroup has at most ${mostRules} rules in one direction. Write the others into a second one: groups add up.`,
+        'less',
+      );
   return found.slice(0, mostRules);
 }
 
-/** The smaller number wins. What comes after all that is allowed is dropped anyway. */
-const isBefore = (rule: Field, other: Field): boolean =>
-  !(Number(rule.at('priority').value) > Number(other.at('priority').value));
+/** Whether a rule may decide about a packet before another one does. Without a priority, either may come first. */
+const mayOverrule = (rule: GroupRule, other: GroupRule): boolean =>
+  !(rule.priority > other.priority) &&
+  (rule.cidrs.length === 0 || other.cidrs.length === 0 || anyOverlap(rule.cidrs, other.cidrs));
 
-/** Whether two rules may be about one packet. */
-function mayMeet(rule: Field, other: Field): boolean {
-  const [left, right] = [rule, other].map((each) =>
-    each.at('remoteType').value === 'securityGroup' ? [] : peekCidrs(each.at('remoteAddress')),
-  );
-  return left!.length === 0 || right!.length === 0 || anyOverlap(left!, right!);
-}
-
-/** The ports of a rule, as the name of ours: `all`, `icmp`, `tcp-443` or `tcp-8000-8100`. */
-function portsOf(rule: Field): string | undefined {
-  const name = rule.at('protocol').oneOf('all', 'icmp', 'tcp', 'udp') ?? 'all';
-  if (name === 'all' || name === 'icmp') {
-    rule.without('This protocol has no ports.', 'portRangeMin', 'portRangeMax');
-    return name;
-  }
-  const first = Math.max(rule.at('portRangeMin').number() ?? 0, 1);
-  const last = rule.at('portRangeMax').number() ?? 0;
-  if (last < first) return undefined;
-  return first === 1 && last === 65_535 ? name : last > first ? `${name}-${first}-${last}` : `${name}-${first}`;
-}
-
-function portNamed(name: string): Fields {
-  const [protocol = '', port, endPort] = name.split('-');
-  return {
-    protocol: protocol.toUpperCase(),
-    ...(port === undefined ? {} : { port: Number(port) }),
-    ...(endPort === undefined ? {} : { endPort: Number(endPort) }),
-  };
-}
+/** The name of our rule for some ports: `all`, `icmp`, `tcp-443` or `tcp-8000-8100`. */
+const nameOf = ([first]: readonly Port[]): string =>
+  first ? [first.protocol.toLowerCase(), first.port ?? [], first.endPort ?? []].flat().join('-') : 'all';

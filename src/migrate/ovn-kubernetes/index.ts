@@ -1,16 +1,15 @@
 /** OVN-Kubernetes' objects and annotations as objects of Subnetes. */
 
 import { hasRequirements, selects } from '../../model/kubernetes/selector.ts';
-import { canonicalName } from '../../model/policies/domain-names.ts';
 import { migrateAttachments } from '../additional-networks.ts';
 import { migrateAdminPolicies } from '../admin-network-policies.ts';
 import { newJoinCidrs } from '../cluster-peers.ts';
-import { type ClusterPolicy, type ClusterRule, leaveRule } from '../cluster-policies.ts';
-import type { Field, Fields, Source } from '../field.ts';
+import type { Fields, Source } from '../field.ts';
 import type { Migration, Plugin } from '../migration.ts';
-import { inNamespace, kubernetesTier, type Peer, type Policy, type Port, type Rule, type Tier } from '../rules.ts';
-import { cidrsOf, everywhere, nameLabel, namespacesNamed, noBgp, numbered, peekCidrs, writeEvpn } from '../values.ts';
-import { migrateLimits, Workloads } from '../workloads.ts';
+import { kubernetesTier } from '../rules.ts';
+import { cidrsOf, everywhere, nameLabel, noBgp, numbered, writeEvpn } from '../values.ts';
+import { migrateLimits, workloadsOf } from '../workloads.ts';
+import { firewallPolicy, firewallTier, readFirewall } from './firewalls.ts';
 import { migrateNetworks } from './networks.ts';
 
 const externalRoute = 'Create a Gateway with these external.nextHops, and an Egress that selects the pods.';
@@ -44,13 +43,14 @@ export const ovnKubernetes: Plugin = {
     'routing-external-gws': externalRoute,
   },
   convert(migration) {
-    const workloads = new Workloads(migration);
+    const workloads = workloadsOf(migration);
     migrateAttachments(migration, workloads, migrateNetworks(migration));
-    migrateAdminPolicies(migration, { admin: migration.of('EgressFirewall').map(firewallOf) });
+    const firewalls = migration.of('EgressFirewall').map(readFirewall);
+    migrateAdminPolicies(migration, { admin: firewalls.map(firewallPolicy) });
     for (const qos of migration.of('EgressQoS')) migrateQos(migration, qos);
     migrateLimits(migration, workloads);
     listHostNetwork(migration);
-    migration.former = { tiers: [firewallTier(migration.of('EgressFirewall')), kubernetesTier] };
+    migration.former = { tiers: [firewallTier(firewalls), kubernetesTier] };
   },
 };
 
@@ -76,97 +76,6 @@ function listHostNetwork(migration: Migration): void {
         `It no longer admits nodes and pods with hostNetwork, such as routers. For these, add an ipBlock with the join network, ${newJoinCidrs(migration).join(' and ')}.`,
         'less',
       );
-}
-
-/** The firewalls as the plugin enforces them, apart from domain names. */
-function firewallTier(firewalls: readonly Source[]): Tier {
-  const policies = firewalls.map(
-    (from): Policy => ({
-      from,
-      name: from.name,
-      namespace: from.namespace,
-      subjects: [inNamespace(from.namespace)],
-      isolates: [],
-    }),
-  );
-  const rules = policies.flatMap((policy) =>
-    policy.from.spec
-      .at('egress')
-      .items()
-      .map((field): Rule => {
-        const selector = field.at('to', 'nodeSelector').peekSelector;
-        const peers: readonly Peer[] = selector
-          ? [{ type: 'nodes', selector }]
-          : peekCidrs(field.at('to', 'cidrSelector')).map((cidr) => ({
-              type: 'networks',
-              cidr,
-              except: [],
-              isOutside: true,
-            }));
-        const passes = field.at('type').peek === 'Allow';
-        return {
-          policy,
-          field,
-          direction: 'egress',
-          allows: false,
-          passes,
-          subjects: policy.subjects,
-          peers,
-          ports: portsOf(field),
-        };
-      }),
-  );
-  return { policies, rules };
-}
-
-/** An EgressFirewall says nothing about traffic between pods, and its first match wins. What it allows, NetworkPolicies may still deny. */
-function firewallOf(from: Source): ClusterPolicy {
-  const toPods = { name: 'pods', action: 'Pass', peers: [{ namespaces: {} }], ports: [] };
-  const rules = from.spec.at('egress').items().flatMap(firewallRule);
-  if (rules.some(({ action }) => action === 'Accept'))
-    from.note(
-      'Pods now reach its domain names even where a NetworkPolicy forbids it: a rule for names can only accept. If that is too much, select fewer pods in spec.subject of the ClusterNetworkPolicy.',
-      true,
-    );
-  const subject = { namespaces: namespacesNamed([from.namespace]) };
-  return { name: `egress-${from.namespace}`, from, subject, egress: [toPods, ...rules] };
-}
-
-const portsOf = (rule: Field): readonly Port[] =>
-  rule
-    .at('ports')
-    .items()
-    .map((each) => ({
-      protocol: each.at('protocol').oneOf('TCP', 'UDP', 'SCTP') ?? '',
-      port: each.at('port').number() || undefined,
-    }));
-
-/** Nothing, if no rule of a ClusterNetworkPolicy says the same. */
-function firewallRule(rule: Field, index: number): readonly ClusterRule[] {
-  const type = rule.at('type').oneOf('Allow', 'Deny');
-  const ports = portsOf(rule);
-  const to = rule.at('to');
-  const domainName = canonicalName(to.at('dnsName').text());
-  const nodes = domainName === '' ? to.at('nodeSelector').selector() : undefined;
-  const networks = domainName === '' && !nodes ? cidrsOf(to.at('cidrSelector')) : [];
-  const hasPeer = domainName !== '' || nodes !== undefined || networks.length > 0;
-  const name = `rule-${index + 1}`;
-  if (!type || !hasPeer || ports.some(({ protocol }) => protocol === '') || rule.rest.length > 0)
-    leaveRule(rule, type !== 'Allow' || 'less', 'It needs a type, a destination, and a protocol for each port.');
-  else if (domainName === '')
-    return [{ name, action: type === 'Deny' ? 'Deny' : 'Pass', peers: [nodes ? { nodes } : { networks }], ports }];
-  else if (type === 'Deny')
-    rule.leave(
-      `Names can only be allowed. To deny ${domainName}, allow the names that pods need, and deny the rest.`,
-      true,
-    );
-  else if (!domainName.includes('.')) rule.leave(`A name needs a dot. Write the whole name of ${domainName}.`, 'less');
-  else {
-    if (domainName.startsWith('*.'))
-      rule.note(`${domainName} now also allows names of more levels: a.b${domainName.slice(1)}.`, true);
-    return [{ name, action: 'Accept', peers: [{ domainNames: [domainName] }], ports }];
-  }
-  return [];
 }
 
 /** The highest DSCP value that a QoSPolicy can set, the most rules that it has, and the most policies that apply to a pod. */

@@ -314,3 +314,55 @@ describe('a migration names, or avoids, the change', () => {
     ]);
   });
 });
+
+describe('a migration marks', () => {
+  const policy = cilium('ingress: [{}]');
+  const release = (values: string): string =>
+    object('helm.toolkit.fluxcd.io/v2', 'HelmRelease', 'a', `spec: {values: {${values}}}`);
+  const settings = (data: string): string => object('v1', 'ConfigMap', 'cilium-config', `data: {${data}}`);
+  const reference = 'apiVersion: cilium.io/v2, kind: CiliumNetworkPolicy, name: a';
+  const marksOf = ({ remainders }: Migrated): string =>
+    remainders.flatMap(({ opens, closes }) => [opens ? 'more' : [], closes ? 'less' : []].flat()).join(' ');
+
+  for (const [what, marks, ...lines] of [
+    ["a policy in a chart's values", 'more less', release(`extraObjects: [${policy}]`)],
+    ['a policy in a text', 'more less', release('raw: "kind: CiliumNetworkPolicy\\napiVersion: cilium.io/v2"')],
+    [
+      'a generated policy',
+      'more less',
+      object('kyverno.io/v1', 'ClusterPolicy', 'a', `spec: {rules: [{generate: {${reference}, data: {spec: {}}}}]}`),
+    ],
+    ['no reference to a policy', '', release(`waitFor: {${reference}}`)],
+    ["a chart's own policies", 'more less', release('networkPolicy: {flavor: cilium}')],
+    ['enforcement for all pods', 'more', release('policyEnforcementMode: always')],
+    [
+      "a user of Cilium's proxy",
+      'less',
+      object('networking.k8s.io/v1', 'Ingress', 'a', 'spec: {ingressClassName: cilium}'),
+    ],
+    ['no enforcement', 'less', settings('enable-policy: never')],
+    ['the audit mode', 'less', settings('policy-audit-mode: "true"')],
+    ['no usual setting', '', settings('enable-policy: default, policy-audit-mode: "false"')],
+    ['an empty list of peers', 'less', cilium('ingress: [{fromEndpoints: [], toPorts: [{ports: [{port: "80"}]}]}]')],
+    [
+      'a label that Cilium ignores',
+      'more less',
+      cilium('ingress: [{fromEndpoints: [{matchLabels: {statefulset.kubernetes.io/pod-name: db-0}}]}]'),
+    ],
+    ['two versions of a policy', 'more less', policy, cilium('egress: [{}]')],
+  ] as const)
+    it(what, () => assert.equal(marksOf(migrate('cilium', objects(...lines))), marks));
+
+  it('a chart as unknown', () =>
+    assert.match(migrate('calico', objects(release(''))).remainders[0]!.reason, /not rendered/));
+
+  it('a policy of Calico that may be for nodes', () => {
+    const ofNodes = object(
+      'projectcalico.org/v3',
+      'GlobalNetworkPolicy',
+      'a',
+      'spec: {selector: has(uplink), types: [Egress]}',
+    );
+    assert.equal(marksOf(migrate('calico', objects(ofNodes))), 'more');
+  });
+});

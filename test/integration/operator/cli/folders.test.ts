@@ -118,9 +118,44 @@ describe('a folder of manifests', function () {
     assert.match(said, /Secret keys of Flux's postBuild is not applied/);
   });
 
+  it('follows ApplicationSets, and names all that it does not read', async () => {
+    const set = (name: string, generator: string, path: string, namespace: string): string =>
+      object(
+        'argoproj.io/v1alpha1',
+        'ApplicationSet',
+        name,
+        `generators: [{${generator}}], template: {spec: {source: {path: "${path}"}, destination: {namespace: "${namespace}"}}}`,
+      );
+    await write({
+      'k8s/teams.yaml': set(
+        'teams',
+        'git: {directories: [{path: k8s/teams/*}]}',
+        '{{ .path.path }}',
+        '{{.path.basename}}',
+      ),
+      'k8s/teams/red/ban.yaml': ban,
+      'k8s/teams/blue/ban.yaml': ban,
+      'k8s/listed.yaml': set('listed', 'list: {elements: [{team: green}]}', 'k8s/teams/red', '{{team}}'),
+      'k8s/fleet.yaml': set('fleet', 'clusters: {}', 'k8s/teams/red', '{{name}}'),
+      'k8s/apps.yaml': flux('apps', 'path: ./apps'),
+      'k8s/more.jsonnet': '{}',
+      'k8s/values.yaml': 'policyAuditMode: true',
+    });
+    const said = run('migrate cilium k8s');
+    assert.deepEqual(said.match(/(?<=metadata\.name: )\w+/g)?.sort(), ['blue', 'green', 'red'], said);
+    assert.match(said, /ApplicationSet fleet is not applied.*also deploys \.\/apps.*not read: k8s\/more\.jsonnet/s);
+    assert.match(said, /values\.yaml.*allows less.*drops nothing/);
+  });
+
   it('stops and names the command if it cannot be built', async () => {
     await write({ 'app/kustomization.yaml': 'resources: [missing.yaml]' });
     assert.match(run('lint app'), /^1 .*kubectl can't build app: .*missing\.yaml.*kubectl kustomize app \| subnetes/s);
+    await write({
+      'db/kustomization.yaml': 'helmCharts: [{name: db}]',
+      'chart/Chart.yaml': '{apiVersion: v2, name: db, version: 1.0.0}',
+    });
+    assert.match(run('migrate cilium db'), /^1 .*kubectl kustomize --enable-helm db \|/s);
+    assert.match(run('migrate cilium chart'), /^1 .*helm template CHART/s);
     await rm(join(cwd, 'kubectl'));
     assert.match(run('lint app'), /^1 .*neither kustomize nor kubectl.*kubectl kustomize app \| subnetes/s);
   });
