@@ -180,7 +180,8 @@ function pathText({ by, through, gateways, destinations, waiting }: EgressPath):
   return `Gateway ${gateways.map(({ name }) => name).join(', ')}${cause}${to}${waiting ? ' once a Gateway is ready' : ''}`;
 }
 
-function policiesOf(world: World<Inputs>, pod: string): PodNetwork['policies'] {
+/** The NetworkPolicies and SecurityGroups that limit a pod. */
+export function policiesOf(world: World<Inputs>, pod: string): PodNetwork['policies'] {
   const of = (direction: 'ingress' | 'egress'): readonly string[] =>
     isolatedBy(world, pod, direction).map(([kind, key]) => `${kind} ${key}`);
   return { ingress: of('ingress'), egress: of('egress') };

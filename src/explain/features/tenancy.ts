@@ -2,9 +2,11 @@
 
 import type { VpcClaimStatus } from '../../api/generated/types.ts';
 import { isUnmanaged } from '../../model/addressing/unmanaged.ts';
-import { claimedAddresses, ipsOfSubnet } from '../../model/indexes.ts';
+import { claimedAddresses, floatingByTarget, ipsOfSubnet, targetKey, targetOf } from '../../model/indexes.ts';
+import { selects } from '../../model/kubernetes/selector.ts';
 import { firstNames } from '../../model/verdict.ts';
 import { grantsOfNamespace, partName } from '../../model/vpc-claims.ts';
+import { policiesOf } from '../../preview/pod-network.ts';
 import { cloudUseOf, ipsOfPod, ratesText } from '../../preview/private-cloud.ts';
 import { podKeyOf } from '../../topology/addressing/ip.ts';
 import { conditionOf, splitId } from '../causes.ts';
@@ -32,6 +34,7 @@ export const tenancyView: FeatureView<
       namespace,
       class: status?.class,
       vpc: status?.vpc,
+      subnets: (status?.subnets ?? []).flatMap(({ subnet }) => subnet ?? []),
     }));
     const details = [...objects.keys()]
       .map((id) => [id, detailsOf(cluster, id)] as const)
@@ -115,10 +118,7 @@ function ofPod({ world, hidden }: KnownCluster, key: string): readonly Detail[] 
         ],
       ),
       claim,
-      [
-        'not shown',
-        `policies and floating addresses: kubectl -n ${world.get('Pod', key)!.meta.namespace} get networkpolicies,ips`,
-      ],
+      ...(ips.length > 0 ? ofOwnObjects(world, key) : []),
     ];
   const { forwards, floating, rates } = cloudUseOf(world, key);
   return [
@@ -134,6 +134,34 @@ function ofPod({ world, hidden }: KnownCluster, key: string): readonly Detail[] 
           `MAC ${spec.mac} in Unmanaged Subnet ${spec.subnet}, where no policy applies`,
         ],
       ),
+  ];
+}
+
+/** What the objects of a pod's namespace say about it. */
+function ofOwnObjects(world: KnownCluster['world'], key: string): readonly Detail[] {
+  const { meta, labels } = world.get('Pod', key)!;
+  const floatingOf = (targets: readonly string[]): string =>
+    targets
+      .flatMap((target) => world.list(floatingByTarget, target))
+      .map((each) => world.get('IP', each)!)
+      .flatMap((ip) => (ip.translatedTo?.length ? claimedAddresses(ip) : []))
+      .join(', ');
+  const ips = ipsOfPod(world, key).map((each) => world.get('IP', each)!);
+  const shared = floatingOf(
+    ips
+      .flatMap(({ spec }) => world.list(ipsOfSubnet, spec.subnet))
+      .map((each) => world.get('IP', each)!)
+      .filter((ip) => ip.meta.namespace === meta.namespace && selects(ip.spec.virtual?.podSelector, labels))
+      .map((ip) => targetKey('IP', meta.namespace, ip.meta.name)),
+  );
+  const policies = policiesOf(world, key);
+  const none = 'no policy of its namespace selects it';
+  return [
+    ['floating', floatingOf(ips.map(targetOf))],
+    ['floating', shared && `${shared}, while it holds the virtual IP`],
+    ['incoming', policies.ingress.join(', ') || none],
+    ['outgoing', policies.egress.join(', ') || none],
+    ['not shown', "the network admin's policies and ways out"],
   ];
 }
 

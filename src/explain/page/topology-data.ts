@@ -141,6 +141,8 @@ export interface ClaimEntry extends Entry {
   readonly class?: string | undefined;
   /** Absent while it is refused. */
   readonly vpc?: string | undefined;
+  /** The names of its Subnets. */
+  readonly subnets: readonly string[];
 }
 
 /** One fact about an object, in plain text. */

@@ -120,8 +120,9 @@ function statusOf(world: World<Inputs>, { meta, granted, isGrantUnwritten }: Cla
     subnetsUsed:
       granted && offer && `${world.derive(holdingsOf, meta.namespace).subnets.size} of ${offer.limits.subnets}`,
     ranges: others.length === 0 ? first : `${first}, ${others.length} more`,
-    subnets: granted?.ranges.map((ranges) => {
+    subnets: granted?.ranges.flatMap((ranges) => {
       const subnet = partName(meta, ranges.name);
+      if (meta.deleting && !world.get('Subnet', subnet)) return [];
       const { ipv4, ipv6 } = world.get('Usage', subnet) ?? {};
       return { ...ranges, subnet, ipv4, ipv6 };
     }),

@@ -59,7 +59,9 @@ describe('a tenant', () => {
     assert.deepEqual(details('Pod/atelier/painter-0'), {
       eth0: '10.64.0.2, fd00:10:64::2 of Subnet atelier--main--pods',
       claim: 'atelier/main',
-      'not shown': 'policies and floating addresses: kubectl -n atelier get networkpolicies,ips',
+      incoming: 'no policy of its namespace selects it',
+      outgoing: 'no policy of its namespace selects it',
+      'not shown': "the network admin's policies and ways out",
     });
     assert.match(
       JSON.stringify(details('VpcClaim/atelier/main')),
@@ -68,6 +70,27 @@ describe('a tenant', () => {
     assert.deepEqual(
       ownAddresses(own).holders.map(({ address }) => address),
       ['10.64.0.2', 'fd00:10:64::2'],
+    );
+  });
+
+  it('reads the policies and floating addresses of a pod', () => {
+    const { now } = History.of(
+      ...campus,
+      'Gateway edge {vpc: default, external: {subnet: campus}}',
+      'Pod t/a {nodeName: n1}',
+      'NetworkPolicy t/closed {podSelector: {}, policyTypes: [Ingress]}',
+      'IP t/public {subnet: campus, addresses: [192.0.2.80], floating: true, target: {kind: Pod, name: a}}',
+    );
+    const details = ({ objects }: typeof now, namespace: string, pod: string) => {
+      const own = observe([...objects.values()].filter(({ metadata }) => metadata.namespace === namespace));
+      return Object.fromEntries(why(own, `Pod/${namespace}/${pod}`, new Set(['Subnet']))?.details ?? []);
+    };
+    const { floating, incoming } = details(now, 't', 'a');
+    assert.match(String(floating), /^192\.0\.2\.80/);
+    assert.equal(incoming, 'NetworkPolicy t/closed');
+    assert.equal(
+      details(simulate(example('20-private-cloud')), 'branch', 'router-0').floating,
+      '198.18.220.50, while it holds the virtual IP',
     );
   });
 

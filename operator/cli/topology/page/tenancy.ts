@@ -10,10 +10,7 @@ const row = (cells: readonly string[]): string => `<div class="row" role="row">$
 /** A row for each claim that has one of these Subnets. */
 export function claimRows(view: View, vpc: string, subnets: readonly { readonly name: string }[]): readonly string[] {
   return (view.model.picture.claims ?? [])
-    .filter(
-      (claim) =>
-        claim.vpc === vpc && subnets.some(({ name }) => name.startsWith(`${claim.namespace}--${claim.name}--`)),
-    )
+    .filter((claim) => claim.vpc === vpc && subnets.some(({ name }) => claim.subnets.includes(name)))
     .map((claim) =>
       row([
         empty.repeat(4),
