@@ -5,6 +5,7 @@ import type { Family } from '../net/address.ts';
 import { formatCidr, parseCidr } from '../net/cidr.ts';
 import type { Uuid } from '../ovsdb/index.ts';
 import type { AnswerPort } from '../topology/services/gateway-endpoints.ts';
+import { routerPortName } from './names.ts';
 import { answeringPodsOf, groupName, ipOf, type Northbound, uuidOf } from './rows.ts';
 
 /** The ports of the pods that leave through an Egress. */
@@ -51,6 +52,10 @@ export const answersOf = (
   family: Family,
 ): string =>
   `${ipOf(family)}.src == $${groupName(answeringPodsOf(context, gateway, protocol, port))}_${ipOf(family)} && ${protocol.toLowerCase()}.src == ${port}`;
+
+/** What the pods of a Subnet forward from some networks. Routes can overlap, so a source alone does not tell the Subnet. */
+export const forwardedFrom = (subnet: string, family: Family, networks: readonly string[]): string =>
+  `inport == "${routerPortName(subnet)}" && ${ipOf(family)}.src == {${networks.join(', ')}}`;
 
 /** What to add to a match, so that it is about these destinations only; `undefined` means all. */
 export const towards = (family: Family, networks: readonly string[] | undefined): string =>

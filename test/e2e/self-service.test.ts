@@ -272,7 +272,7 @@ describe('self-service networks', function () {
           );
   });
 
-  it('a pod forwards for a route in both families, and cannot send as its neighbour', async () => {
+  it('a pod forwards for a route in both families, also to the outside, and cannot send as its neighbour', async () => {
     const hops = await inShop(10);
     const behind = ['10.200.0.5', 'fd00:200::5'];
     await teamApplies('IP', 'shop/vpn', {
@@ -296,7 +296,16 @@ describe('self-service networks', function () {
     const neighbours = await inShop(77);
     await changeAddresses(vpn.from, 'add', neighbours);
     const program =
-      'import socket, sys; socket.create_connection((sys.argv[2], int(sys.argv[3])), float(sys.argv[4]), (sys.argv[1], 0)).recv(9)';
+      'import socket, sys; print(socket.create_connection((sys.argv[2], int(sys.argv[3])), float(sys.argv[4]), (sys.argv[1], 0)).recv(99))';
+    const [outside] = (await claimStatus()).addresses!;
+    await eventually('a host behind the pod leaves as the Gateway', patience, () =>
+      vpn.from('/usr/bin/python3', ['-c', program, behind[0]!, '192.0.2.1', String(port), '2']).then(
+        (answer) => JSON.stringify(answer).includes(outside!),
+        () => false,
+      ),
+    );
+    await host.from('ip', ['route', 'add', behind[0]!, 'via', outside!]);
+    await assertBlocked('the way in', tcp(host.from, behind[0], port), tcp(web.from, behind[0], port));
     for (const [index, address] of [web.ipv4!, web.ipv6!].entries()) {
       const as =
         (source: string): Probe =>

@@ -62,7 +62,7 @@ export const egressesOfVpc: Derivation<Inputs, readonly PlacedEgress[]> = {
 };
 
 /** Those that select pods of a namespace. */
-const egressesOfNamespace: Derivation<Inputs, readonly PlacedEgress[], [vpc: string, namespace: string]> = {
+export const egressesOfNamespace: Derivation<Inputs, readonly PlacedEgress[], [vpc: string, namespace: string]> = {
   name: 'egressesOfNamespace',
   compute(world, vpc, namespace) {
     const labels = world.get('Namespace', namespace)?.labels;

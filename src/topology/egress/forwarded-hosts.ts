@@ -1,0 +1,53 @@
+/** The hosts behind the pods and machines of a Subnet that forward. They leave through the Gateways of that Subnet, or not at all. */
+
+import type { Inputs } from '../../model/facts.ts';
+import type { Family } from '../../net/address.ts';
+import { type Cidr, formatCidr, isInRanges, outermost, parseCidr, without } from '../../net/cidr.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { holderOfAddress } from '../addressing/ip-findings.ts';
+import { subnetNetwork } from '../addressing/subnets.ts';
+import { forwardedByHop } from '../peerings/forwarding.ts';
+import { egressOf } from './egress.ts';
+import { egressesOfNamespace } from './selected-pods.ts';
+
+/** Their networks in one family. */
+export interface ForwardedHosts {
+  readonly family: Family;
+  /** Those that the Gateways take. */
+  readonly leaving: readonly string[];
+  /** The others, which must not leave by the nodes instead. */
+  readonly staying: readonly string[];
+}
+
+const parsed = (texts: readonly string[]): readonly Cidr[] => texts.flatMap((text) => parseCidr(text) ?? []);
+
+/** The hosts of a Subnet; none if it leaves by the nodes. */
+export const forwardedHostsOf: Derivation<Inputs, readonly ForwardedHosts[], [subnet: string]> = {
+  name: 'forwardedHostsOf',
+  compute(world, name) {
+    const { vpc, families = [] } = world.derive(subnetNetwork, name) ?? {};
+    const egress = world.derive(egressOf, name);
+    if (vpc === undefined || !egress || egress.mode === 'Distributed') return [];
+    return families.flatMap(({ family, cidr }) => {
+      const hops = [...world.derive(forwardedByHop, vpc)].filter(([hop]) => isInRanges([cidr], hop));
+      const all = outermost(hops.flatMap(([, networks]) => parsed(networks))).filter((each) => each.family === family);
+      if (all.length === 0) return [];
+      // Nobody may pose as a Gateway or as its neighbour.
+      const outside = egress.gateways.flatMap((gateway) => {
+        const { subnet } = world.get('Gateway', gateway.name)!.spec.external;
+        return parsed(world.get('Subnet', subnet)?.spec.cidrs ?? []);
+      });
+      const barred = hops.flatMap(([hop, networks]) => (hasEgress(world, vpc, name, hop) ? parsed(networks) : []));
+      const hasWay = outside.some((each) => each.family === family);
+      const leaving = hasWay ? all.flatMap((range) => without(range, [...outside, ...barred])) : [];
+      const staying = all.flatMap((range) => without(range, leaving));
+      return [{ family, leaving: leaving.map(formatCidr), staying: staying.map(formatCidr) }];
+    });
+  },
+};
+
+/** Whether an Egress selects the namespace of a next hop. Its pod could escape that Egress by sending as one of the hosts. */
+function hasEgress(world: World<Inputs>, vpc: string, subnet: string, hop: string): boolean {
+  const key = holderOfAddress(world, subnet, hop);
+  return key !== undefined && world.derive(egressesOfNamespace, vpc, world.get('IP', key)!.meta.namespace).length > 0;
+}
