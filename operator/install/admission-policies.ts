@@ -156,7 +156,7 @@ function claimPolicies(): readonly Manifest[] {
     }),
     ...policy('subnetes-admin-networks', {
       api: { ...ours, operations: ['UPDATE'] },
-      resources: partKinds.map((kind) => kinds[kind].plural),
+      resources: [...partKinds.map((kind) => kinds[kind].plural), kinds.LoadBalancerIPPool.plural],
       matchConditions: [
         { name: 'is-controller', expression: `request.userInfo.username == '${userName(serviceAccounts.controller)}'` },
       ],

@@ -12039,6 +12039,7 @@ rules:
       - providernetworks
       - vpcclasses
       - vpcclaims
+      - loadbalancerippools
     verbs:
       - patch
   - apiGroups:
@@ -12672,6 +12673,7 @@ spec:
           - subnets
           - gateways
           - vpcs
+          - loadbalancerippools
   matchConditions:
     - name: is-controller
       expression: request.userInfo.username == 'system:serviceaccount:subnetes-system:controller'

@@ -58,8 +58,8 @@ export const controllerRules: readonly PolicyRule[] = [
     partKinds.map((kind) => kinds[kind].plural),
     ['create', 'delete', 'patch'],
   ),
-  // Their finalizers, and spec.allocated of a claim.
-  ours(plurals([kinds.ProviderNetwork, kinds.VpcClass, kinds.VpcClaim]), ['patch']),
+  // Their finalizers, spec.allocated of a claim, and a pool's note for backups.
+  ours(plurals([kinds.ProviderNetwork, kinds.VpcClass, kinds.VpcClaim, kinds.LoadBalancerIPPool]), ['patch']),
   core(['namespaces', 'nodes', 'pods', 'services'], read),
   // The condition NetworkUnavailable of a node whose agent is away, and the label of BGP speakers.
   core(['nodes/status'], ['patch']),

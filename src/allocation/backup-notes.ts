@@ -3,22 +3,41 @@
 import type { IPFacts } from '../model/addressing/ip-facts.ts';
 import { isUnmanaged } from '../model/addressing/unmanaged.ts';
 import type { BackupFacts, BackupNote, Noted } from '../model/backup-note.ts';
-import { formerAddresses, requestOf, requestOfIP } from '../model/backup-note.ts';
+import {
+  formerAddresses,
+  keptInBackup,
+  lostInBackup,
+  requestOf,
+  requestOfIP,
+  requestOfPeering,
+  requestOfPool,
+} from '../model/backup-note.ts';
 import type { Inputs } from '../model/facts.ts';
 import { balancedServices, gatewaysOfSubnet, restoredIPs } from '../model/indexes.ts';
 import { keyOf } from '../model/meta.ts';
+import { requestOfClaim } from '../model/vpc-claims.ts';
 import type { Address } from '../net/address.ts';
 import { equal } from '../store/equal.ts';
 import type { Derivation, World } from '../store/store.ts';
 import { ipFinding } from '../topology/addressing/ip-findings.ts';
 import { subnetFinding } from '../topology/addressing/subnets.ts';
 import { isEstablished } from '../topology/addressing/winner.ts';
-import { holdsRanges } from '../topology/claims/held.ts';
+import { heldByPool, holdsRanges } from '../topology/claims/held.ts';
 import { gatewayFinding } from '../topology/egress/gateways.ts';
-import { poolDecision } from '../topology/services/load-balancer-pools.ts';
+import { peering, peeringFinding, remotePeering } from '../topology/peerings/peerings.ts';
+import { claimRefusal } from '../topology/self-service/grants.ts';
+import { poolDecision, poolFindings } from '../topology/services/load-balancer-pools.ts';
 
 /** The kinds that get a note. */
-export const notedKinds = ['IP', 'Gateway', 'Service', 'Subnet'] as const;
+export const notedKinds = [
+  'IP',
+  'Gateway',
+  'Service',
+  'Subnet',
+  'LoadBalancerIPPool',
+  'VpcPeering',
+  'VpcClaim',
+] as const;
 
 type NotedKind = (typeof notedKinds)[number];
 
@@ -35,13 +54,19 @@ function addressNote(
 /** The reasons for which the order of creation decides between two objects. */
 const conflicts: readonly string[] = ['AddressTaken', 'MACTaken', 'TargetTaken', 'QuotaExceeded'];
 
-/** The note for an object that has lost a conflict. */
+/** The reasons for which an object waits for room. Restored before the others, it would take what one of them had. */
+const shortages: readonly string[] = ['SubnetExhausted', 'PoolExhausted', 'Exhausted', 'RangeTaken', 'PodsClaimed'];
+
+/** The note for an object that has lost a conflict, or that `mayWait` and found no room. */
 const loserNote = (
   { backup, meta }: Noted,
   finding: { readonly reason: string } | undefined,
   refused: readonly string[],
+  mayWait: boolean,
 ): BackupNote | undefined =>
-  finding && conflicts.includes(finding.reason) ? { ...backup, refused, uid: meta.uid } : undefined;
+  finding && (conflicts.includes(finding.reason) || (mayWait && shortages.includes(finding.reason)))
+    ? { ...backup, refused, uid: meta.uid }
+    : undefined;
 
 function subnetNote(world: World<Inputs>, subnet: Inputs['Subnet']): BackupNote {
   const { meta, spec, router = [], earlierCidrs, backup = {} } = subnet;
@@ -55,6 +80,19 @@ function subnetNote(world: World<Inputs>, subnet: Inputs['Subnet']): BackupNote 
   };
 }
 
+/** The note of a pool or peering that has lost some ranges or all. A restored one keeps its note until it has the same ranges and a rival again. */
+function rangesNote(
+  facts: Noted,
+  request: readonly string[],
+  finding: { readonly reason: string } | undefined,
+  ranges: readonly string[],
+): BackupNote {
+  const hasLost = finding !== undefined && finding.reason !== 'RefusedInBackup';
+  const isBack = hasLost && (keptInBackup(facts, request) ?? []).every((range) => ranges.includes(range));
+  if (lostInBackup(facts, request) && !isBack) return facts.backup!;
+  return hasLost ? { refused: request, uid: facts.meta.uid, ...(ranges.length > 0 && { ranges }) } : {};
+}
+
 const notes: { readonly [K in NotedKind]: (world: World<Inputs>, facts: Inputs[K]) => BackupNote } = {
   // The IPs that the controller created for one pod, Gateway or Service are not restored.
   IP(world, ip) {
@@ -63,27 +101,44 @@ const notes: { readonly [K in NotedKind]: (world: World<Inputs>, facts: Inputs[K
     // It has won, and has no address that would replace the note.
     if (ip.programmed && isUnmanaged(world.get('Subnet', ip.spec.subnet))) return {};
     return (
-      loserNote(ip, isEstablished(world, key) ? undefined : ipFinding(world, key), requestOfIP(ip.spec)) ??
+      loserNote(ip, isEstablished(world, key) ? undefined : ipFinding(world, key), requestOfIP(ip.spec), !ip.keptFor) ??
       addressNote(ip, [ip.held.ipv4 ?? [], ip.held.ipv6 ?? []].flat(), ip.spec.addresses)
     );
   },
   Gateway(world, gateway) {
     const { addresses = [] } = gateway.spec.external;
     return (
-      loserNote(gateway, world.derive(gatewayFinding, gateway.meta.name), addresses) ??
+      loserNote(gateway, world.derive(gatewayFinding, gateway.meta.name), addresses, gateway.held.length === 0) ??
       addressNote(gateway, gateway.held, addresses)
     );
   },
   Service(world, service) {
     if (service.type !== 'LoadBalancer') return {};
     const request = [service.loadBalancerIP ?? ''];
-    const finding =
-      service.loadBalancerIP && service.ingress.length === 0
-        ? poolDecision(world, keyOf(service.meta))?.finding
-        : undefined;
-    return loserNote(service, finding, request) ?? addressNote(service, service.pooled ? service.ingress : [], request);
+    const finding = service.ingress.length === 0 ? poolDecision(world, keyOf(service.meta))?.finding : undefined;
+    return (
+      loserNote(service, finding, request, true) ?? addressNote(service, service.pooled ? service.ingress : [], request)
+    );
   },
   Subnet: subnetNote,
+  VpcClaim: (world, claim) =>
+    claim.granted
+      ? {}
+      : (loserNote(claim, claimRefusal(world, keyOf(claim.meta)), requestOfClaim(claim.spec), true) ??
+        claim.backup ??
+        {}),
+  LoadBalancerIPPool: (world, pool) =>
+    rangesNote(pool, requestOfPool(pool.spec), world.derive(poolFindings, '').get(pool.meta.name), heldByPool(pool)),
+  VpcPeering(world, facts) {
+    const {
+      meta: { name },
+      spec,
+      reached,
+    } = facts;
+    const finding =
+      world.derive(peeringFinding, name) ?? (world.derive(peering, name) ?? world.derive(remotePeering, name))?.leftOut;
+    return rangesNote(facts, requestOfPeering(spec), finding, [...reached.cidrs, ...reached.peerCidrs]);
+  },
 };
 
 /** The new text of an object's annotation; `null` removes it, and `undefined` leaves it as it is. */

@@ -267,7 +267,7 @@ export const reasonEntries = [
     reason: 'RefusedInBackup',
     type: 'Accepted',
     status: 'False',
-    kinds: ['Subnet', 'IP', 'Gateway'],
+    kinds: ['Subnet', 'IP', 'Gateway', 'LoadBalancerIPPool', 'VpcPeering', 'VpcClaim'],
     endedBy: 'person',
     meaning: 'It was restored from a backup in which another object had what it asks for.',
     cure: 'Restore that object too, or remove the annotation subnetes.io/backup.',

@@ -1,6 +1,12 @@
-/** The annotation that keeps an object's addresses through a restore without status. It is a storage format. Users can edit it, so it grants nothing. */
+/** The annotation that keeps an object's addresses through a restore without status. It is a storage format. Users can edit it, so it grants a tenant nothing. */
 
-import type { IPSpec, SubnetSpec, SubnetStatus } from '../api/generated/types.ts';
+import type {
+  IPSpec,
+  LoadBalancerIPPoolSpec,
+  SubnetSpec,
+  SubnetStatus,
+  VpcPeeringSpec,
+} from '../api/generated/types.ts';
 import { backupAnnotation } from '../api/group.ts';
 import type { Address } from '../net/address.ts';
 import { parseAddress } from '../net/address.ts';
@@ -19,6 +25,8 @@ export interface BackupNote {
   /** What an object asked for when it lost a conflict, and its uid at that time. */
   readonly refused?: readonly string[] | undefined;
   readonly uid?: string | undefined;
+  /** The ranges that such a pool or peering had all the same. Only network admins write these kinds. */
+  readonly ranges?: readonly string[] | undefined;
 }
 
 /** The part of an object's facts that holds its note. */
@@ -40,13 +48,14 @@ export function backupFacts({
   const text = annotations?.[backupAnnotation];
   if (text === undefined || text.length > MAX_LENGTH) return {};
   try {
-    const { addresses, gateways, earlierCidrs, refused, uid } = JSON.parse(text) as Record<string, unknown>;
+    const { addresses, gateways, earlierCidrs, refused, uid, ranges } = JSON.parse(text) as Record<string, unknown>;
     return {
       backup: {
         addresses: texts(addresses),
         gateways: texts(gateways),
         earlierCidrs: texts(earlierCidrs),
         refused: texts(refused),
+        ranges: texts(ranges),
         uid: typeof uid === 'string' ? uid : undefined,
       },
     };
@@ -80,7 +89,26 @@ export const requestOfIP = ({ subnet, addresses = [], mac = '', target }: IPSpec
   ...addresses,
 ];
 
-/** Refuses the restored copy of an IP, a Gateway or a Service that had lost with this request. The winner may be restored later. */
+/** What a pool asks for. */
+export const requestOfPool = ({ cidrs = [], ranges = [] }: LoadBalancerIPPoolSpec): readonly string[] => [
+  ...cidrs,
+  ...ranges,
+];
+
+/** What a peering asks for. */
+export const requestOfPeering = ({
+  vpc,
+  peer,
+  cluster = '',
+  cidrs = [],
+  peerCidrs = [],
+}: VpcPeeringSpec): readonly string[] => [vpc, ...cidrs, cluster, peer, ...peerCidrs];
+
+/** The ranges that the restored copy of a pool or peering had, although it lost others. */
+export const keptInBackup = (facts: Noted, request: readonly string[]): readonly string[] | undefined =>
+  lostBefore(facts, request) ? facts.backup?.ranges : undefined;
+
+/** Refuses the restored copy of an object that had lost with this request. The winner may be restored later. */
 export function lostInBackup(facts: Noted, request: readonly string[]) {
   if (!lostBefore(facts, request)) return undefined;
   return {

@@ -12,7 +12,9 @@ import type {
 import { equal } from '../store/equal.ts';
 import type { Index, IndexName } from '../store/store.ts';
 import { indexName } from '../store/store.ts';
+import { type BackupFacts, backupFacts } from './backup-note.ts';
 import type { Meta } from './meta.ts';
+import { nameHash } from './name-hash.ts';
 import type { ResourceFacts } from './resource-facts.ts';
 import { resourceFacts } from './resource-facts.ts';
 
@@ -21,7 +23,7 @@ export const partKinds = ['VpcPeering', 'Subnet', 'Gateway', 'Vpc'] as const;
 export type PartKind = (typeof partKinds)[number];
 
 /** A VpcClaim, with what it holds. Only the controller can write that. */
-export interface VpcClaimFacts extends ResourceFacts<VpcClaimSpec> {
+export interface VpcClaimFacts extends ResourceFacts<VpcClaimSpec>, BackupFacts {
   readonly granted: VpcClaimGrant | undefined;
   /** Whether only the leader knows the grant. The next status stores it. */
   readonly isGrantUnwritten?: true;
@@ -38,7 +40,12 @@ export interface VpcClassFacts extends ResourceFacts<VpcClassSpec> {
 export function vpcClaimFacts(claim: VpcClaim): VpcClaimFacts {
   const accepted = findCondition(claim.status?.conditions, 'Accepted');
   const refusal = accepted?.status === 'False' ? `${accepted.reason}: ${accepted.message}` : undefined;
-  return { ...resourceFacts(claim, claim.spec ?? {}), granted: claim.status?.granted, refusal };
+  return {
+    ...resourceFacts(claim, claim.spec ?? {}),
+    ...backupFacts(claim.metadata),
+    granted: claim.status?.granted,
+    refusal,
+  };
 }
 
 /** Facts of a VpcClass. */
@@ -57,6 +64,9 @@ export const askedBy = ({ subnets, routes, peers }: VpcClaimSpec): VpcClaimSpec 
   ...(routes && { routes }),
   ...(peers && { peers }),
 });
+
+/** The same for the note for backups. */
+export const requestOfClaim = (spec: VpcClaimSpec): readonly string[] => [nameHash(JSON.stringify(askedBy(spec)))];
 
 /** Whether a claim asks for something else than it was granted. */
 export const isUndecided = ({ meta, spec, granted }: VpcClaimFacts): boolean =>

@@ -173,6 +173,7 @@ rules:
       - providernetworks
       - vpcclasses
       - vpcclaims
+      - loadbalancerippools
     verbs:
       - patch
   - apiGroups:
@@ -810,6 +811,7 @@ spec:
           - subnets
           - gateways
           - vpcs
+          - loadbalancerippools
   matchConditions:
     - name: is-controller
       expression: request.userInfo.username == 'system:serviceaccount:subnetes-system:controller'

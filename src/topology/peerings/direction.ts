@@ -17,6 +17,8 @@ interface DirectionOptions {
   readonly known: DisjointRanges<Known>;
   /** What the other Vpc offers. */
   readonly offers: readonly Known[];
+  /** Why a range that is free is left out all the same. */
+  readonly withheld: (offer: Known) => Finding | undefined;
 }
 
 /** A direction while it is decided, range by range. */
@@ -80,7 +82,7 @@ export class Direction {
   #conflictOf(offer: Known): Finding | undefined {
     const { world, from, known } = this.#options;
     const other = known.overlapping(offer.range);
-    if (!other) return obstacle(world, from, offer);
+    if (!other) return obstacle(world, from, offer) ?? this.#options.withheld(offer);
     const where =
       other.peering === undefined
         ? ` in Vpc ${from}`

@@ -2,11 +2,12 @@
  * VpcPeerings: which are accepted, and what each side reaches of the other. All are decided together, because the router of a Vpc can know each
  * range only once. Ranges that are in force come first, so nothing that runs gives way to a new Subnet or peering; then the order of precedence counts.
  */
+import { keptInBackup, lostInBackup, requestOfPeering } from '../../model/backup-note.ts';
 import type { Inputs, VpcPeeringFacts } from '../../model/facts.ts';
 import { compare, precedes } from '../../model/precedence.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { type Family, parseAddress } from '../../net/address.ts';
-import { type Cidr, contains, outermost } from '../../net/cidr.ts';
+import { type Cidr, contains, formatCidr, outermost } from '../../net/cidr.ts';
 import { DisjointRanges } from '../../net/disjoint-ranges.ts';
 import { equal } from '../../store/equal.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
@@ -89,7 +90,7 @@ const decisions: Derivation<Inputs, Decisions> = {
       const twin = pairs.get(pair);
       const conflict = directions[0].conflict ?? directions[1].conflict;
       // What runs stays: only the range that came later is left out.
-      const overlap = isInForce(facts) ? undefined : (directions[0].refusal ?? directions[1].refusal);
+      const overlap = refusalOf(facts, directions);
       const refusal = twin === undefined ? overlap : peeringExists(twin, vpc, peer);
       const link = refusal ? undefined : links.of(linkClaim(facts));
       if (link === undefined) {
@@ -127,7 +128,7 @@ function decideRemote(
 ): RemotePeering | Finding {
   const { vpc, peer, cluster = '', cidrs } = facts.spec;
   const leftOut = direction.conflict;
-  const refusal = keys.refusal(facts) ?? (isInForce(facts) ? undefined : direction.refusal);
+  const refusal = keys.refusal(facts) ?? refusalOf(facts, [direction]);
   const link = refusal ? undefined : links.of(linkClaim(facts));
   if (link === undefined) return refusal ?? tooMany(vpc, peer);
   direction.takeRest();
@@ -161,8 +162,12 @@ function candidates(world: World<Inputs>): readonly Candidate[] {
     .sort(precedes)
     .map((facts): Candidate => {
       const { vpc, peer, cidrs, peerCidrs } = facts.spec;
+      const request = requestOfPeering(facts.spec);
+      const kept = keptInBackup(facts, request);
+      const withheld = ({ range }: Known): Finding | undefined =>
+        kept && !kept.includes(formatCidr(range)) ? lostInBackup(facts, request) : undefined;
       const from = (name: string, offers: readonly Known[]) =>
-        new Direction({ world, peering: facts.meta.name, from: name, known: knownOf(name), offers });
+        new Direction({ world, peering: facts.meta.name, from: name, known: knownOf(name), offers, withheld });
       if (facts.spec.cluster !== undefined)
         return { facts, directions: [from(vpc, remoteRanges(facts.spec)), undefined] };
       return {
@@ -176,6 +181,13 @@ function candidates(world: World<Inputs>): readonly Candidate[] {
     directions[1]?.keep(facts.reached.cidrs);
   }
   return all;
+}
+
+/** Why a peering is refused as a whole. One that is in force, or was so in its backup, only loses ranges. */
+function refusalOf(facts: VpcPeeringFacts, directions: readonly Direction[]): Finding | undefined {
+  const request = requestOfPeering(facts.spec);
+  if (isInForce(facts) || keptInBackup(facts, request)) return undefined;
+  return directions.map(({ refusal }) => refusal).find(Boolean) ?? lostInBackup(facts, request);
 }
 
 /** Whether a peering connects anything now, according to its status. */

@@ -1,11 +1,12 @@
 /** Chooses the ranges of all claims that wait. A claim is granted whole or not at all. */
 
 import type { VpcClaimGrant, VpcClassSpec } from '../../api/generated/types.ts';
+import { lostInBackup } from '../../model/backup-note.ts';
 import type { Inputs } from '../../model/facts.ts';
 import type { Meta } from '../../model/meta.ts';
 import { byAge } from '../../model/precedence.ts';
 import type { Finding } from '../../model/verdict.ts';
-import { askedBy, undecidedClaims } from '../../model/vpc-claims.ts';
+import { askedBy, requestOfClaim, undecidedClaims } from '../../model/vpc-claims.ts';
 import { type Family, formatAddress } from '../../net/address.ts';
 import { type Cidr, formatCidr, gaps, isInRanges, outermost, overlaps, type Range, without } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
@@ -134,7 +135,8 @@ const claimDecisions: Derivation<Inputs, ReadonlyMap<string, VpcClaimGrant | Fin
     const served = new Set<string>();
     for (const { key, request, claim } of waiting) {
       if (served.has(claim.meta.namespace)) continue;
-      const decision = grant(world, claim, request, free);
+      const attempt = grant(world, claim, request, free);
+      const decision = 'reason' in attempt ? attempt : (lostInBackup(claim, requestOfClaim(claim.spec)) ?? attempt);
       decisions.set(key, decision);
       if ('reason' in decision) continue;
       served.add(claim.meta.namespace);

@@ -5,6 +5,7 @@
  */
 
 import { isAllocated } from '../../model/addressing/ip-facts.ts';
+import { lostInBackup } from '../../model/backup-note.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { balancedServices, ipsByTarget, targetKey } from '../../model/indexes.ts';
 import type { ServiceFacts } from '../../model/kubernetes/kubernetes.ts';
@@ -89,7 +90,9 @@ export const gatewayServing: Derivation<Inputs, GatewayServing> = {
     const own = world
       .list(ipsByTarget, targetKey('Service', service.meta.namespace, service.meta.name))
       .find((each) => isOwn(world.get('IP', each)!, service, subnet) && !isRefusedRequest(world, each));
-    return own === undefined ? { state: 'needsIP', subnet, address: undefined } : byIP(world, key, service, own, vpcs);
+    if (own !== undefined) return byIP(world, key, service, own, vpcs);
+    const finding = lostInBackup(service, ['']);
+    return finding ? { state: 'refused', finding } : { state: 'needsIP', subnet, address: undefined };
   },
 };
 

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { changedNote, notedKinds } from '../../../src/allocation/backup-notes.ts';
-import { backupAnnotation } from '../../../src/api/group.ts';
+import { backupAnnotation, classLabel } from '../../../src/api/group.ts';
 import { idOf } from '../../../src/manifests/complete.ts';
 import { keyOf } from '../../../src/model/meta.ts';
 import { campus, History, sketch } from '../../support/topology/history.ts';
@@ -20,6 +20,12 @@ function backedUp({ now }: History, lines: readonly string[]): readonly string[]
 const service = (name: string): string =>
   `Service t/${name} {type: LoadBalancer, clusterIPs: [10.96.0.9], ports: [{port: 80}]}`;
 const gateway = (name: string): string => `Gateway ${name} {vpc: default, external: {subnet: campus}}`;
+const pool = (name: string, cidrs: string): string => `LoadBalancerIPPool ${name} {cidrs: [${cidrs}]}`;
+const peering = (name: string): string => `VpcPeering ${name} {vpc: default, peer: ${name}}`;
+const network = (name: string, cidr = '10.1.0.0/24'): readonly string[] => [
+  `Vpc ${name} {}`,
+  `Subnet ${name} {vpc: ${name}, cidrs: [${cidr}]}`,
+];
 
 describe('a restore without status', () => {
   for (const [what, around, lineOf] of [
@@ -69,6 +75,8 @@ describe('a restore without status', () => {
     ['Gateways', [], (name: string) => gateway(name).replace('campus', 'campus, addresses: [192.0.2.80]')],
     ['Services on a Gateway', [gateway('edge')], asking('192.0.2.80')],
     ['Services of a pool', ['LoadBalancerIPPool campus {cidrs: [10.8.0.0/24]}'], asking('10.8.0.9')],
+    ['pools', [], (name: string) => pool(name, '10.8.0.0/24')],
+    ['peerings', [...network('a'), ...network('b')], peering],
   ] as const)
     it(`leaves an address to the same of two ${what}, also if the loser comes first`, () => {
       const start = History.of(...campus, ...around);
@@ -80,6 +88,57 @@ describe('a restore without status', () => {
       const after = early.apply(winner);
       for (const line of [winner, loser]) assert.equal(said(after, line), said(before, line));
     });
+
+  const tiny =
+    'Subnet tiny {type: External, physical: {providerNetwork: physnet, vlan: 7}, cidrs: [10.7.0.0/29], gateways: [10.7.0.1], excludes: [10.7.0.3-10.7.0.6], allowedNamespaces: {from: All}}';
+  const teams = [
+    'VpcClass one {ranges: [{cidr: 10.64.0.0/24, prefixLength: 24}], limits: {claims: 1, subnets: 1, ipv4Addresses: 256}}',
+    ...['a', 'b'].map((name) => `Namespace ${name} with {labels: {${classLabel}: one}}`),
+  ];
+  for (const [what, around, lineOf] of [
+    ['an IP', [tiny], (name: string) => `IP t/${name} {subnet: tiny}`],
+    ['a Gateway', [tiny], (name: string) => gateway(name).replace('campus', 'tiny')],
+    ['a Service of a pool', [pool('campus', '10.8.0.9/32')], service],
+    [
+      'a Service on a Gateway',
+      [
+        tiny.replace('10.7.0.3-', '10.7.0.4-'),
+        gateway('edge').replace('campus', 'tiny'),
+        'LoadBalancerIPPool campus {subnet: tiny}',
+      ],
+      service,
+    ],
+    ['a claim', teams, (name: string) => `VpcClaim ${name}/main {}`],
+  ] as const)
+    it(`gives the last room not to ${what} that had waited for it`, () => {
+      const start = History.of(...campus, ...around);
+      const [winner, loser] = [lineOf('b'), lineOf('a')];
+      const before = start.apply(winner).apply(loser);
+      assert.match(before.says(idOf(sketch(loser))), /^\w*Exhausted/);
+      const after = start.apply(...backedUp(before, [loser])).apply(winner);
+      assert.equal(after.says(idOf(sketch(winner))), before.says(idOf(sketch(winner))));
+    });
+
+  it('keeps the addresses from a pool whose edit was refused', () => {
+    const edited = pool('campus', '10.8.0.0/24, 10.244.0.0/24');
+    const before = History.of(...campus, pool('campus', '10.8.0.0/24'), service('web')).apply(edited);
+    const after = History.of(...campus, ...backedUp(before, [edited, service('web')]));
+    assert.match(before.says('Service/t/web'), /^10\.8\.0\./);
+    for (const id of ['Service/t/web', 'LoadBalancerIPPool/campus']) assert.equal(after.says(id), before.says(id));
+  });
+
+  it('gives a peering that had lost one range the others, whichever peering comes first', () => {
+    const start = History.of(...campus, ...network('a', '10.2.0.0/24'), ...network('b'));
+    const late = 'Subnet late {vpc: a, cidrs: [10.1.0.0/24]}';
+    const before = start.apply(peering('a'), peering('b')).apply(late);
+    assert.match(before.says('VpcPeering/a'), /^PartlyReachable/);
+    const lines = backedUp(before, [peering('a'), peering('b')]);
+    for (const order of [lines, lines.toReversed()]) {
+      const after = order.reduce((history, line) => history.apply(line), start.apply(late));
+      for (const id of ['VpcPeering/a', 'VpcPeering/b'])
+        assert.deepEqual([after.says(id), after.status(id).peerCidrs], [before.says(id), before.status(id).peerCidrs]);
+    }
+  });
 
   it('gives nothing for a note that is malformed, or names what is taken or excluded', () => {
     const start = History.of(...campus, 'IP u/own {subnet: campus, addresses: [192.0.2.80]}');

@@ -1,7 +1,7 @@
 // Many VpcClaims at once with a real API server, and what tenants are told when Kubernetes refuses something.
 import assert from 'node:assert/strict';
 import type { VpcClaimGrant } from '../../../../src/api/generated/types.ts';
-import { apiVersion, classLabel } from '../../../../src/api/group.ts';
+import { apiVersion, backupAnnotation, classLabel } from '../../../../src/api/group.ts';
 import { ControllerBed, conditionOf, keyOf, object } from '../../../support/operator/controller/controller-bed.ts';
 
 describe('tenants and the controller', function () {
@@ -115,6 +115,17 @@ describe('tenants and the controller', function () {
     await bed.untilAsync('other labels can be changed', async () => (await label({ colour: 'red' })).status === 200);
     for (const value of [null, 'large'])
       assert.match((await label({ [classLabel]: value })).body.message, /needs the verb use/);
+  });
+
+  it('may note on a pool that it was refused', async () => {
+    await bed.apply(
+      ...['one', 'two'].map((name) => object('LoadBalancerIPPool', name, { cidrs: ['198.51.100.0/24'] })),
+    );
+    await bed.untilAsync('the second has the note', async () =>
+      JSON.stringify(await bed.bed.kube.api.call('GET', `/apis/${apiVersion}/loadbalancerippools`)).includes(
+        backupAnnotation,
+      ),
+    );
   });
 
   it('tells a pod that a ResourceQuota refuses its IP', async () => {
