@@ -29,6 +29,22 @@ const standard = (gateway: object = {}, more: object = {}) =>
     ...more,
   });
 
+/** Sends a TCP segment with SYN and FIN, which no NAT translates, and then a valid SYN. */
+const sendInvalid = `import socket, struct, sys
+raw = socket.socket(socket.AF_INET, socket.SOCK_RAW, socket.IPPROTO_TCP)
+raw.bind((sys.argv[1], 0))
+raw.sendto(struct.pack('!HHIIBBHHH', 9, 9, 0, 0, 80, 3, 0, 0, 0), ('192.0.2.1', 0))
+valid = socket.socket()
+valid.bind((sys.argv[1], 0))
+valid.settimeout(1)
+valid.connect_ex(('192.0.2.1', 9))`;
+
+/** Prints the sources of three segments for port 9. */
+const printSources = `import itertools, socket
+raw = socket.socket(socket.AF_INET, socket.SOCK_RAW, socket.IPPROTO_TCP)
+sources = (source for data, (source, _) in iter(lambda: raw.recvfrom(99), None) if data[22:24] == bytes([0, 9]))
+print(*itertools.islice(sources, 3))`;
+
 describe('self-service networks', function () {
   this.timeout(240_000);
   let cluster: Cluster;
@@ -304,6 +320,18 @@ describe('self-service networks', function () {
         () => false,
       ),
     );
+    let sources: string | undefined;
+    const heard = host.from('/usr/bin/python3', ['-c', printSources]).then((text) => {
+      sources = JSON.stringify(text);
+    });
+    await Promise.all([
+      heard,
+      eventually('the valid packets arrive', patience, async () => {
+        await vpn.from('/usr/bin/python3', ['-c', sendInvalid, behind[0]!]);
+        return sources;
+      }),
+    ]);
+    assert.ok(sources?.includes(outside!) && !sources.includes(behind[0]!), `nothing leaves untranslated: ${sources}`);
     await host.from('ip', ['route', 'add', behind[0]!, 'via', outside!]);
     await assertBlocked('the way in', tcp(host.from, behind[0], port), tcp(web.from, behind[0], port));
     for (const [index, address] of [web.ipv4!, web.ipv6!].entries()) {
