@@ -139,6 +139,10 @@ Vpc {nodeAttachment: {cidrs: [100.65.0.0/16, fd00:100:65::/112], interface: ovn1
 Vpc {staticRoutes: [{name: a, destination: 10.9.0.0/16, blackhole: true}, {name: b, destination: 10.8.0.0/16, nextHops:
   [10.1.0.9]}]}
 VpcPeering {cidrs: [10.12.0.0/24, fd00:10:12::/64], peer: bakery, vpc: mill}
+VpcClass {ranges: [{cidr: 10.64.0.0/12, prefixLength: 24}], ownRanges: [172.16.0.0/12], limits: {claims: 2, subnets: 4}, gateway:
+  {external: {subnet: campus}, qos: {egress: {rate: 1G}}}}
+VpcClaim {subnets: [{name: pods, podSelector: {}, prefixLength: 23, egress: Gateway}, {name: old, cidrs: [172.16.5.0/24], allowFrom:
+  [pods]}], routes: [{name: office, destination: 192.168.7.0/24, nextHops: [172.16.5.10]}], peers: [{namespace: bank, name: main}]}
 RemoteCluster {server: "https://west.example:6443", secret: cluster-west, mtu: 1400, placement: {replicas: 2}}
 NodeKey {address: 192.0.2.1, keys: [{generation: 1, publicKey: abc}]}`;
 
