@@ -67,6 +67,11 @@ export class AgentPresence {
       namespace: systemNamespace,
       labelSelector: agentPods,
       onEvent: ({ object }) => this.#look(object.spec?.nodeName),
+      // A pod that was deleted while no controller led has no event.
+      onResync: () => {
+        const { world } = context.store;
+        for (const node of world.all('Node')) if (world.get('Node', node)?.isAgentAway) this.#look(node);
+      },
       log: context.log,
     });
     const onConfig = (kind: string) => {
@@ -129,6 +134,8 @@ export class AgentPresence {
     if (!node || !conditions) return false;
     const present = conditions.find(({ type }) => type === 'NetworkUnavailable');
     const isOurs = present?.status === 'True' && present.reason === agentAwayReason;
+    // A new leader begins a grace period of its own, which does not bring the agent back.
+    if (isOurs && !away && configured && this.#unready.has(name)) return false;
     // A cloud's route controller uses the condition as well. Its value stays.
     if (isOurs ? away && present.message === this.#explain(name) : !away || present?.status === 'True') return false;
     const now = new Date().toISOString().replace(/\.\d+Z$/, 'Z');

@@ -18,6 +18,7 @@ type Condition = {
 
 describe('the controller and a node whose agent is away', () => {
   const kubelets: Condition = { type: 'Ready', status: 'True', reason: 'KubeletReady' };
+  const away: Condition = { type: 'NetworkUnavailable', status: 'True', reason: 'SubnetesAgentAway' };
   let conditions: readonly Condition[];
   let writes: number;
   let hasNetworkConfig: boolean;
@@ -52,11 +53,11 @@ describe('the controller and a node whose agent is away', () => {
   const unavailable = () => conditions.find(({ type }) => type === 'NetworkUnavailable');
 
   /** Starts the stage; the agent's pod is not ready. */
-  const start = async () => {
+  const start = async ({ hasPod = true, graceMs = 50 } = {}) => {
     server = await ScriptedServer.start(({ method, path, query, body }, response) => {
       if (query.get('watch') === '1') {
         watch = response;
-        response.write(eventLine('ADDED', pod(4, false)) + eventLine('BOOKMARK', bookmark));
+        response.write((hasPod ? eventLine('ADDED', pod(4, false)) : '') + eventLine('BOOKMARK', bookmark));
         return;
       }
       if (path.includes('/nodenetworks/n1')) {
@@ -72,11 +73,13 @@ describe('the controller and a node whose agent is away', () => {
       json(response, 200, { metadata: { name: 'n1', uid: 'n', resourceVersion: '7' }, status: { conditions } });
     });
     client = new KubeClient({ server: server.url });
-    const store = { world: { get: () => (hasNetworkConfig ? {} : undefined) }, raw: () => nodeNetwork };
+    const get = (kind: string) =>
+      kind === 'Node' ? { isAgentAway: unavailable()?.reason === away.reason } : hasNetworkConfig ? {} : undefined;
+    const store = { world: { get, all: () => ['n1'] }, raw: () => nodeNetwork };
     const feed = { listen: (given: typeof listener) => (listener = given), put: () => {} };
     const line = { submit: (act: () => void) => act() };
     const context = { client, store, feed, line, log: silentLog } as unknown as StageContext;
-    presence = new AgentPresence(context, { graceMs: 50 });
+    presence = new AgentPresence(context, { graceMs });
     presence.activate();
   };
 
@@ -104,6 +107,23 @@ describe('the controller and a node whose agent is away', () => {
     watch?.write(eventLine('MODIFIED', pod(8, true)));
     while (writes === 1) await delay(5);
     assert.equal(unavailable()?.status, 'False');
+  });
+
+  it("takes back an earlier leader's condition if the pod has gone meanwhile", async () => {
+    conditions = [kubelets, away];
+    await start({ hasPod: false });
+    while (writes === 0) await delay(5);
+    assert.equal(unavailable()?.status, 'False');
+  });
+
+  it("keeps an earlier leader's condition during its own grace period", async () => {
+    conditions = [kubelets, away];
+    await start({ graceMs: 600_000 });
+    while (server.requests.filter(({ path }) => path.endsWith('/nodes/n1')).length < 2) {
+      listener.put('NetworkConfig');
+      await delay(5);
+    }
+    assert.equal(writes, 0);
   });
 
   it('names the latest reason', async () => {
