@@ -51,6 +51,9 @@ function noPodCidr(world: World<Inputs>, who: string, podCidr: string | undefine
   return { reason: 'NoPodCIDR', message };
 }
 
+const handOver = (node: string): string =>
+  `Subnetes ran on that node: remove its label subnetes.io/foreign if that is a mistake, or else delete NodeNetwork ${node}.`;
+
 const wishOfNode: Derivation<Inputs, Wish | undefined> = {
   name: 'hybridWishOfNode',
   compute(world, name) {
@@ -62,6 +65,11 @@ const wishOfNode: Derivation<Inputs, Wish | undefined> = {
     const range = world.derive(rangeOfNode, name);
     if (!range) return { name, created, obstacle: noPodCidr(world, describePeer(name), node.podCidr) };
     const said = protocols[agent].read(node, vni);
+    // The other agent would keep the MAC address, so only the NodeNetwork shows that Subnetes has left.
+    if ('mac' in said && said.mac === world.get('NodeNetwork', name)?.hybridOverlay?.mac) {
+      const message = `Foreign node ${name} is not announced: it has the annotations that Subnetes wrote. ${handOver(name)}`;
+      return { name, created, obstacle: { reason: 'NotAnnounced', message } };
+    }
     if (!('problem' in said)) return { name, created, peer: { name, ...said, cidrs: [formatCidr(range)] } };
     const message = `Foreign node ${name} is not announced: ${said.problem}`;
     return { name, created, obstacle: { reason: 'NotAnnounced', message } };
@@ -110,9 +118,7 @@ function rangeInUse(world: World<Inputs>, subnet: string, name: string, cidr: st
   });
   if (users.length === 0) return undefined;
   const named = `${users.slice(0, 3).join(', ')}${users.length > 3 ? ' and others' : ''}`;
-  const wasOurs = world.get('NodeNetwork', name)
-    ? ` Subnetes ran on that node: remove its label subnetes.io/foreign if that is a mistake, or else delete NodeNetwork ${name}.`
-    : '';
+  const wasOurs = world.get('NodeNetwork', name) ? ` ${handOver(name)}` : '';
   return {
     reason: 'RangeInUse',
     message: `The range ${cidr} of ${describePeer(name)} has addresses of ${named}. Recreate them: new ones get other addresses.${wasOurs}`,

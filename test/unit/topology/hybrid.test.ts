@@ -213,6 +213,11 @@ describe('the hybrid overlay', () => {
       'subnetes.io/announced-to': null,
     });
     assert.deepEqual(changes(plain.apply(annotated(announced(2)))), {});
+    const labelled = done.apply(annotated(written, '{subnetes.io/foreign: ""}'));
+    const isPeer = (history: History) => stateOf(history)?.peers.some(({ name }) => name === 'n2');
+    assert.equal(isPeer(labelled), false, 'our own annotations announce no foreign node');
+    assert.match(labelled.says('NetworkConfig/default'), /^PeersOmitted: .* remove its label .* delete NodeNetwork n2/);
+    assert.equal(isPeer(labelled.remove('NodeNetwork/n2')), true);
   });
 
   it('offers a Service with a foreign endpoint in the shared Vpc alone', () => {
