@@ -67,9 +67,12 @@ describe('routed Gateways', function () {
     assert.deepEqual(new Set(seen), new Set([undefined]));
   });
 
-  it('reach no server of their node at its address in the routed Subnet', async () => {
+  it('reach no server of their node at the addresses that Subnetes gives it', async () => {
     await serveWhoAsks(cluster.bed.manifest, cluster.bed.node('n1').netns, 8081);
-    for (const address of ['192.0.2.1', 'fd02::1'])
+    const { stdout } = await cluster.fromNode('n1')('ip', ['-o', 'address', 'show', 'ovn0', 'scope', 'global']);
+    const joins = stdout.match(/(?<=inet6? )[^/]+/g) ?? assert.fail(stdout);
+    await reaches(plain.from, cluster.bed.node('n1').address.ipv4, 8081);
+    for (const address of ['192.0.2.1', 'fd02::1', ...joins])
       await untilBlocked('the pod', 20, tcp(plain.from, address, 8081), tcp(cluster.fromNode('n1'), address, 8081));
   });
 

@@ -12,11 +12,14 @@ import { subnetsOfProviderNetwork } from '../../model/indexes.ts';
 import { isRoutedNetwork } from '../../model/routed.ts';
 import { parseAddress } from '../../net/address.ts';
 import { formatCidr, isWithin, networkOfOne } from '../../net/cidr.ts';
+import { innerRange } from '../../net/cluster-link.ts';
+import { internalRanges, wireGuardAddress } from '../../net/internal-ranges.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { routedLinks, uplinksOfNode } from '../../topology/egress/provider-networks.ts';
 import { nodeAttachments } from '../attachments/node-attachments.ts';
 import { type AgentInputs, local } from '../facts.ts';
 import { cutBy, hostNetworks } from '../host/host-networks.ts';
+import { hybridEnd } from '../hybrid/device.ts';
 
 /** One routed uplink of a node. */
 export interface RoutedUplink {
@@ -84,22 +87,44 @@ export function routedUplinksKernel(
   const all = world.derive(routedUplinks, node);
   if (all.length === 0) return new Map();
   const host = world.get('Host', local);
-  return host?.routes && new Map(all.map((each) => [each.network, uplinkObjects(each, host.datapath === 'Userspace')]));
+  const closed = inwardAddresses(world, node);
+  return (
+    host?.routes &&
+    new Map(all.map((each) => [each.network, uplinkObjects(each, closed, host.datapath === 'Userspace')]))
+  );
+}
+
+/** The networks with the addresses that Subnetes gives a node. Pods could reach these only while their Gateway is on that node. */
+function inwardAddresses(world: World<AgentInputs>, node: string): readonly string[] {
+  const routers = world
+    .derive(routedUplinks, node)
+    .flatMap(({ subnets }) => subnets.flatMap(({ addresses }) => addresses));
+  const joins = (world.derive(nodeAttachments, node) ?? []).flatMap(({ cidrs }) =>
+    cidrs.map((cidr) => cidr.replace(/\/.*/, '')),
+  );
+  const hybrid = world.derive(hybridEnd, node)?.cidr;
+  return [
+    ...[...routers, ...joins, wireGuardAddress].map(hostPrefix),
+    ...Object.values(internalRanges.nodeCables),
+    innerRange,
+    ...(hybrid === undefined ? [] : [hybrid]),
+  ];
 }
 
 /** Milliseconds after which the kernel repeats an unanswered question: a Gateway that arrives is found that soon. */
 const REPEAT_MS = 100;
 
-function uplinkObjects({ network, mtu, subnets }: RoutedUplink, isUserspace: boolean): readonly KernelObject[] {
+function uplinkObjects(
+  { network, mtu, subnets }: RoutedUplink,
+  closed: readonly string[],
+  isUserspace: boolean,
+): readonly KernelObject[] {
   const { own, port } = routedLinks(network);
   // OVN has one MAC address for a next hop, whichever node carries the Gateway.
   const mac = `0a:5b:${createHash('sha256').update(network).digest('hex').slice(0, 8).match(/../g)!.join(':')}`;
   return [
     { kind: 'Veth', name: own, peer: port, mac },
-    guardOf(
-      own,
-      subnets.flatMap(({ addresses }) => addresses),
-    ),
+    guardOf(own, closed),
     ...forwarding,
     // A Gateway answers before the node has a route to it.
     sysctl(`net/ipv4/conf/${own}/rp_filter`, 2),
@@ -113,7 +138,7 @@ function uplinkObjects({ network, mtu, subnets }: RoutedUplink, isUserspace: boo
 }
 
 /** The uplink leads into the node's routing, which has routes into Vpcs. Pods behind a Gateway must use them only for Services. */
-function guardOf(device: string, addresses: readonly string[]): Table {
+function guardOf(device: string, closed: readonly string[]): Table {
   const from = `iifname "${device}"`;
   return table(`subnetes-${device}`, [
     ...chain('forward', 'type filter hook forward priority filter; policy accept;', [
@@ -126,9 +151,7 @@ function guardOf(device: string, addresses: readonly string[]): Table {
     ...chain('input', 'type filter hook input priority filter; policy accept;', [
       `${from} ct state { established, related } accept`,
       `${from} meta l4proto { icmp, ipv6-icmp } accept`,
-      ...addresses.map(
-        (address) => `${from} ${address.includes(':') ? 'ip6' : 'ip'} daddr ${hostPrefix(address)} drop`,
-      ),
+      ...closed.map((network) => `${from} ${network.includes(':') ? 'ip6' : 'ip'} daddr ${network} drop`),
     ]),
     // Two Gateways on one node talk through it. A redirect would reach their pods.
     ...chain('output', 'type filter hook output priority filter; policy accept;', [
