@@ -9,7 +9,7 @@ export type StatusFields = { readonly [field in keyof NodeNetworkStatus]?: unkno
 
 /** What a feature knows about its health on a node. All functions are pure. */
 export interface NodeFeature {
-  /** Whether the agent has looked at all that the feature reports on. Until every feature says so, the earlier report stands. */
+  /** Whether the agent has looked at all that the feature reports on. Until then its earlier fields stand, and for some seconds the whole report. */
   isChecked?(world: World<AgentInputs>, node: string): boolean;
   /** The feature's own fields of the status. */
   status?(world: World<AgentInputs>, node: string): StatusFields;

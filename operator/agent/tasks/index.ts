@@ -14,6 +14,7 @@ import { hostWatch, ovnPrograms } from './host.ts';
 import { neighbourTables } from './neighbour-tables.ts';
 import { outsideBytes } from './outside-bytes.ts';
 import { pods } from './pods.ts';
+import { reportDeadline } from './report-deadline.ts';
 import { routeRescue } from './route-rescue.ts';
 import { routedGateways } from './routed-gateways.ts';
 import { sequenceCheck } from './sequence-check.ts';
@@ -42,6 +43,7 @@ export const tasks: readonly ((core: Core) => Task)[] = [
   tunnelProbes,
   switchPulse,
   successors,
+  reportDeadline,
   flowReports,
   dropCounts,
   blockedReplies,

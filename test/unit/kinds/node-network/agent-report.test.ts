@@ -1,7 +1,7 @@
 /** What an agent says about its node: each condition by the facts that make it so. */
 import assert from 'node:assert/strict';
 import { buildConditions } from '../../../../src/api/index.ts';
-import { report } from '../../../../src/kinds/node-network/agent-report.ts';
+import { nextReport, report } from '../../../../src/kinds/node-network/agent-report.ts';
 import { indexes } from '../../../../src/model/indexes.ts';
 import { earlierTunnelFacts } from '../../../../src/node/attachments/tunnel-probes.ts';
 import { type AgentInputs, local } from '../../../../src/node/facts.ts';
@@ -97,7 +97,8 @@ function said(changed: Facts = {}) {
     Kernel: { ...Object.fromEntries(owners.map((owner) => [owner, inPlace])), ...changed.Kernel },
   };
   for (const [kind, objects] of Object.entries(facts))
-    for (const [key, value] of Object.entries(objects)) store.put(kind as keyof AgentInputs, key, value as never);
+    for (const [key, value] of Object.entries(objects))
+      if (value) store.put(kind as keyof AgentInputs, key, value as never);
   return report(store.world, 'n1');
 }
 
@@ -111,6 +112,17 @@ function cause(changed: Facts) {
 }
 
 describe("an agent's report on its node", () => {
+  it('shows faults and ends none while a check is overdue', () => {
+    const unchecked: Facts = { Kernel: { firewall: undefined as never } };
+    assert.equal(said(unchecked), undefined);
+    const overdue: Facts = { ...unchecked, ReportOverdue: { [local]: { active: true } } };
+    const hung = said({ ...overdue, SwitchPulse: { [local]: { isHung: true } } });
+    assert.equal(nextReport(said(), hung)?.verdicts.Ready.reason, 'OpenVSwitchDown');
+    assert.deepEqual(hung?.status.trafficFaults, ['SwitchDown']);
+    assert.equal(nextReport(hung, said(overdue))?.verdicts.Ready.reason, 'OpenVSwitchDown');
+    assert.equal(nextReport(hung, said())?.verdicts.Ready.reason, 'Ready');
+  });
+
   it('is Ready with what the node is like when all is well', () => {
     assert.deepEqual(cause({}), ['True', 'Ready', '']);
     assert.deepEqual(said()?.status, {
