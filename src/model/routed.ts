@@ -22,15 +22,33 @@ export const routedSubnets = (world: World<Inputs>): readonly string[] =>
     .filter((name) => isRoutedNetwork(world, name))
     .flatMap((name) => world.list(subnetsOfProviderNetwork, name));
 
-/** Whether some BGPPeer announces a routed Subnet, by its name or by a pool of it. */
+/** The BGPPeers that announce a routed Subnet, by its name or by a pool of it. */
+export const announcersOfSubnet = (world: World<Inputs>, name: string): readonly string[] =>
+  world
+    .all('BGPPeer')
+    .filter((peer) =>
+      world
+        .get('BGPPeer', peer)
+        ?.inForce.some(
+          ({ subnet, loadBalancerIPPool: pool }) =>
+            (subnet ?? world.get('LoadBalancerIPPool', pool ?? '')?.spec.subnet) === name,
+        ),
+    );
+
+/** Whether some BGPPeer does. */
 export const isSubnetAnnounced: Derivation<Inputs, boolean> = {
   name: 'isRoutedSubnetAnnounced',
-  compute: (world, name) =>
-    world
-      .all('BGPPeer')
-      .flatMap((peer) => world.get('BGPPeer', peer)?.inForce ?? [])
-      .some(
-        ({ subnet, loadBalancerIPPool: pool }) =>
-          (subnet ?? world.get('LoadBalancerIPPool', pool ?? '')?.spec.subnet) === name,
-      ),
+  compute: (world, name) => announcersOfSubnet(world, name).length > 0,
+};
+
+/** Entries of `status.bgp.prefixes` of a NodeNetwork. */
+export const MOST_PREFIXES = 32;
+
+/** All prefixes that a node says it announces; `undefined` if its report may lack some. */
+export const listedPrefixes: Derivation<Inputs, readonly string[] | undefined> = {
+  name: 'listedPrefixes',
+  compute(world, node) {
+    const prefixes = world.get('NodeNetwork', node)?.bgp?.prefixes;
+    return prefixes && prefixes.length < MOST_PREFIXES ? prefixes : undefined;
+  },
 };

@@ -5,6 +5,7 @@ import { isWithin } from '../net/cidr.ts';
 import { asNetwork } from '../net/text.ts';
 import type { World } from '../store/store.ts';
 import { decidedAnnouncements } from '../topology/bgp/announcements.ts';
+import { isLastResort, lastResortMessage, unsentPrefixes } from '../topology/bgp/carried.ts';
 import { nodesOfPeer, reportedBGP, routerName } from '../topology/bgp/peers.ts';
 import { prefixesOfPeer } from '../topology/bgp/prefixes.ts';
 import { fitnessOf } from '../topology/health/fitness.ts';
@@ -64,7 +65,10 @@ export interface SessionEntry {
 export interface PeerEntry {
   readonly name: string;
   readonly sessions: readonly SessionEntry[];
+  /** What its nodes are to announce. */
   readonly prefixes: readonly string[];
+  /** Those of them that no session is known to carry; absent if there are none. */
+  readonly unsent?: readonly string[];
 }
 
 /** The sessions and prefixes of a BGPPeer. */
@@ -75,11 +79,24 @@ export function peerEntry(world: World<Inputs>, name: string): PeerEntry {
     const reported = isKnown ? (world.derive(reportedBGP, node)?.sessions ?? []) : [];
     return routers.map((router): SessionEntry => {
       const own = reported.find((each) => each.peer === name && each.router === router);
-      const { state = 'Unknown', announced = 0, learnt = 0, message } = own ?? {};
+      const { state = 'Unknown', announced = 0, learnt = 0 } = own ?? {};
+      const message = isLastResort(world, name, node, router) ? lastResortMessage(node) : own?.message;
       return { node, router, state, announced, learnt, ...(message === undefined ? {} : { message }) };
     });
   });
-  return { name, sessions, prefixes: heardFrom(world, name) };
+  const prefixes = heardFrom(world, name);
+  const isUp = sessions.some(({ state }) => state === 'Established');
+  return withPrefixes(
+    { name, sessions, prefixes, unsent: isUp ? world.derive(unsentPrefixes, name) : prefixes },
+    prefixes,
+  );
+}
+
+/** An entry with some of its prefixes. */
+function withPrefixes({ name, sessions, unsent: all }: PeerEntry, prefixes: readonly string[]): PeerEntry {
+  const lacking = new Set(all);
+  const unsent = prefixes.filter((prefix) => lacking.has(prefix));
+  return { name, sessions, prefixes, ...(unsent.length > 0 && { unsent }) };
 }
 
 /** The BGPPeers that announce addresses of an object, each with the prefixes that cover them. Of a BGPPeer itself, all. */
@@ -99,7 +116,7 @@ export function announcersOf(world: World<Inputs>, id: string): readonly PeerEnt
         prefix === `VNI ${subnet && entry?.vni}` ||
         networks.some((own) => isWithin(own, prefix) || isWithin(prefix, own)),
     );
-    return prefixes.length === 0 ? [] : [{ ...peer, prefixes }];
+    return prefixes.length === 0 ? [] : [withPrefixes(peer, prefixes)];
   });
 }
 

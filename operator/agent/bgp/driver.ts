@@ -2,7 +2,14 @@
 import { readFile } from 'node:fs/promises';
 import type { NodeNetworkBGP } from '../../../src/api/index.ts';
 import type { Log } from '../../../src/log.ts';
-import { changesOf, neighbourIn, parseConfig, passwordsIn, prefixesIn } from '../../../src/node/bgp/frr-changes.ts';
+import {
+  changesOf,
+  neighbourIn,
+  parseConfig,
+  passwordsIn,
+  prefixesIn,
+  removesMapOf,
+} from '../../../src/node/bgp/frr-changes.ts';
 import {
   bfddConfig,
   bfddFarewell,
@@ -51,6 +58,9 @@ const HANDOVER_MS = 5_000;
 /** After so many milliseconds without a pulse, the speaker may have made its routes a last resort. */
 const STALL_MS = 20_000;
 
+/** Milliseconds for which the sessions' status tells of a last resort that has ended. */
+const RECALL_MS = 600_000;
+
 /** The driver. Without a speaker to keep it has no timer. */
 export class SpeakerDriver {
   readonly #options: SpeakerDriverOptions;
@@ -67,6 +77,7 @@ export class SpeakerDriver {
   /** The neighbours whose sessions have ended because of too many routes. */
   #overflowed: readonly string[] = [];
   #status: NodeNetworkBGP | undefined;
+  #lastResortEnd: Date | undefined;
   #lastProblem = '';
   /** When each is due, in the time of `performance.now()`. */
   readonly #due = { compare: 0, read: 0, counts: 0, sweep: Number.POSITIVE_INFINITY };
@@ -217,11 +228,13 @@ export class SpeakerDriver {
     await folder.write('node-not-ready', isNodeReady ? undefined : []);
     if (bfd) await folder.write('bfdd.conf', bfd);
     await folder.write('bgpd.conf', lines);
+    const lastResort = await folder.read('last-resort.conf');
     await folder.write('last-resort.conf', lastResortCommands(speaker));
     // The values of the profile, again: bfdd does not show those that are its defaults.
     if (this.#bfdd?.isOpen) await this.#bfdd.configure(parseConfig(bfd ?? bfddFarewell));
     const commands = bgpd ? changesOf(running, parseConfig(lines)) : [];
     const refusals = (await bgpd?.configure(commands)) ?? [];
+    if (removesMapOf(commands, parseConfig(lastResort))) this.#lastResortEnd = new Date();
     if (commands.length > 0) onCommands(commands.length);
     // The change may be the cure, and FRR would wait for the rest of its minute.
     for (const name of this.#overflowed)
@@ -247,6 +260,7 @@ export class SpeakerDriver {
     const json = await this.#bgpd?.show('bgp neighbors json');
     const neighbours = json === undefined ? undefined : neighboursIn(json);
     this.#overflowed = [...(neighbours ?? [])].filter(([, each]) => each.prefixesConfigExceedMax).map(([name]) => name);
+    if (Date.now() - (this.#lastResortEnd?.getTime() ?? 0) > RECALL_MS) this.#lastResortEnd = undefined;
     const seen: Seen = {
       neighbours,
       refusals: this.#refusals,
@@ -254,6 +268,7 @@ export class SpeakerDriver {
       interfaces: speaker.sessions.some(({ neighbour }) => neighbour?.interface) ? await interfaces() : new Set(),
       isBfdPortTaken: speaker.bfd !== undefined && !this.#bfdd?.isOpen && (await isBfdPortBound()),
       watchesAgent: folder.watchesAgent,
+      lastResortUntil: this.#lastResortEnd?.toISOString().replace(/\.\d+/, ''),
       prefixes: this.#prefixes,
     };
     const status = bgpStatus(speaker, seen, this.#status ?? reported());

@@ -8880,7 +8880,7 @@ spec:
                   maxLength: 31
                 announced:
                   type: integer
-                  description: How many different prefixes the nodes are to announce.
+                  description: How many different prefixes the established sessions carry.
                   minimum: 0
                 learnt:
                   type: integer
@@ -8915,6 +8915,9 @@ spec:
                         type: string
                         description: The reason; absent while the node has not reported.
                         maxLength: 63
+                      lastResort:
+                        type: boolean
+                        description: Whether the node has lost its agent, and has a speaker that then makes its routes a last resort.
                     required:
                       - node
                       - router

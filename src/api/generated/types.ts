@@ -2690,7 +2690,7 @@ export interface BGPPeerStatus {
    */
   readonly sessions?: string;
   /**
-   * How many different prefixes the nodes are to announce.
+   * How many different prefixes the established sessions carry.
    */
   readonly announced?: number;
   /**
@@ -2727,6 +2727,10 @@ export interface BGPPeerFailure {
    * The reason; absent while the node has not reported.
    */
   readonly reason?: string;
+  /**
+   * Whether the node has lost its agent, and has a speaker that then makes its routes a last resort.
+   */
+  readonly lastResort?: boolean;
 }
 
 /**

@@ -3,10 +3,11 @@
 import { type BGPPeer, findCondition } from '../../api/index.ts';
 import { announcersOf, type PeerEntry, peerEntry, somePrefixes } from '../../preview/bgp.ts';
 import { decidedAnnouncements } from '../../topology/bgp/announcements.ts';
-import { idsOf } from '../causes.ts';
-import type { Cluster, FeatureView } from '../feature-view.ts';
+import { idsOf, splitId } from '../causes.ts';
+import type { Cluster, FeatureView, KnownCluster } from '../feature-view.ts';
 import { marked } from '../lines.ts';
 import type { BGPPeerEntry, Topology } from '../page/topology-data.ts';
+import { announcementFault, silentPeersOfNetwork, silentPeersOfService, withoutPeer } from '../unannounced.ts';
 
 /** The state of one BGPPeer. */
 export interface BGPStatus
@@ -18,7 +19,7 @@ export interface BGPStatus
 /** `why` names the BGPPeers that announce the addresses of an object. Each field is absent if its list would be empty. */
 export const bgpView: FeatureView<
   { readonly bgp?: readonly BGPStatus[] },
-  { readonly bgp?: readonly PeerEntry[] },
+  { readonly bgp?: readonly PeerEntry[]; readonly withoutBGPPeer?: readonly string[] },
   Pick<Topology, 'bgpPeers'>
 > = {
   status: {
@@ -30,13 +31,25 @@ export const bgpView: FeatureView<
     lines: ({ bgp = [] }) => bgpLines(bgp),
   },
   why: {
-    read({ world }, id) {
-      const bgp = announcersOf(world, id);
-      return bgp.length > 0 ? { bgp } : {};
+    read(cluster, id) {
+      const [kind, key] = splitId(id);
+      const bgp = announcersOf(cluster.world, id).map(({ unsent, ...rest }) =>
+        unsent && seesSessions(cluster) ? { ...rest, unsent } : rest,
+      );
+      const withoutBGPPeer = kind === 'Service' && seesSessions(cluster) ? withoutPeer(cluster.world, key) : [];
+      return { ...(bgp.length > 0 && { bgp }), ...(withoutBGPPeer.length > 0 && { withoutBGPPeer }) };
     },
-    lines: ({ bgp = [] }, id) => announcerLines(id, bgp),
+    lines: ({ bgp = [], withoutBGPPeer = [] }, id) => [
+      ...announcerLines(id, bgp),
+      ...withoutBGPPeer.map(
+        (prefix) => `  No BGPPeer announces ${prefix}, so clients outside need another route to the nodes.`,
+      ),
+    ],
   },
+  faults: { Service: (cluster, key) => (seesSessions(cluster) ? announcementFault(cluster.world, key) : undefined) },
   dependencies: {
+    Service: (world, key) => idsOf('BGPPeer', silentPeersOfService(world, key)),
+    ProviderNetwork: (world, key) => idsOf('BGPPeer', silentPeersOfNetwork(world, key)),
     BGPPeer(world, key) {
       const entries = world.get('BGPPeer', key)?.spec.announce ?? [];
       // Only those that are not in effect: a routed Subnet is not Ready while this BGPPeer has no session.
@@ -54,6 +67,10 @@ export const bgpView: FeatureView<
   },
 };
 
+/** Whether the user may read all that shows who announces an address. */
+const seesSessions = ({ hidden }: KnownCluster): boolean =>
+  !['BGPPeer', 'Node', 'NodeNetwork', 'LoadBalancerIPPool', 'Subnet'].some((kind) => hidden.has(kind));
+
 /** Summarises the sessions and prefixes of each BGPPeer. */
 export const bgpOf = (peers: readonly BGPPeer[]): readonly BGPStatus[] =>
   peers.map(({ metadata: { name }, status }) => {
@@ -68,21 +85,32 @@ export const bgpLines = (all: readonly BGPStatus[]): readonly string[] =>
       ready ? (failing.length === 0 ? 'ok' : 'warning') : 'error',
       `BGP ${name}: ${sessions.replace('/', ' of ')} sessions established; prefixes: ${announced} announced, ${learnt} learnt`,
     ),
-    ...failing.map(({ node, router, reason = 'not reported yet' }) => `    ${node} with ${router}: ${reason}`),
+    ...failing.map(
+      ({ node, router, reason = 'not reported yet', lastResort }) =>
+        `    ${node} with ${router}: ${reason}${lastResort ? ', a last resort' : ''}`,
+    ),
   ]);
 
 /** Sessions that `why` has room for. */
 const mostSessions = 10;
 
+const prefixLine = (label: string, prefixes: readonly string[], rest = ''): readonly string[] =>
+  prefixes.length === 0 ? [] : [`  ${label.padEnd(11)}${somePrefixes(prefixes)}${rest}`];
+
 /** The lines of `why`. For a BGPPeer itself they list its sessions, those that do not work first. */
 function announcerLines(id: string, peers: readonly PeerEntry[]): readonly string[] {
-  return peers.flatMap(({ name, sessions, prefixes }) => {
+  return peers.flatMap(({ name, sessions, prefixes, unsent = [] }) => {
+    const lacking = new Set(unsent);
+    const sent = prefixes.filter((prefix) => !lacking.has(prefix));
     const up = sessions.filter(({ state }) => state === 'Established');
     const down = sessions.filter(({ state }) => state !== 'Established');
     const counted = `${up.length} of ${sessions.length} sessions established`;
-    if (!id.startsWith('BGPPeer/')) return [`  announced  ${somePrefixes(prefixes)} by BGPPeer ${name}, ${counted}`];
+    const label = down.some(({ state }) => state === 'Unknown') ? 'in doubt' : 'not sent';
+    const by = ` by BGPPeer ${name}, ${counted}`;
+    if (!id.startsWith('BGPPeer/')) return [...prefixLine('announced', sent, by), ...prefixLine(label, unsent, by)];
     return [
-      `  announces  ${somePrefixes(prefixes) || 'nothing'}`,
+      `  announces  ${somePrefixes(sent) || 'nothing'}`,
+      ...prefixLine(label, unsent),
       `  sessions   ${counted}`,
       ...[...down, ...up].slice(0, mostSessions).map(({ node, router, state, announced, learnt, message }) => {
         const counts = state === 'Established' ? `, ${announced} announced, ${learnt} learnt` : '';

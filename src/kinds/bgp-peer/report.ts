@@ -1,9 +1,10 @@
 /** What `kubectl get vbgp` shows, from the reports of the selected nodes' agents. */
 import type { Reason, Verdict } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { type Finding, verdict } from '../../model/verdict.ts';
+import { type Finding, firstNames, verdict } from '../../model/verdict.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { decidedAnnouncements } from '../../topology/bgp/announcements.ts';
+import { isLastResort, lastResortMessage, unsentPrefixes } from '../../topology/bgp/carried.ts';
 import { nodesOfPeer, peersOfNode, reportedBGP, routerName } from '../../topology/bgp/peers.ts';
 import { leftOutAddresses, prefixesOfPeer } from '../../topology/bgp/prefixes.ts';
 import { fitnessOf, impairedVerdict } from '../../topology/health/fitness.ts';
@@ -18,6 +19,7 @@ interface Session {
   readonly node: string;
   readonly router: string;
   readonly isUp: boolean;
+  readonly lastResort?: true;
   readonly learnt: number;
   readonly finding: Finding | undefined;
 }
@@ -31,11 +33,15 @@ const sessionsOn: Derivation<Inputs, readonly Session[], [peer: string, node: st
       ...each,
       router: routerName(each.router),
     }));
-    return (world.get('BGPPeer', peer)?.spec.routers ?? []).map(routerName).map((router) => {
+    return (world.get('BGPPeer', peer)?.spec.routers ?? []).map(routerName).map((router): Session => {
       const conflict = conflicts.find(isOwn(router))?.finding;
       if (!world.get('Node', node)?.ready) {
         const message = `Node ${node} is not ready, so its session with ${router} is unknown.`;
         return { node, router, isUp: false, learnt: 0, finding: conflict ?? { reason: 'NoSession', message } };
+      }
+      if (isLastResort(world, peer, node, router)) {
+        const finding: Finding = conflict ?? { reason: 'AgentLost', message: lastResortMessage(node) };
+        return { node, router, isUp: false, lastResort: true, learnt: 0, finding };
       }
       const impaired = impairedVerdict(node, fitnessOf(world, node));
       if (impaired?.status === 'Unknown')
@@ -64,23 +70,27 @@ export function report(world: World<Inputs>, name: string): Report | undefined {
   const failing = sessions.filter(({ isUp, finding }) => !isUp || finding);
   const { inForce, finding } = world.derive(decidedAnnouncements, name);
   const prefixes = world.derive(prefixesOfPeer, name);
+  const unsent = world.derive(unsentPrefixes, name);
   return {
     verdicts: {
       Accepted: verdict('Accepted', first('ASNConflict', 'RouterTaken')),
       ResolvedRefs: verdict('ResolvedRefs', finding ?? first('RefNotFound', 'PasswordInvalid')),
       Programmed: rows,
-      Ready: ready(sessions, failing, world.derive(leftOutAddresses, name)),
+      Ready: ready(sessions, failing, unsent, world.derive(leftOutAddresses, name)),
     },
     status: {
       nodes: nodes.length,
       sessions: `${sessions.filter(({ isUp }) => isUp).length}/${sessions.length}`,
-      announced: prefixes.length,
+      announced: prefixes.length - unsent.length,
       learnt: Math.max(0, ...byNode.map((own) => own.reduce((sum, { learnt }) => sum + learnt, 0))),
       prefixes: orAbsent(prefixes.slice(0, MOST_ENTRIES)),
       failing: orAbsent(
-        failing
-          .slice(0, MOST_ENTRIES)
-          .map(({ node, router, finding }) => (finding ? { node, router, reason: finding.reason } : { node, router })),
+        failing.slice(0, MOST_ENTRIES).map(({ node, router, finding, lastResort }) => ({
+          node,
+          router,
+          ...(finding && { reason: finding.reason }),
+          ...(lastResort && { lastResort }),
+        })),
       ),
       announcements: orAbsent(inForce),
     },
@@ -89,7 +99,12 @@ export function report(world: World<Inputs>, name: string): Report | undefined {
 
 const orAbsent = <T>(list: readonly T[]): readonly T[] | undefined => (list.length > 0 ? list : undefined);
 
-function ready(sessions: readonly Session[], failing: readonly Session[], leftOut: Finding | undefined): Verdict {
+function ready(
+  sessions: readonly Session[],
+  failing: readonly Session[],
+  unsent: readonly string[],
+  leftOut: Finding | undefined,
+): Verdict {
   if (sessions.length === 0)
     return {
       status: 'True',
@@ -105,5 +120,6 @@ function ready(sessions: readonly Session[], failing: readonly Session[], leftOu
   if (failing.length === sessions.length)
     return { status: reason === 'AgentLost' ? 'Unknown' : 'False', reason, message };
   const count = `${failing.length} of ${sessions.length} sessions ${failing.length === 1 ? 'has' : 'have'} a problem.`;
-  return { status: 'True', reason: 'SessionsDown', message: `${count} ${message}` };
+  const loss = unsent.length === 0 ? '' : ` None of the others carries ${firstNames(unsent)}.`;
+  return { status: 'True', reason: 'SessionsDown', message: `${count}${loss} ${message}` };
 }

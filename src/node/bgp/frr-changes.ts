@@ -76,6 +76,12 @@ export function changesOf(running: readonly ConfigLine[], wanted: readonly Confi
   ];
 }
 
+/** Whether commands remove a route map of another configuration that permits something. So bgpd had that map until now. */
+export const removesMapOf = (commands: readonly ConfigLine[], other: readonly ConfigLine[]): boolean =>
+  commands.some(
+    ({ text }) => text.startsWith('no route-map ') && other.some((line) => `no ${line.text}` === `${text} permit 1`),
+  );
+
 /** The prefixes of a configuration. */
 export const prefixesIn = (config: readonly ConfigLine[]): ReadonlySet<string> =>
   new Set(config.flatMap(({ text }) => (text.startsWith('network ') ? [text.slice('network '.length)] : [])));

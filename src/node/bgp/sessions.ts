@@ -2,6 +2,7 @@
 
 import { systemNamespace } from '../../api/group.ts';
 import type { NodeNetworkBGP, NodeNetworkBGPSession } from '../../api/index.ts';
+import { MOST_PREFIXES } from '../../model/routed.ts';
 import { parseCidr } from '../../net/cidr.ts';
 import { byAddress } from '../../topology/bgp/prefixes.ts';
 import { passwordIn } from './frr-config.ts';
@@ -37,11 +38,13 @@ export interface Seen {
   readonly isBfdPortTaken: boolean;
   /** Whether the speaker is of a release that notices the loss of its agent. */
   readonly watchesAgent?: boolean;
+  /** When the agent ended a last resort, if it did so lately (RFC 3339). */
+  readonly lastResortUntil?: string | undefined;
   readonly prefixes: readonly string[];
 }
 
-/** Entries of `status.bgp.sessions` and `status.bgp.prefixes`. */
-const [MOST_SESSIONS, MOST_PREFIXES] = [64, 32];
+/** Entries of `status.bgp.sessions`. */
+const MOST_SESSIONS = 64;
 
 /** `status.bgp` of the NodeNetwork. */
 export function bgpStatus(speaker: Speaker, seen: Seen, before: NodeNetworkBGP | undefined): NodeNetworkBGP {
@@ -68,6 +71,11 @@ function sessionStatus(session: Session, seen: Seen, since: string | undefined):
   const families = Object.values(shown.addressFamilyInfo ?? {});
   const began = (shown.bgpTimerUpEstablishedEpoch ?? 0) * 1000;
   return {
+    ...(seen.lastResortUntil === undefined
+      ? {}
+      : {
+          message: `Its routes were a last resort until ${seen.lastResortUntil}, because the agent was down or got no processor.`,
+        }),
     ...common,
     state: 'Established',
     // FRR computes it from two clocks, so it jumps by a second.

@@ -42,7 +42,7 @@ const externalNetworks: Derivation<Inputs, readonly Cidr[]> = {
 };
 
 /** The addresses in the status of a Service. Never its `externalIPs`: any tenant can write those. */
-const offersOfService: Derivation<Inputs, readonly Offer[]> = {
+export const offersOfService: Derivation<Inputs, readonly Offer[]> = {
   name: 'bgpOffersOfService',
   compute(world, key) {
     const service = world.get('Service', key);
@@ -150,15 +150,24 @@ export const leftOutAddresses: Derivation<Inputs, Finding | undefined> = {
 export const byAddress = (a: Cidr, b: Cidr): number =>
   Number(a.family === 'ipv6') - Number(b.family === 'ipv6') || Number(a.first - b.first) || a.prefix - b.prefix;
 
+/** For the controller: all that the entries of a BGPPeer cover, also what only nodes could announce that it does not select. */
+export const offersOfPeer: Derivation<Inputs, readonly Offer[]> = {
+  name: 'offersOfBGPPeer',
+  compute(world, name) {
+    const peer = world.get('BGPPeer', name);
+    const entries = peer ? entriesOf(peer.spec, world.derive(decidedAnnouncements, name).inForce) : [];
+    return entries.flatMap((entry) => [...offersOf(world, entry), ...routedOffersOf(world, entry)]);
+  },
+};
+
 /** For the controller: the prefixes that some node of a BGPPeer is to announce, in the order of their addresses. */
 export const prefixesOfPeer: Derivation<Inputs, readonly string[]> = {
   name: 'prefixesOfBGPPeer',
   compute(world, name) {
-    const peer = world.get('BGPPeer', name);
     const selected = new Set(world.derive(nodesOfPeer, name));
-    if (!peer || selected.size === 0) return [];
-    const offers = entriesOf(peer.spec, world.derive(decidedAnnouncements, name).inForce)
-      .flatMap((entry) => [...offersOf(world, entry), ...routedOffersOf(world, entry)])
+    if (selected.size === 0) return [];
+    const offers = world
+      .derive(offersOfPeer, name)
       .filter(({ nodes }) => nodes?.some((node) => selected.has(node)) ?? true)
       .sort((a, b) => byAddress(a.network, b.network));
     return [...new Set(offers.map(({ prefix }) => prefix))];

@@ -2,7 +2,7 @@
 
 import type { Verdict } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { isRoutedGateway, isSubnetAnnounced } from '../../model/routed.ts';
+import { isRoutedGateway, isSubnetAnnounced, listedPrefixes } from '../../model/routed.ts';
 import type { World } from '../../store/store.ts';
 import { fitnessOf, impairedVerdict, isImpaired } from '../health/fitness.ts';
 import { dutyOf, gatewayActivity, gatewayPlacement, yieldsRoutes } from './gateway-placement.ts';
@@ -23,6 +23,19 @@ export function isGatewayImpaired(world: World<Inputs>, gateway: Inputs['Gateway
   return chosen.every(({ name }) => isImpaired(fitnessOf(world, name, duty)));
 }
 
+const isHeld = (addresses: readonly string[], prefix: string): boolean =>
+  addresses.includes(prefix.replace(/\/.*/, ''));
+
+/** A node claims a Gateway before it has its flows, and announces it only when it answers. That can take long on a busy node. */
+function arrivalVerdict(world: World<Inputs>, { meta, spec, held }: Inputs['Gateway']): Verdict | undefined {
+  if (!isRoutedGateway(world, meta.name) || !world.derive(isSubnetAnnounced, spec.external.subnet)) return undefined;
+  const { node } = world.derive(gatewayActivity, meta.name);
+  const listed = node === undefined ? undefined : world.derive(listedPrefixes, node);
+  if (!listed || listed.some((prefix) => isHeld(held, prefix))) return undefined;
+  const message = `Node ${node} has claimed Gateway ${meta.name}, and does not announce it yet. If this stays, see whether that node is overloaded, and kubectl describe vnode ${node}`;
+  return { status: 'False', reason: 'NodesPending', message };
+}
+
 function routesVerdict(world: World<Inputs>, { meta, spec, held }: Inputs['Gateway']): Verdict | undefined {
   if (!isRoutedGateway(world, meta.name)) return undefined;
   const { subnet } = spec.external;
@@ -36,7 +49,7 @@ function routesVerdict(world: World<Inputs>, { meta, spec, held }: Inputs['Gatew
     world.get('Node', node)?.ready === true &&
     fitnessOf(world, node).grade === 'unknown' &&
     !yieldsRoutes(world, node) &&
-    (world.get('NodeNetwork', node)?.bgp?.prefixes ?? []).some((prefix) => held.includes(prefix.replace(/\/.*/, '')));
+    (world.get('NodeNetwork', node)?.bgp?.prefixes ?? []).some((prefix) => isHeld(held, prefix));
   const stale = world.derive(gatewayPlacement, meta.name).down.find(({ name }) => stillAnnounces(name));
   if (!stale) return undefined;
   const message = `Node ${stale.name} has lost its agent, and may still announce this Gateway. Start that agent, or end the node's sessions on the routers.`;
@@ -49,7 +62,9 @@ function routesVerdict(world: World<Inputs>, { meta, spec, held }: Inputs['Gatew
  */
 export function gatewayTrouble(world: World<Inputs>, name: string, podNode?: string): Verdict | undefined {
   const gateway = world.get('Gateway', name);
-  return gateway && (carrierVerdict(world, gateway, podNode) ?? routesVerdict(world, gateway));
+  if (!gateway) return undefined;
+  const trouble = carrierVerdict(world, gateway, podNode) ?? routesVerdict(world, gateway);
+  return trouble ?? (podNode === undefined ? arrivalVerdict(world, gateway) : undefined);
 }
 
 /** The condition Ready of a Subnet or an Egress if one of the Gateways that share its traffic has such trouble. */

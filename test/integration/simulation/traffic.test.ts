@@ -111,6 +111,35 @@ describe('traffic in a simulated fabric', function () {
       assert.equal(fabric.ready('Gateway', 'routed')?.reason, 'Active');
     }));
 
+  it('leaves a node without a session whose agent is far behind with its kernel', () =>
+    inFabric(false, async (fabric) => {
+      const { nodes, time } = fabric.cluster;
+      const { host } = nodes[0]!;
+      const usual = host.commandMs;
+      host.commandMs = 8_000;
+      fabric.put('Vpc', 'blue', { spec: { nodeAttachment: { interface: 'ovn1', cidrs: ['100.70.0.0/24'] } } });
+      fabric.inflict({ what: 'session down', node: 'n1' });
+      await time.sleep(20_000);
+      assert.equal(activeNode(fabric, 'routed'), 'n2');
+      assert.match(fabric.ready('NodeNetwork', 'n1')?.message ?? '', /has not applied the latest changes/);
+      host.commandMs = usual;
+      await time.sleep(20_000);
+      assert.equal(fabric.ready('NodeNetwork', 'n1')?.message, '');
+    }));
+
+  it('is not Ready on a node that has claimed a routed Gateway and does not announce it', () =>
+    inFabric(false, async (fabric) => {
+      const { nodes, time } = fabric.cluster;
+      fabric.withoutFlows.add(nodes[1]!);
+      fabric.inflict({ what: 'cordon', node: 'n1' });
+      await time.sleep(10_000);
+      assert.match(fabric.ready('Gateway', 'routed')?.message ?? '', /n2 has claimed .* does not announce it yet/);
+      assert.ok(fabric.observe().every(({ isReady, arrives }) => isReady === arrives));
+      fabric.withoutFlows.clear();
+      await time.sleep(10_000);
+      assertLaw(fabric, []);
+    }));
+
   it('has a route throughout the rolling update of a Local Service', () =>
     inFabric(false, async (fabric) => {
       const endpoints = (...all: readonly (readonly [nodeName: string, ready: boolean])[]) =>

@@ -55,6 +55,8 @@ export class Host {
   rules: readonly Rule[] = [];
   /** Called after each program that the agent has run. */
   onCommand: () => void = () => {};
+  /** The least time that a program takes, in milliseconds. */
+  commandMs = 0.5;
   readonly address: string;
   readonly files = new Map<string, string>();
   readonly listeners = new Map<string, (socket: Duplex) => void>();
@@ -156,7 +158,7 @@ export class Host {
     };
     const run = (input: string): void => {
       time.after(
-        0.5 + time.random() * 4,
+        this.commandMs + time.random() * 4,
         () => {
           if (child.exitCode !== null) return;
           let output = '';

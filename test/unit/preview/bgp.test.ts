@@ -134,3 +134,82 @@ describe('BGP on a routed fabric', () => {
     assert.equal(others.find(({ kind }) => kind === 'BGPPeer')?.problem?.severity, 'risk');
   });
 });
+
+describe('what people see of prefixes that no session carries', () => {
+  const id = 'Service/t/web';
+  const up = 'state: Established, yields: true';
+  const down = 'state: Down, reason: TooManyRoutes, message: "Too many."';
+  const reports = (node: string, session: string, prefixes = '198.18.0.7/32', more = ''): string =>
+    `NodeNetwork ${node} with {status: {bgp: {localASN: 65001, prefixes: [${prefixes}], sessions: [{peer: rack, router: 172.30.0.1, ${session}}]}, ${more}}}`;
+  const web = (policy: string): string =>
+    `Service t/web {type: LoadBalancer, externalTrafficPolicy: ${policy}, clusterIPs: [10.96.0.5], ports: [{port: 80}]}`;
+  const rack = (more = ''): string =>
+    `BGPPeer rack {localASN: 65001, routers: [{address: 172.30.0.1}], announce: [{loadBalancerIPPool: public}], ${more}}`;
+  const text = ({ now }: History, object = id, hidden: readonly string[] = []): string =>
+    whyText(object, why(now, object, new Set(hidden))!);
+  let well: History;
+
+  before(() => {
+    well = History.of(
+      ...campus.filter((line) => !line.startsWith('LoadBalancerIPPool')),
+      'Node n2 with {labels: {rack: b}}',
+      'LoadBalancerIPPool public {ranges: [198.18.0.7-198.18.0.7]}',
+      web('Cluster'),
+      'EndpointSlice t/web with {labels: {kubernetes.io/service-name: web}, addressType: IPv4, ports: [{port: 80}], endpoints: [{addresses: [10.244.0.9], nodeName: n1}]}',
+    ).apply(rack(), reports('n1', up), reports('n2', up));
+  });
+
+  it('is nothing while one node announces the Service', () => {
+    const history = well.apply(reports('n1', down));
+    assert.match(
+      text(history),
+      /is Ready\n {2}announced {2}198.18.0.7\/32 by BGPPeer rack, 1 of 2 sessions established$/,
+    );
+    assert.equal(history.status('BGPPeer/rack').announced, 1);
+  });
+
+  it("is the BGPPeer's fault when it has no session", () => {
+    const history = well.apply(reports('n1', down), reports('n2', down));
+    assert.match(text(history), /not Ready because of BGPPeer rack: TooManyRoutes.*not sent {3}198.18.0.7/s);
+    assert.equal(history.status('BGPPeer/rack').announced, 0);
+    const gateway = History.of(...fabric).apply(peer('{subnet: outside}'), reports('n1', down));
+    assert.match(text(gateway, 'Gateway/edge'), /because of BGPPeer rack: TooManyRoutes/);
+  });
+
+  it('names the node of a Local Service that has no session, or is not selected', () => {
+    const history = well.apply(web('Local'), reports('n1', down));
+    assert.match(text(history), /not Ready: Unannounced\n.*a node with an endpoint \(n1\)/);
+    assert.match(history.says('BGPPeer/rack'), /^SessionsDown: .* None of the others carries 198.18.0.7\/32/);
+    assert.equal(history.status('BGPPeer/rack').announced, 0);
+    assert.match(text(well.apply(web('Local'), rack('nodeSelector: {matchLabels: {rack: b}}'))), /Unannounced/);
+    assert.doesNotMatch(text(history, id, ['NodeNetwork']), /not Ready|not sent/, 'unknown is not absent');
+  });
+
+  it('follows the list of a node, unless that is full', () => {
+    const lists = (count: number): History => {
+      const others = Array.from({ length: count }, (_, index) => `10.0.0.${index}/32`).join(', ');
+      return well.apply(reports('n1', down), reports('n2', up, others));
+    };
+    assert.match(text(lists(31)), /Unannounced/);
+    assert.match(text(lists(32)), /is Ready/);
+  });
+
+  it('is a fault if only broken nodes announce it', () => {
+    const history = well.apply(reports('n1', up, undefined, 'trafficFaults: [TunnelsBroken]'), reports('n2', down));
+    assert.match(text(history), /not Ready: NoHealthyNode/);
+    assert.match(text(history.apply(web('Local'))), /is Ready/);
+  });
+
+  it('shows a last resort', () => {
+    const lost = 'conditions: [{type: Ready, status: Unknown, reason: AgentLost}]';
+    const history = well.apply(reports('n1', up, undefined, lost), reports('n2', down));
+    const lines = bgpLines(bgpOf([history.now.objects.get('BGPPeer/rack') as unknown as BGPPeer]));
+    assert.equal(lines[1], '    n1 with 172.30.0.1: AgentLost, a last resort');
+    assert.match(text(history, 'BGPPeer/rack'), /n1 with 172.30.0.1: Unknown. .* last resort/);
+    assert.match(text(history), /not Ready: AgentLost.*in doubt {3}198.18.0.7/s);
+  });
+
+  it('is a note without a BGPPeer, because routers may have static routes', () => {
+    assert.match(text(well.remove('BGPPeer/rack')), /is Ready\n {2}No BGPPeer announces 198.18.0.7\/32/);
+  });
+});

@@ -12,7 +12,7 @@ const most = 40;
 export function bgpSections(model: Model, thing: Thing): string {
   return (model.picture.bgpPeers ?? [])
     .flatMap((peer) => partOf(peer, thing) ?? [])
-    .map(({ name, sessions, prefixes }) => {
+    .map(({ name, sessions, prefixes, unsent = [] }) => {
       const up = sessions.filter(({ state }) => state === 'Established').length;
       const rows = sessions
         .toSorted((a, b) => Number(a.state === 'Established') - Number(b.state === 'Established'))
@@ -22,8 +22,10 @@ export function bgpSections(model: Model, thing: Thing): string {
           return `<tr><td>${mark(state === 'Established' ? 'good' : 'broken')} ${model.link(`node/${node}`)}</td><td>${esc(router)}</td><td>${esc(text)} ${soft(message)}</td></tr>`;
         });
       const more = prefixes.length > most ? ` and ${prefixes.length - most} more` : '';
+      const line = (prefix: string): string =>
+        unsent.includes(prefix) ? `${esc(prefix)} ${soft('not sent')}` : esc(prefix);
       const list =
-        prefixes.length === 0 ? '' : `<p class="ip">${prefixes.slice(0, most).map(esc).join('<br>')}${more}</p>`;
+        prefixes.length === 0 ? '' : `<p class="ip">${prefixes.slice(0, most).map(line).join('<br>')}${more}</p>`;
       return `<h3>BGPPeer ${esc(name)}: ${up} of ${sessions.length} sessions</h3>${list}<table class="table">${rows.join('')}</table>`;
     })
     .join('');

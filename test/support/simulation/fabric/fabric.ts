@@ -24,6 +24,8 @@ const placement = { nodeSelector, replicas: 2, preferredNodes: carriers };
 export class Fabric {
   readonly cluster: Cluster;
   readonly speakers: ReadonlyMap<Node, Speaker>;
+  /** Nodes that claim Gateways, and are too busy to install their flows. */
+  readonly withoutFlows = new Set<Node>();
   readonly #overlay: Overlay;
 
   constructor(seed: number) {
@@ -39,7 +41,8 @@ export class Fabric {
       isSwitchHung: (node) => overlay.hung.has(node),
       answersProbe: (node, address) =>
         cluster.nodes.some((other) => has(other, address) && overlay.connects(node, other)),
-      answersPing: (node) => overlay.carrierFor(node, gatewayExternalPortName('routed')) === node,
+      answersPing: (node) =>
+        !this.withoutFlows.has(node) && overlay.carrierFor(node, gatewayExternalPortName('routed')) === node,
     });
     cluster.time.every(1_000, cluster.time.world, () => this.#settleLinks());
   }

@@ -72,7 +72,7 @@ reports:
     status:
       nodes: 1
       sessions: 0/1
-      announced: 2
+      announced: 0
       learnt: 0
       prefixes:
         - 10.1.0.0/24

@@ -1,0 +1,76 @@
+/** Why routers do not reach an address that a BGPPeer should announce. */
+
+import type { Inputs } from '../model/facts.ts';
+import { subnetsOfProviderNetwork } from '../model/indexes.ts';
+import { announcersOfSubnet, isRoutedNetwork } from '../model/routed.ts';
+import { firstNames } from '../model/verdict.ts';
+import { familyName } from '../net/address.ts';
+import { isInRanges } from '../net/cidr.ts';
+import { peerEntry } from '../preview/bgp.ts';
+import type { World } from '../store/store.ts';
+import { sendersOf } from '../topology/bgp/carried.ts';
+import { type Offer, offersOfPeer, offersOfService } from '../topology/bgp/prefixes.ts';
+import { fitnessOf, impairedVerdict } from '../topology/health/fitness.ts';
+import type { Fault } from './feature-view.ts';
+
+/** An address of a Service, the BGPPeers that should announce it, and the nodes that do. */
+interface Announcement {
+  readonly offer: Offer;
+  readonly peers: readonly string[];
+  readonly senders: readonly string[];
+}
+
+function announcementsOf(world: World<Inputs>, service: string): readonly Announcement[] {
+  return (world.get('Service', service)?.ingressIPs ?? []).flatMap((address) => {
+    const isOwn = ({ network }: Offer): boolean => network.first === network.last && isInRanges([network], address);
+    // Services that share an address may have their endpoints on different nodes.
+    const own = world.derive(offersOfService, service).find(isOwn);
+    const all = world.all('BGPPeer').flatMap((peer) => {
+      const offer = world.derive(offersOfPeer, peer).find(isOwn);
+      return offer ? [{ peer, offer: own ?? offer }] : [];
+    });
+    const senders = all.flatMap(({ peer, offer }) => sendersOf(world, peer, offer));
+    return all[0] ? [{ offer: all[0].offer, peers: all.map(({ peer }) => peer), senders }] : [];
+  });
+}
+
+/** The fault of a Service with an address that no working node announces, although one should. */
+export function announcementFault(world: World<Inputs>, service: string): Fault | undefined {
+  for (const { offer, peers, senders } of announcementsOf(world, service)) {
+    if (senders.length === 0) return { reason: 'Unannounced', message: unsentMessage(offer, peers) };
+    const duty = offer.nodes ? ({ isLocal: true } as const) : {};
+    const verdicts = senders.map((node) => impairedVerdict(node, fitnessOf(world, node, duty)));
+    if (!verdicts.includes(undefined)) return verdicts[0];
+  }
+  return undefined;
+}
+
+function unsentMessage({ prefix, network, nodes }: Offer, [peer]: readonly string[]): string {
+  const who = nodes?.length
+    ? `With externalTrafficPolicy: Local, a node with an endpoint (${firstNames(nodes)})`
+    : 'A node';
+  return `No BGP session carries ${prefix}. ${who} needs an established session for ${familyName(network.family)}. See subnetes why vbgp ${peer}`;
+}
+
+const hasNoSession = (world: World<Inputs>, peer: string): boolean =>
+  peerEntry(world, peer).sessions.every(({ state }) => state !== 'Established');
+
+/** The BGPPeers without any session, because of which nobody announces an address of a Service. */
+export const silentPeersOfService = (world: World<Inputs>, service: string): readonly string[] =>
+  announcementsOf(world, service)
+    .flatMap(({ peers, senders }) => (senders.length === 0 ? peers : []))
+    .filter((peer) => hasNoSession(world, peer));
+
+/** The BGPPeers that announce the Subnets of a routed ProviderNetwork, if none of them has a session. */
+export function silentPeersOfNetwork(world: World<Inputs>, network: string): readonly string[] {
+  if (!isRoutedNetwork(world, network)) return [];
+  const peers = world.list(subnetsOfProviderNetwork, network).flatMap((subnet) => announcersOfSubnet(world, subnet));
+  return peers.every((peer) => hasNoSession(world, peer)) ? peers : [];
+}
+
+/** The addresses from a pool that nodes serve for a Service, and that no BGPPeer is to announce. */
+export function withoutPeer(world: World<Inputs>, service: string): readonly string[] {
+  if (!world.get('Service', service)?.pooled) return [];
+  const wanted = announcementsOf(world, service).map(({ offer }) => offer.prefix);
+  return world.derive(offersOfService, service).flatMap(({ prefix }) => (wanted.includes(prefix) ? [] : prefix));
+}

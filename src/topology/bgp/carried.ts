@@ -1,0 +1,68 @@
+/** Which of the wanted prefixes the routers hear, according to the reports of the nodes. */
+
+import type { Inputs } from '../../model/facts.ts';
+import { listedPrefixes } from '../../model/routed.ts';
+import type { Family } from '../../net/address.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { fitnessOf } from '../health/fitness.ts';
+import { carriesFamily, nodesOfPeer, reportedBGP } from './peers.ts';
+import { type Offer, offersOfPeer, prefixesOfPeer } from './prefixes.ts';
+
+/** Whether a live node has last reported an established session of a BGPPeer in a family. */
+const hasSession: Derivation<Inputs, boolean, [peer: string, node: string, family: Family]> = {
+  name: 'hasBGPSession',
+  compute: (world, peer, node, family) =>
+    world.get('Node', node)?.ready === true &&
+    (world.derive(reportedBGP, node)?.sessions ?? []).some(
+      (each) => each.peer === peer && each.state === 'Established' && carriesFamily(world, each, family),
+    ),
+};
+
+/** The nodes of a BGPPeer that have a session in a family, each with its {@link listedPrefixes}. */
+type Senders = ReadonlyMap<string, readonly string[] | undefined>;
+
+const sendersIn = (world: World<Inputs>, peer: string, family: Family, nodes: readonly string[]): Senders =>
+  new Map(
+    nodes
+      .filter((node) => world.derive(hasSession, peer, node, family))
+      .map((node) => [node, world.derive(listedPrefixes, node)]),
+  );
+
+/** A node whose list is too long for its report is taken to send what it should. */
+function* sending(senders: Senders, { prefix, nodes }: Offer): Generator<string> {
+  for (const node of nodes ?? senders.keys())
+    if (senders.has(node) && senders.get(node)?.includes(prefix) !== false) yield node;
+}
+
+/** The nodes that sent a prefix to the routers of a BGPPeer when they last reported. Their agents may be lost since. */
+export const sendersOf = (world: World<Inputs>, peer: string, offer: Offer): readonly string[] => [
+  ...sending(sendersIn(world, peer, offer.network.family, world.derive(nodesOfPeer, peer)), offer),
+];
+
+/** The prefixes that the nodes of a BGPPeer are to announce, and that none of its sessions is known to carry. */
+export const unsentPrefixes: Derivation<Inputs, readonly string[]> = {
+  name: 'unsentPrefixes',
+  compute(world, peer) {
+    const known = world.derive(nodesOfPeer, peer).filter((node) => fitnessOf(world, node).grade !== 'unknown');
+    const senders = { ipv4: sendersIn(world, peer, 'ipv4', known), ipv6: sendersIn(world, peer, 'ipv6', known) };
+    const carried = world
+      .derive(offersOfPeer, peer)
+      .filter((offer) => !sending(senders[offer.network.family], offer).next().done);
+    const sent = new Set(carried.map(({ prefix }) => prefix));
+    return world.derive(prefixesOfPeer, peer).filter((prefix) => !sent.has(prefix));
+  },
+};
+
+/** Whether a session was established when its node lost its agent, with a speaker that then makes its routes a last resort. */
+export const isLastResort = (world: World<Inputs>, peer: string, node: string, router: string): boolean =>
+  world.get('Node', node)?.ready === true &&
+  fitnessOf(world, node).grade === 'unknown' &&
+  // An agent that only cannot attach pods goes on writing its own condition.
+  world.get('NodeNetwork', node)?.isDoubted === true &&
+  (world.derive(reportedBGP, node)?.sessions ?? []).some(
+    (each) => each.peer === peer && each.router === router && each.yields,
+  );
+
+/** What a message says of such a session. The controller cannot tell an agent that has ended from one without the API server. */
+export const lastResortMessage = (node: string): string =>
+  `The agent of node ${node} is lost. Unless it is only cut off from the API server, routers use the node as a last resort. See kubectl describe vnode ${node}`;
