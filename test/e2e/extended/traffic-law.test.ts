@@ -1,6 +1,5 @@
-// Each single fault and ten pairs that SEED chooses, with packets. Missing keys need WireGuard, so they run only on the kernel's datapath, with ENCRYPTED=1.
+// Each single fault and ten pairs that SEED chooses, with packets. Missing keys need WireGuard, so test/kernel/extended has them.
 import fc from 'fast-check';
-import { kernelDatapath } from '../../support/bed/datapath.ts';
 import { seed } from '../../support/fuzz/seed.ts';
 import { type Fault, faultPairs, singleFaults } from '../../support/health/faults.ts';
 import { describeLaw } from '../../support/health/scene.ts';
@@ -15,12 +14,5 @@ const [sample = []] = fc.sample(fc.shuffledSubarray(all, { minLength: 10, maxLen
 
 describeLaw('the law of traffic', [
   ...singleFaults.map((fault) => [fault]).filter(isClear),
-  ...(process.env.PAIRS === 'all' ? all : sample),
+  ...(process.env.FAULTS === 'all' ? all : sample),
 ]);
-
-if (kernelDatapath && process.env.ENCRYPTED)
-  describeLaw(
-    'the law of traffic with encryption',
-    singleFaults.map((fault) => [fault]),
-    { encryption: 'Enabled' },
-  );

@@ -1,6 +1,7 @@
 // The faults of the law of traffic on a test bed.
 
 import { systemNamespace } from '../../../src/api/index.ts';
+import { linkPorts } from '../../../src/net/cluster-link.ts';
 import { wireGuardPorts } from '../../../src/net/wireguard.ts';
 import { run } from '../../../tools/command.ts';
 import type { Router } from '../bed/bgp.ts';
@@ -16,6 +17,7 @@ type Cure = () => Promise<unknown>;
 /** Begins a fault, and returns a function that ends it. */
 export async function inflict(cluster: Cluster, router: Router, { what, node = '' }: Fault): Promise<Cure> {
   const { kube, underlay } = cluster.bed;
+  const nft = (text: string) => run('nft', [text], { netns: underlay });
   switch (what) {
     case 'controller away':
       await cluster.controller.kill();
@@ -28,7 +30,11 @@ export async function inflict(cluster: Cluster, router: Router, { what, node = '
       return takeKeys(cluster, node);
     case 'session down':
       await router.ask(`disable ${node}`);
-      return () => router.ask(`enable ${node}`);
+      // Its BFD sessions with the other cluster end too.
+      await nft(
+        `table netdev link-${node} { chain link { type filter hook ingress device u-${node} priority 0; udp dport ${linkPorts.clear} drop; }; }`,
+      );
+      return () => Promise.all([router.ask(`enable ${node}`), nft(`delete table netdev link-${node}`)]);
     case 'cordon': {
       const set = (unschedulable: boolean) =>
         kube.api.call('PATCH', `/api/v1/nodes/${node}`, { spec: { unschedulable } });
@@ -36,7 +42,6 @@ export async function inflict(cluster: Cluster, router: Router, { what, node = '
       return () => set(false);
     }
     case 'tunnels cut': {
-      const nft = (text: string) => run('nft', [text], { netns: underlay });
       const chains = cluster.bed.nodes.map(({ name }) => {
         const to = name === node ? '' : `ip daddr ${cluster.bed.node(node).address.ipv4}`;
         return `chain ${name} { type filter hook ingress device u-${name} priority 0; ${to} udp dport { 6081, ${wireGuardPorts} } drop; };`;
@@ -67,7 +72,8 @@ async function loseAgent(cluster: Cluster, node: string): Promise<Cure> {
 
 async function hangSwitch({ bed }: Cluster, node: string): Promise<Cure> {
   const set = async (signal: NodeJS.Signals, ready: string): Promise<void> => {
-    bed.node(node).daemon('ovs-vswitchd').signal(signal);
+    // The daemon's own process is only the monitor of the one that forwards.
+    process.kill(-bed.node(node).daemon('ovs-vswitchd').pid, signal);
     if (kernelDatapath) return;
     // The userspace datapath also carries the node's own traffic. Kubernetes would notice that, and the bed has no controller for it.
     const path = `/api/v1/nodes/${node}/status`;

@@ -5,6 +5,7 @@ import { apiVersion, findCondition, type Gateway, type KindName, kinds } from '.
 import { Router, startSpeaker } from '../bed/bgp.ts';
 import { bgpPeer, only, onNodes } from '../bed/bgp-scene.ts';
 import type { Cluster } from '../bed/cluster.ts';
+import { kernelDatapath } from '../bed/datapath.ts';
 import { type ExternalHost, underlayHostAddress } from '../bed/external.ts';
 import { routedSubnet } from '../bed/routed-scene.ts';
 import { TwoClusters } from '../bed/two-clusters.ts';
@@ -44,7 +45,7 @@ export function describeLaw(
     let cluster: Cluster;
     let router: Router;
     const paths: Path[] = [];
-    const cures: (() => Promise<unknown>)[] = [];
+    const cures: { readonly fault: Fault; readonly end: () => Promise<unknown> }[] = [];
 
     async function observe({ kind, name, connects, ...rest }: Path): Promise<Observation> {
       const { status } = await cluster.bed.kube.api.call<Gateway>(
@@ -114,7 +115,46 @@ export function describeLaw(
       await west.peer('link', { vpc: 'default', peer: 'red', peerCidrs: ['10.1.0.0/24'] });
       const far = await west.cluster.runPod('far', { node: 'n1' });
       const { ipv4 = '' } = await cluster.pod('server-vlan', 'red');
-      paths.push({ kind: 'VpcPeering', name: 'link', connects: () => seenAs(far.from, ipv4, 8080) });
+      paths.push({
+        kind: 'VpcPeering',
+        name: 'link',
+        needsOneSession: true,
+        connects: () => seenAs(far.from, ipv4, 8080),
+      });
+    }
+
+    /** A link does not fail back, so faults of n1 would pass it by. */
+    async function returnLink(): Promise<void> {
+      if ((await both.east.get('VpcPeering', 'link')).status?.activeNode === 'n1') return;
+      const ends = await Promise.all(['n2', 'n3'].map((node) => inflict(cluster, router, { what: 'cordon', node })));
+      await cluster.wait('vpeer/link', 'jsonpath={.status.activeNode}=n1', 120);
+      for (const end of ends) await end();
+    }
+
+    /** What the faults show besides moving traffic. */
+    async function assertShown({ what, node }: Fault): Promise<void> {
+      if (what === 'agent lost') {
+        await cluster.wait('vbgp/fabric', 'jsonpath={.status.failing[0].lastResort}=true');
+        await cures.pop()?.end();
+        await eventually('the next agent tells of the last resort', 30, async () =>
+          /were a last resort until/.test(
+            await cluster.kubectl('get', `vnode/${node}`, '-o', 'jsonpath={.status.bgp}'),
+          ),
+        );
+      }
+      if (what !== 'tunnels cut' && what !== 'keys missing' && !(what === 'switch hung' && kernelDatapath)) return;
+      for (const name of carriers) {
+        const url = `http://${cluster.bed.node(name).address.ipv4}:10256/healthz`;
+        const { stdout } = await cluster.bed.external.underlayHost.from('curl', [
+          '-si',
+          '--noproxy',
+          '*',
+          '-m',
+          '10',
+          url,
+        ]);
+        assert.equal(stdout.split(' ')[1], name === node ? '503' : '200', `the health check of ${name}`);
+      }
     }
 
     before(async () => {
@@ -147,12 +187,16 @@ export function describeLaw(
       await addGateway('vlan', await external.host({ name: 'vlan', addresses: [`${ranges.vlan}.1/24`] }));
       await addGateway('routed', external.underlayHost);
       await addLink(both);
+      await returnLink();
       await assertLaw([]);
     });
 
     afterEach(async () => {
-      for (const cure of cures.splice(0).reverse()) await cure();
+      // A new agent gets ready only on a node that works.
+      const isAgent = ({ fault }: (typeof cures)[number]): number => Number(fault.what === 'agent lost');
+      for (const { end } of cures.splice(0).sort((a, b) => isAgent(a) - isAgent(b))) await end();
       for (const sort of sorts) await cluster.wait(`vgw/${sort}`, 'jsonpath={.status.activeNode}=n1', 120);
+      await returnLink();
       await assertLaw([]);
     });
 
@@ -162,7 +206,7 @@ export function describeLaw(
       it(`holds with ${titleOf(faults)}`, async () => {
         for (const fault of faults) {
           const present = faults.slice(0, cures.length + 1);
-          cures.push(await inflict(cluster, router, fault));
+          cures.push({ fault, end: await inflict(cluster, router, fault) });
           if (fault.node === 'n1' && present.every(({ what }) => what !== 'controller away')) {
             const successor = carriers.find((name) => present.every(({ node }) => node !== name));
             for (const sort of fault.what === 'session down' ? ['routed'] : sorts) {
@@ -174,6 +218,7 @@ export function describeLaw(
           }
           await assertLaw(present);
         }
+        if (faults.length === 1) await assertShown(faults[0]!);
       });
   });
 }

@@ -195,3 +195,13 @@ describe('a border node', () => {
     assert.deepEqual(orderWith('n1', border(''), border(undefined, '')), ['n1', 'n2']);
   });
 });
+
+describe('a link without a session', () => {
+  it('blames the port only while the other cluster can be read', () => {
+    const down = linked().apply(agent('n1', 'Ready', border('')));
+    assert.match(down.says('VpcPeering/across'), /^LinkDown: .* Open UDP 6082/);
+    const denied = 'conditions: [{type: Ready, status: "False", reason: AccessDenied, message: Denied.}]';
+    const unread = down.apply(west().replace('{status: {', `{status: {${denied}, `));
+    assert.match(unread.says('VpcPeering/across'), /^LinkDown: .* may be outdated, .* \(AccessDenied\)/);
+  });
+});

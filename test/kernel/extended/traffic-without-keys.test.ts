@@ -1,0 +1,19 @@
+// The law of traffic with packets, for the fault that needs WireGuard. FAULTS=all offers every fault and every pair with encryption.
+import { type Fault, faultPairs, singleFaults } from '../../support/health/faults.ts';
+import { describeLaw } from '../../support/health/scene.ts';
+
+const usual: readonly (readonly Fault[])[] = [
+  [{ what: 'keys missing', node: 'n1' }],
+  [
+    { what: 'keys missing', node: 'n2' },
+    { what: 'cordon', node: 'n1' },
+  ],
+  // Only on this datapath does the node stay reachable, so that its agent must notice the fault.
+  [{ what: 'switch hung', node: 'n1' }],
+];
+
+describeLaw(
+  'the law of traffic with encryption',
+  process.env.FAULTS === 'all' ? [...singleFaults.map((fault) => [fault]), ...faultPairs] : usual,
+  { encryption: 'Enabled' },
+);
