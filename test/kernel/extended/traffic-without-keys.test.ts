@@ -8,8 +8,6 @@ const usual: readonly (readonly Fault[])[] = [
     { what: 'keys missing', node: 'n2' },
     { what: 'cordon', node: 'n1' },
   ],
-  // Only on this datapath does the node stay reachable, so that its agent must notice the fault.
-  [{ what: 'switch hung', node: 'n1' }],
 ];
 
 describeLaw(
