@@ -32,11 +32,7 @@ export default defineConfig({
   // Braces in the pages are YAML, and never attributes.
   markdown: { anchor: { slugify }, attrs: { disable: true } },
   themeConfig: {
-    search: {
-      provider: 'local',
-      // Guides rank above the examples and the reference of fields, which repeat their words more often.
-      options: { miniSearch: { searchOptions: { boostDocument: (id: string) => (id.includes('/guides/') ? 2 : 1) } } },
-    },
+    search: { provider: 'local' },
     outline: [2, 3],
     sidebar: sidebar(),
     nav: [
