@@ -1,4 +1,4 @@
-/** The IPs that are missing while their pod runs. They are created again as they were, and their addresses stay reserved until then. */
+/** The IPs that are missing while their pod runs. The allocator creates them again as they were, and their addresses stay reserved until then. */
 
 import type { Inputs, IPFacts } from '../../../src/model/facts.ts';
 import { keyOf } from '../../../src/model/meta.ts';
