@@ -159,6 +159,24 @@ describe('policies at the doors of nodes', function () {
     await assertPaths(doorsOutside(), [...nodePorts(stranger.from), ...atJoin, ...fromNode('n2')]);
   });
 
+  it('hide a client that is routed to a ClusterIP, at a node with or without the endpoint', async () => {
+    const clusterIPs = await list('service/doors', '.spec.clusterIPs');
+    const routed = paths(host, clusterIPs, 80);
+    const forwarded = blocks(...(await list('vpc/default', '.status.forwardedCidrs')));
+    for (const node of ['n2', 'n1']) {
+      for (const [index, address] of clusterIPs.entries())
+        await cluster.bed.external.underlayHost.route(address, at(node)[index]!);
+      try {
+        await setPolicy('server', { ingress: [{ from: forwarded }] });
+        await assertPaths(routed, []);
+        await setPolicy('server', { policyTypes: ['Ingress'] });
+        await assertPaths([], routed);
+      } finally {
+        for (const address of clusterIPs) await host('ip', ['route', 'delete', address]);
+      }
+    }
+  });
+
   it('count what another program masquerades as a client outside', async () => {
     const onNode = cluster.fromNode('n1');
     const direct = paths(host, server.addresses, port);

@@ -1,6 +1,6 @@
 /** Under the strict verdict a node hides the clients that it forwards into a Vpc behind a second address, which no policy exempts. */
 import { isMarked, unmark } from '../../kernel/hidden-mark.ts';
-import { chain, ipOf } from '../../kernel/nft.ts';
+import { chain, ipOf, set } from '../../kernel/nft.ts';
 import type { Family } from '../../net/address.ts';
 import { formatCidr, parseCidr } from '../../net/cidr.ts';
 import { internalRanges } from '../../net/internal-ranges.ts';
@@ -8,6 +8,7 @@ import type { World } from '../../store/store.ts';
 import { forwardingAddress } from '../../topology/addressing/enforcement.ts';
 import { nodeAttachments } from '../attachments/node-attachments.ts';
 import type { AgentInputs } from '../facts.ts';
+import { nodeEgress } from './node-egress.ts';
 
 /**
  * Pairs of client and destination that another program, such as Docker, has masqueraded to the node's own address. A connection is translated only
@@ -40,6 +41,10 @@ export function forwardedClientChains(world: World<AgentInputs>, node: string): 
         `oifname "${device}" meta nfproto ${family} meta iif != 0 ${isMarked} ${hide} fully-random`,
         `oifname "${device}" meta iif != 0 ${ip} saddr . ${ip} daddr @${masqueraded(family)} ${hide} fully-random`,
       );
+      // OVN undoes its translation on this node only, so the answers of a ClusterIP must come back here.
+      const services = world.derive(nodeEgress, node)?.families.find((each) => each.family === family)?.services ?? [];
+      if (services.length > 0)
+        hiding.push(`oifname "${device}" meta iif != 0 ct original ${ip} daddr ${set(services)} ${hide} fully-random`);
       const passesAsNode = `oifname "${device}" meta iif != 0 ${ip} saddr ${own} ct status & (snat | confirmed) == snat`;
       // Two rules, because a full set ends the first.
       checks.push(
