@@ -74,7 +74,7 @@ function sessionStatus(session: Session, seen: Seen, since: string | undefined):
     ...(seen.lastResortUntil === undefined
       ? {}
       : {
-          message: `Its routes were a last resort until ${seen.lastResortUntil}, because the agent was down or got no processor.`,
+          message: `Its routes were a last resort until ${seen.lastResortUntil}, because the agent was down or starved of CPU.`,
         }),
     ...common,
     state: 'Established',
