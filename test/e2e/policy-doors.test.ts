@@ -213,6 +213,14 @@ describe('policies at the doors of nodes', function () {
     await assertPaths(paths(stranger.from, [...at('n2'), ...(await joinOf('n2'))], 2222), doorsOfPod(stranger));
   });
 
+  it('warn of an egress rule that names a ClusterIP', async () => {
+    const [clusterIP] = await list('service/doors', '.spec.clusterIPs');
+    await setPolicy('stranger', { policyTypes: ['Egress'], egress: [{ to: blocks(`${clusterIP}/32`) }] });
+    await eventually('the policy has an event', 20, async () =>
+      /ServiceAddress.*select the Service's pods/.test(await cluster.kubectl('events', '--for=networkpolicy/rule')),
+    );
+  });
+
   it('keep the old verdict with Legacy, and warn of it', async () => {
     await setPolicy('server', { policyTypes: ['Ingress'] });
     assert.doesNotMatch(await subnetes('status'), /policyEnforcement/);

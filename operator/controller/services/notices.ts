@@ -1,14 +1,17 @@
-/** Writes the warning events about Services and pods, each once for as long as its cause lasts. */
-import type { EventRecorder } from '../../../src/kube/index.ts';
+/** Writes the warning events about Services, pods and NetworkPolicies, each once for as long as its cause lasts. */
+import { apiVersionOf, type EventRecorder } from '../../../src/kube/index.ts';
 import type { Inputs } from '../../../src/model/facts.ts';
+import { sources } from '../../../src/model/sources.ts';
 import {
   bandwidthNotices,
   hostPortNotices,
   type Notice,
+  policyNotices,
   serviceNotices,
 } from '../../../src/topology/policies/notices.ts';
 import { type Concern, Stage, type StageContext } from '../stage.ts';
 
+type Subject = 'Service' | 'Pod' | 'NetworkPolicy';
 type Notices = readonly Notice[];
 
 /** The stage. */
@@ -17,17 +20,17 @@ export function noticesStage(context: StageContext, events: EventRecorder): Stag
   /** The messages that each object has got, by `Kind/key`. */
   const told = new Map<string, readonly string[]>();
   context.feed.listen({ remove: (kind, key) => void told.delete(`${kind}/${key}`) });
-  const concern = (kind: 'Service' | 'Pod', ask: Concern<Notices>['ask']): Concern<Notices> => ({
+  const concern = (kind: Subject, ask: Concern<Notices>['ask']): Concern<Notices> => ({
     kind,
     ask,
     calls: () => true,
     isDone: (key, notices) => notices.length === 0 && !told.has(`${kind}/${key}`),
     async act(key, notices) {
       const id = `${kind}/${key}`;
-      const object: Inputs['Service' | 'Pod'] | undefined = world.get(kind, key);
+      const object: Inputs[Subject] | undefined = world.get(kind, key);
       if (!object) return false;
       const { name, namespace, uid } = object.meta;
-      const regarding = { apiVersion: 'v1', kind, name, namespace, uid };
+      const regarding = { apiVersion: apiVersionOf(sources[kind].type), kind, name, namespace, uid };
       for (const { reason, message } of notices)
         if (!told.get(id)?.includes(message))
           events.record({ regarding, type: 'Warning', action: 'Check', reason, note: message });
@@ -40,11 +43,14 @@ export function noticesStage(context: StageContext, events: EventRecorder): Stag
       return false;
     },
   });
-  return new Stage('notices', context).add(concern('Service', serviceNotices)).add({
-    ...concern('Pod', (now, key) => [...hostPortNotices(now, key), ...bandwidthNotices(now, key)]),
-    skips(facts) {
-      const { bandwidth, ports } = facts as Inputs['Pod'];
-      return bandwidth === undefined && !ports.some(({ hostPort }) => hostPort);
-    },
-  });
+  return new Stage('notices', context)
+    .add(concern('Service', serviceNotices))
+    .add(concern('NetworkPolicy', policyNotices))
+    .add({
+      ...concern('Pod', (now, key) => [...hostPortNotices(now, key), ...bandwidthNotices(now, key)]),
+      skips(facts) {
+        const { bandwidth, ports } = facts as Inputs['Pod'];
+        return bandwidth === undefined && !ports.some(({ hostPort }) => hostPort);
+      },
+    });
 }

@@ -1,4 +1,4 @@
-/** What the owners of Services and pods should know although nothing is refused. These kinds have no conditions of ours for it, so they get events. */
+/** What the owners of Services, pods and NetworkPolicies should know although nothing is refused. These kinds get events instead of conditions. */
 
 import { apiVersion } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
@@ -14,6 +14,7 @@ import { isPastDoorLimit, MAX_NODE_DOORS, placeOfPod } from '../services/node-do
 import { vpcsOfService } from '../services/service-vpcs.ts';
 import { endpointsOfService, isForwarded, isHinted, serviceRoutes } from '../services/services.ts';
 import { limits, setsOfPod } from './pod-set-members.ts';
+import { serviceRange, serviceRangeMessage } from './service-ranges.ts';
 
 /** The content of a warning event. */
 export interface Notice {
@@ -79,6 +80,12 @@ function whyHashed(world: World<Inputs>, key: string, service: Inputs['Service']
     ...(service.ports.some(({ protocol }) => protocol !== 'TCP') ? ['on UDP and SCTP ports'] : []),
   ];
   return causes.join(', nor ') || undefined;
+}
+
+/** The notices about a NetworkPolicy, by its key. */
+export function policyNotices(world: World<Inputs>, key: string): readonly Notice[] {
+  const range = serviceRange(world, 'NetworkPolicy', key);
+  return range ? [{ reason: 'ServiceAddress', message: serviceRangeMessage(range) }] : [];
 }
 
 /** The notices about the host ports of a pod, by its key. */
