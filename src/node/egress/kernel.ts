@@ -63,6 +63,8 @@ function guards(
   const strange = known.length > 0 ? `${ip} saddr != ${set(known)}` : `meta nfproto ${family}`;
   return [
     ...(services.length > 0 ? [`${from} oifname ${quoted(interfaces)} ${ip} daddr ${set(services)} drop`] : []),
+    // Answers of ClusterIPs to clients that the node hides.
+    ...(services.length > 0 ? [`${from} ${ip} saddr ${set(services)} ct direction reply ct status snat accept`] : []),
     // A connection that begins before its Subnet is known here would never be masqueraded.
     `${from} oifname != ${quoted(interfaces)} ${strange} drop`,
     // The kernel translates no invalid packet, such as the end of a connection that began through a Gateway. It would leave with the pod's address.

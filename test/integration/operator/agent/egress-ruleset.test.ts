@@ -89,6 +89,7 @@ table inet subnetes {
     iifname "ovn1" oifname { "ovn0" } drop
     iifname { "ovn0", "ovn1" } ct status dnat accept
     iifname { "ovn0", "ovn1" } oifname { "ovn0", "ovn1" } ip daddr { 10.96.0.0/16 } drop
+    iifname { "ovn0", "ovn1" } ip saddr { 10.96.0.0/16 } ct direction reply ct status snat accept
     iifname { "ovn0", "ovn1" } oifname != { "ovn0", "ovn1" } ip saddr != { 10.1.0.0/24, 10.1.1.0/24, 10.2.0.0/24, 10.2.1.0/24, 100.64.0.0/16, 100.65.0.0/24 } drop
     iifname { "ovn0", "ovn1" } oifname != { "ovn0", "ovn1" } ct state invalid ip saddr { 10.2.0.0/24, 10.2.1.0/24 } ip daddr { 10.0.0.0/8 } accept
     iifname { "ovn0", "ovn1" } oifname != { "ovn0", "ovn1" } ct state invalid ip saddr { 10.1.0.0/24, 10.2.0.0/24, 10.2.1.0/24, 100.64.0.0/16, 100.65.0.0/24 } drop
