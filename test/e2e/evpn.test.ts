@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { apiVersion } from '../../src/api/index.ts';
 import { speakerFolder } from '../../src/node/bgp/frr-config.ts';
 import { run } from '../../tools/command.ts';
 import { chosenOvnVersion } from '../../tools/ovn-root.ts';
@@ -77,6 +78,12 @@ describe('a Subnet with evpn', function () {
       vpc('red'),
       stretched({ evpn: { vni: 100 } }),
       subnet('near', 'red', ['10.73.0.0/24', 'fd73::/64'], namespaceNamed('near')),
+      {
+        apiVersion,
+        kind: 'QoSPolicy',
+        metadata: { name: 'all', namespace: 'wide' },
+        spec: { podSelector: {}, egress: { rate: '100M' } },
+      },
     );
     await cluster.wait('vsub/wide', 'condition=Programmed');
     await cluster.wait('vsub/near');

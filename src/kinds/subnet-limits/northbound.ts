@@ -7,9 +7,13 @@ import { hasPodSwitch, podSwitchOf } from '../../northbound/pod-switch.ts';
 import { groupName, map, type Northbound, row } from '../../northbound/rows.ts';
 import { nothing, type Row, type Translation } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
+import { stretchOf } from '../../topology/addressing/evpn.ts';
 import { subnetNetwork } from '../../topology/addressing/subnets.ts';
 import { ceilingProfile, isLimiting, profileLimits } from '../../topology/qos/qos.ts';
 import { slotCounts } from '../../topology/qos/slots.ts';
+
+/** With EVPN, ovn-northd 26.03.1 reads the first address of each port, and can crash if there is none. This is the MAC of 0.0.0.0, which no pod gets. */
+const anchorMac = '0a:58:00:00:00:00';
 
 /** The rows, by the name of the Subnet. They are held when the ports of its pods are. */
 export function northbound(context: Northbound, world: World<Inputs>, subnet: string): Translation {
@@ -32,13 +36,14 @@ export function northbound(context: Northbound, world: World<Inputs>, subnet: st
   const all = limitedPortsOf(context, subnet);
   const last = { owner, key: 'all', ports: `@${groupName(all)}`, parent, priority: 1 };
   const rows = [...slots, ...(isLimiting(ceiling) ? [group('all', all), ...limitRows(context, ceiling, last)] : [])];
+  const isStretched = world.derive(stretchOf, subnet).vni !== undefined;
   // Before OVN 26.03, the first port of a switch in a group makes ovn-northd compute everything. This port is the first, and no node has it.
   const anchor = row(
     context,
     'Logical_Switch_Port',
     owner,
     '',
-    { name: limitsPortName(subnet), enabled: false },
+    { name: limitsPortName(subnet), enabled: false, ...(isStretched && { addresses: new Set([anchorMac]) }) },
     parent,
   );
   const contributions = rows
