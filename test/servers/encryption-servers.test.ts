@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { newInstallationOvnVersion } from '../../operator/install/ovn-versions.ts';
 import { apiVersion } from '../../src/api/index.ts';
 import { run } from '../../tools/command.ts';
 import { helmBinary } from '../../tools/helm/build.ts';
@@ -79,7 +80,7 @@ describe('encryption on servers', function () {
     const file = join(bed.directory, 'values.json');
     const values = {
       apiServer: { host, port },
-      ovn: { databaseNodes: [{ name: n1.name }] },
+      ovn: { version: newInstallationOvnVersion, databaseNodes: [{ name: n1.name }] },
       controller: { replicas: 1 },
       networkConfig: { ...defaultNetworkConfig, encryption },
     };
