@@ -63,6 +63,16 @@ describe('policies at the doors of nodes', function () {
     );
   }
 
+  async function whileRouted(addresses: readonly string[], node: string, work: () => Promise<void>): Promise<void> {
+    for (const [index, address] of addresses.entries())
+      await cluster.bed.external.underlayHost.route(address, at(node)[index]!);
+    try {
+      await work();
+    } finally {
+      for (const address of addresses) await host('ip', ['route', 'delete', address]);
+    }
+  }
+
   const enforce = (policyEnforcement: string | null) =>
     cluster.kubectl(
       'patch',
@@ -163,18 +173,24 @@ describe('policies at the doors of nodes', function () {
     const clusterIPs = await list('service/doors', '.spec.clusterIPs');
     const routed = paths(host, clusterIPs, 80);
     const forwarded = blocks(...(await list('vpc/default', '.status.forwardedCidrs')));
-    for (const node of ['n2', 'n1']) {
-      for (const [index, address] of clusterIPs.entries())
-        await cluster.bed.external.underlayHost.route(address, at(node)[index]!);
-      try {
+    for (const node of ['n2', 'n1'])
+      await whileRouted(clusterIPs, node, async () => {
         await setPolicy('server', { ingress: [{ from: forwarded }] });
         await assertPaths(routed, []);
         await setPolicy('server', { policyTypes: ['Ingress'] });
         await assertPaths([], routed);
-      } finally {
-        for (const address of clusterIPs) await host('ip', ['route', 'delete', address]);
-      }
-    }
+      });
+  });
+
+  it('leave a routed client its way to a ClusterIP whose endpoint is a node', async () => {
+    const onHost = { ...server, name: 'on-host', node: 'n2', ...cluster.bed.node('n2').address };
+    await cluster.apply(
+      service('on-host', 'default', [{ port: 80 }]),
+      ...endpointSlices('on-host', 'default', [{ name: '', port: 2222 }], [onHost]),
+    );
+    const clusterIPs = await list('service/on-host', '.spec.clusterIPs');
+    for (const node of ['n1', 'n2'])
+      await whileRouted(clusterIPs, node, () => assertPaths(paths(host, clusterIPs, 80), []));
   });
 
   it('count what another program masquerades as a client outside', async () => {

@@ -177,6 +177,12 @@ function passageAt(asking: Asking, node: string): Passage {
   const ranges = sources.flatMap((text) => parseCidr(text) ?? []);
   if (sources.length > 0 && !isInRanges(ranges, client.address))
     return ending('Dropped', `its loadBalancerSourceRanges leave out ${client.address}`);
+  const isClusterIP = service?.clusterIPs.includes(door.address ?? '');
+  if (isClusterIP && !isOwn)
+    return ending(
+      'Dropped',
+      'a ClusterIP is for clients in the cluster, unless your network routes it to a node. Use the type NodePort or LoadBalancer',
+    );
   const forward = forwardAt(asking, node);
   // A node needs no rule for a ClusterIP whose endpoint OVN chooses.
   const byOvn: Way | undefined = door.route?.cluster.length
@@ -191,7 +197,7 @@ function passageAt(asking: Asking, node: string): Passage {
     );
   if (way === undefined || (way === 'drop' && service?.nodeReach))
     return ending('Dropped', 'nodes forward nothing into a Vpc without nodeAttachment. Use a Gateway');
-  const isInternalLocal = service?.internalLocal && service.clusterIPs.includes(door.address ?? '');
+  const isInternalLocal = service?.internalLocal && isClusterIP;
   if (way === 'drop' || (isInternalLocal && !door.route?.local.some((each) => each.node === node)))
     return { ...ending('Dropped', 'its traffic policy is Local, and this node has no ready endpoint'), isIdle: true };
   const endpoints = way.to.some(({ address }) => service?.clusterIPs.includes(address)) ? door.route!.cluster : way.to;

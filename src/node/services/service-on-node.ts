@@ -140,11 +140,18 @@ function forwardsOf(
   const outer: readonly Forward[] = service.externalLocal
     ? localDoors(world, { node, protocol, doors, inside, local: near, affine, onGateway })
     : doors.map((door) => ({ ...door, inside, outside: inside }));
+  const routed = !byOvn && appliesPolicies(world, within) && { outside: itself };
   return [
-    ...(byOvn ? [] : [{ ...common, address: clusterIP, port, inside: itself }]),
+    ...(byOvn ? [] : [{ ...common, address: clusterIP, port, inside: itself, ...routed }]),
     ...outer.map((each) => (leadsToHosts && each.address === undefined ? { ...each, leadsToHosts } : each)),
   ];
 }
+
+/** Whether policies apply to the clients that a node forwards to these endpoints. Under the legacy verdict such clients pass as the node. */
+const appliesPolicies = (world: World<Inputs>, backends: readonly Backend[]): boolean =>
+  backends.every(
+    ({ address }) => world.get('Vpc', attachedVpcOf(world, address) ?? defaultName)?.forwardedCidrs?.length,
+  );
 
 /**
  * Whether a Service may have endpoints that this agent does not get. The Service and its slices get and lose their label at different moments,
