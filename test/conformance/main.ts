@@ -1,6 +1,6 @@
 // "make conformance": upstream's own tests of a cluster's network, against real nodes with the product on them and no kube-proxy.
 //
-// PARTS           which of nodes, kernel and policies run, separated by commas; all when absent. The last two run side by side in guests
+// PARTS           which of nodes, kernel and policies run, separated by commas; all when absent. The last two run in guests
 // FOCUS           regular expression: only specs whose names match, excluded ones too
 // PROCS           specs at a time, 3 when absent
 // NODES           real nodes in three zones, 3 when absent; three specs want two in each zone: NODES=6 FOCUS='Traffic Distribution'
@@ -55,9 +55,9 @@ if (inGuests.length + policies.length > 0) {
     (bed) => definePolicies(api, bed),
     log,
     async (place) => {
-      // The cluster stays until both have ended.
-      const ended = await Promise.allSettled([runSpecs('kernel', inGuests, place), runPolicies(policies, place)]);
-      for (const each of ended) if (each.status === 'rejected') throw each.reason;
+      // A probe of a policy has ten seconds. A guest that is starting other pods needs longer to start the probe.
+      await runSpecs('kernel', inGuests, place);
+      await runPolicies(policies, place);
     },
   );
 }
