@@ -207,6 +207,10 @@ describe('the hybrid overlay', function () {
           metadata: { labels: { app } },
         });
       await admits(y, x);
+      const events = () => cluster.kubectl('events', '--for=networkpolicy/only-x');
+      assert.doesNotMatch(await events(), /NotEnforced/);
+      await cluster.kubectl('patch', 'networkpolicy/only-x', '--type=merge', '-p', JSON.stringify({ spec: peers[0] }));
+      await eventually('a policy for a foreign pod has an event', 20, async () => /NotEnforced/.test(await events()));
       await cluster.kubectl('delete', 'networkpolicy/only-x');
       await assertReaches(x.from, v4(a), 'a without the policy', 30);
     });

@@ -3,6 +3,7 @@
 import { apiVersion } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { bandwidthKeys, rateOf } from '../../model/kubernetes/bandwidth.ts';
+import { podSetKey, subjectOf } from '../../model/policies/pod-sets.ts';
 import { isInRanges, parseCidr } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
 import { hasStrictDoors } from '../addressing/enforcement.ts';
@@ -13,6 +14,7 @@ import { servedExternalIPs } from '../services/external-ips.ts';
 import { isPastDoorLimit, MAX_NODE_DOORS, placeOfPod } from '../services/node-doors.ts';
 import { vpcsOfService } from '../services/service-vpcs.ts';
 import { endpointsOfService, isForwarded, isHinted, serviceRoutes } from '../services/services.ts';
+import { foreignMembers } from './foreign-members.ts';
 import { limits, setsOfPod } from './pod-set-members.ts';
 import { serviceRange, serviceRangeMessage } from './service-ranges.ts';
 
@@ -85,7 +87,15 @@ function whyHashed(world: World<Inputs>, key: string, service: Inputs['Service']
 /** The notices about a NetworkPolicy, by its key. */
 export function policyNotices(world: World<Inputs>, key: string): readonly Notice[] {
   const range = serviceRange(world, 'NetworkPolicy', key);
-  return range ? [{ reason: 'ServiceAddress', message: serviceRangeMessage(range) }] : [];
+  const notices: Notice[] = range ? [{ reason: 'ServiceAddress', message: serviceRangeMessage(range) }] : [];
+  const policy = world.get('NetworkPolicy', key);
+  if (policy && world.derive(foreignMembers, podSetKey(subjectOf(policy))).length > 0)
+    notices.push({
+      reason: 'NotEnforcedOnForeignNodes',
+      message:
+        'This policy selects pods on foreign nodes, where Subnetes enforces nothing. Run those pods on nodes of Subnetes, or give the foreign nodes a policy plugin of their own.',
+    });
+  return notices;
 }
 
 /** The notices about the host ports of a pod, by its key. */
