@@ -1,4 +1,5 @@
 /** Speaks OpenFlow with a bridge of Open vSwitch, which listens at a socket in its run folder (ovs-vswitchd(8), "punix:*.mgmt"). */
+import { writeSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { message, messageTypes } from '../../../src/kernel/openflow.ts';
@@ -37,8 +38,23 @@ export function connectBridge(bridge: string, request: Buffer, listener: BridgeL
       else listener.message(reply);
     }
   });
-  socket.write(Buffer.concat([message(messageTypes.hello), request, message(messageTypes.barrierRequest)]));
+  sendHello(socket);
+  socket.write(Buffer.concat([request, message(messageTypes.barrierRequest)]));
   return socket;
+}
+
+/**
+ * Open vSwitch closes a connection that sends no hello for a second (lib/rconn.c). Node.js would write it in the next turn of the event loop, which
+ * comes later than that in an agent that is short of CPU time. A Unix socket connects at once, so its descriptor takes the hello now.
+ */
+function sendHello(socket: Socket): void {
+  const hello = message(messageTypes.hello);
+  try {
+    writeSync((socket as Socket & { readonly _handle: { readonly fd: number } })._handle.fd, hello);
+  } catch {
+    // The socket reports why it is not connected.
+    socket.write(hello);
+  }
 }
 
 /** Sends messages, and resolves with all replies when the bridge has carried them out. @throws {CommandError} */
