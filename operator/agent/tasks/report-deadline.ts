@@ -1,12 +1,12 @@
 /** Ends the wait of the node's report for the agent's checks. While pods keep arriving, some check is always open. */
-import { isChecked } from '../../../src/kinds/node-network/agent-report.ts';
+import { isChecked, isConnecting } from '../../../src/kinds/node-network/agent-report.ts';
 import { local } from '../../../src/node/facts.ts';
 import type { Core, Task } from '../task.ts';
 
 /** Milliseconds for which the report waits. */
 const WAIT_MS = 10_000;
 
-/** The task. An agent that starts waits without a limit, because its predecessor's report knows more than it does. */
+/** The task. An agent that starts limits only its wait for Open vSwitch, because its predecessor's report knows more than it does. */
 export function reportDeadline({ node, facts, followed }: Core): Task {
   let timer: NodeJS.Timeout | undefined;
   let wasChecked = false;
@@ -17,12 +17,13 @@ export function reportDeadline({ node, facts, followed }: Core): Task {
   };
   followed.add(
     'open checks',
-    (world) => isChecked(world, node),
-    (isDone) => {
+    (world) => (isConnecting(world) ? 'connecting' : isChecked(world, node) ? 'done' : 'open'),
+    (state) => {
       clearTimeout(timer);
-      wasChecked ||= isDone;
-      if (isDone) set(false);
-      else if (wasChecked) timer = setTimeout(() => set(true), WAIT_MS).unref();
+      set(false);
+      wasChecked ||= state === 'done';
+      if (state === 'connecting' || (state === 'open' && wasChecked))
+        timer = setTimeout(() => set(true), WAIT_MS).unref();
     },
   );
   return { stop: () => clearTimeout(timer) };

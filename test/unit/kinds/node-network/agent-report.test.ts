@@ -123,6 +123,12 @@ describe("an agent's report on its node", () => {
     assert.equal(nextReport(hung, said())?.verdicts.Ready.reason, 'Ready');
   });
 
+  it('waits for the first connection to Open vSwitch until that is overdue', () => {
+    const starting: Facts = { OpenVSwitch: {}, Programming: {} };
+    assert.equal(said(starting), undefined);
+    assert.equal(cause({ ...starting, ReportOverdue: { [local]: { active: true } } })[1], 'DatabaseUnreachable');
+  });
+
   it('is Ready with what the node is like when all is well', () => {
     assert.deepEqual(cause({}), ['True', 'Ready', '']);
     assert.deepEqual(said()?.status, {
@@ -247,11 +253,11 @@ describe("an agent's report on its node", () => {
   });
 
   it('names what does not run: Open vSwitch, ovn-controller', () => {
-    assert.deepEqual(cause({ OpenVSwitch: { [local]: { ...openVSwitch, connected: false } } }).slice(0, 2), [
-      'False',
-      'OpenVSwitchDown',
-    ]);
-    assert.deepEqual(cause({ OpenVSwitch: {}, Programming: {} }).slice(0, 2), ['Unknown', 'DatabaseUnreachable']);
+    const started: Facts = { Recalled: { [local]: { sandboxes: new Set() } } };
+    assert.deepEqual(
+      cause({ ...started, OpenVSwitch: { [local]: { ...openVSwitch, connected: false } } }).slice(0, 2),
+      ['False', 'OpenVSwitchDown'],
+    );
     for (const facts of [{ registered: false }, { bridge: undefined }])
       assert.deepEqual(cause({ OpenVSwitch: { [local]: { ...openVSwitch, ...facts } } }).slice(0, 2), [
         'False',
