@@ -61,7 +61,9 @@ export class Attempts {
     const { signal } = this.#ended;
     while (!signal.aborted) {
       try {
-        this.#slowest = Math.max(this.#slowest, await ask());
+        // `mark` may reset the maximum during the wait.
+        const took = await ask();
+        this.#slowest = Math.max(this.#slowest, took);
       } catch (error) {
         if (!(error instanceof CommandError)) throw error;
         this.#failed(error.stderr.trim().replace(/ after \d+ (ms|milliseconds)/, ''));
