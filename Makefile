@@ -80,7 +80,7 @@ test-lifecycle: build ## follow a cluster of kind and kubeadm through its life, 
 test-kernel: setup build ## run the end-to-end tests on the kernel's datapath, in guests if this kernel has none, and install on two servers
 	@$(TESTS) --kernel $(FILES)
 
-conformance: setup build ## run upstream's tests of sig-network and ClusterNetworkPolicy on real nodes and in guests (80 minutes on two cores); FOCUS=regexp: only these
+conformance: setup build ## run upstream's tests of sig-network and ClusterNetworkPolicy on real nodes and in guests (over an hour); FOCUS=regexp: only these
 	@$(RUN) test/conformance/main.ts
 
 endurance: setup build ## what a real cluster survives under traffic, an upgrade and the way back included, and that scaling leaves nothing; SURVIVAL_SECONDS=600 ROUNDS=20 PODS=100 is the whole proof

@@ -6,7 +6,10 @@ import type { Core, Task } from '../task.ts';
 /** Milliseconds for which the report waits. */
 const WAIT_MS = 10_000;
 
-/** The task. An agent that starts limits only its wait for Open vSwitch, because its predecessor's report knows more than it does. */
+/**
+ * The task. A starting agent reports an unreachable Open vSwitch after the same time. For its first checks it waits without a limit, because its
+ * predecessor's report knows more than it does.
+ */
 export function reportDeadline({ node, facts, followed }: Core): Task {
   let timer: NodeJS.Timeout | undefined;
   let wasChecked = false;
