@@ -1,4 +1,5 @@
 /** When the line runs its next pass: at once when something arrived, later during a burst, and again after a failure. */
+import { setImmediate as nextTurn } from 'node:timers/promises';
 
 /** Milliseconds until what the server refused is tried again. */
 const RETRY_MS = 2000;
@@ -58,6 +59,8 @@ export class Schedule {
   /** Waits until woken, or until a deferred pass or a retry is due. */
   async idle(signal: AbortSignal): Promise<void> {
     if (!this.#isWoken) await this.#pause(signal);
+    // Node.js delivers each TLS record, and so each event of a watch, in a callback of its own. One pass takes all that have arrived.
+    await nextTurn();
     this.#isWoken = false;
     if (this.#retryAt > performance.now()) return;
     this.#retryAt = Number.POSITIVE_INFINITY;

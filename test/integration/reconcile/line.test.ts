@@ -1,6 +1,6 @@
 /** The line on a real northbound server: what it does at the edges, where a naive one spins, writes twice or blames the wrong one. */
 import assert from 'node:assert/strict';
-import { setTimeout as delay } from 'node:timers/promises';
+import { setTimeout as delay, setImmediate as nextTurn } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { groupName, switchOf, uuidOf } from '../../../src/northbound/rows.ts';
 import type { Operation } from '../../../src/ovsdb/index.ts';
@@ -64,6 +64,16 @@ describe('the line', function () {
     one.put(vpc('a'));
     await one.settled();
     assert.equal(one.store.world.get('Programming', 'Subnet/web')?.state, 'programmed');
+  });
+
+  it('takes a backlog of events in one pass, although each comes in a callback of its own', async () => {
+    const one = life();
+    one.put(...small());
+    await one.start();
+    const { passes } = one;
+    await Promise.all(Array.from({ length: 100 }, (_, at) => nextTurn().then(() => one.put(namespace(`n${at}`)))));
+    await one.settled();
+    assert.ok(one.passes - passes < 10, `${one.passes - passes} passes`);
   });
 
   it('ends in the middle of its translations when it no longer leads', async () => {
