@@ -17,6 +17,7 @@ import { hybridHealth } from './hybrid/device.ts';
 import { kernelHealth } from './kernel-features.ts';
 import { mirrorsHealth } from './mirrors/health.ts';
 import { probeSteeringHealth } from './node-links/probe-steering.ts';
+import { chainedPluginsHealth } from './pods/chained-plugins.ts';
 import { providerNetworksHealth } from './provider-networks.ts';
 import { qosHealth } from './qos/ceilings.ts';
 import { hardwareOffloadHealth } from './uplinks/hardware-offload.ts';
@@ -39,6 +40,7 @@ export const nodeFeatures: readonly NodeFeature[] = [
   qosHealth,
   probeSteeringHealth,
   sharedLimitsHealth,
+  chainedPluginsHealth,
   attachmentsHealth,
   kernelHealth,
   tunnelProbesHealth,

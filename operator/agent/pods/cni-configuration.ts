@@ -5,8 +5,9 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Log } from '../../../src/log.ts';
+import { equal } from '../../../src/store/equal.ts';
 import { Retrigger } from '../host/retrigger.ts';
-import { conflistName, honoursBandwidth, readConflist, writeConflist } from './conflist.ts';
+import { type Chain, chainOf, conflistName, readConflist, writeConflist } from './conflist.ts';
 import { installPlugin, missingPlugins } from './plugin.ts';
 import type { Served } from './served.ts';
 
@@ -23,8 +24,8 @@ export type CniConfigurationOptions = {
   readonly served: Served;
   /** Opens the socket again. */
   readonly listenAgain: () => Promise<void>;
-  /** Called at first and after each change with whether a chained plugin limits pods by their annotations. */
-  readonly onBandwidth?: (isHonoured: boolean) => void;
+  /** Called at first and after each change with what the chained plugins do. */
+  readonly onChain?: (chain: Chain) => void;
   readonly log: Log;
 };
 
@@ -38,7 +39,7 @@ export class CniConfiguration {
     },
   );
   #isWritten = false;
-  #honoursBandwidth: boolean | undefined;
+  #chain: Chain | undefined;
   #poll: NodeJS.Timeout | undefined;
 
   constructor(options: CniConfigurationOptions) {
@@ -69,13 +70,13 @@ export class CniConfiguration {
 
   /** Fits the list to the plugins that others have added or removed. A file that is no list stays, because somebody may be writing it. */
   async #followChain(): Promise<void> {
-    const { folder, socket, onBandwidth } = this.#options;
+    const { folder, socket, onChain } = this.#options;
     const present = await readConflist(folder);
     if (!present) return;
     await writeConflist(folder, socket, present);
-    const isHonoured = honoursBandwidth(present);
-    if (isHonoured !== this.#honoursBandwidth) onBandwidth?.(isHonoured);
-    this.#honoursBandwidth = isHonoured;
+    const chain = chainOf(present);
+    if (!equal(chain, this.#chain)) onChain?.(chain);
+    this.#chain = chain;
   }
 
   #missing(): readonly string[] {

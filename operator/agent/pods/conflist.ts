@@ -5,6 +5,7 @@
 import { mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import type { AgentInputs } from '../../../src/node/facts.ts';
 import { isCniVersion } from '../../cni/spec.ts';
 
 /** Name of the file. Runtimes read the file whose name sorts first. */
@@ -56,9 +57,15 @@ export async function readConflist(folder: string): Promise<Conflist | undefined
   }
 }
 
-/** Whether the runtime passes the bandwidth annotations of pods to a plugin of the list. */
-export const honoursBandwidth = ({ plugins }: Conflist): boolean =>
-  plugins.some((each) => !isOwn(each) && (each.capabilities as Fields | undefined)?.bandwidth === true);
+/** What the other plugins of a list do. */
+export type Chain = AgentInputs['CniChain'];
+
+/** The runtime passes a pod's bandwidth annotations and hostPorts to the plugins that have these capabilities. */
+export function chainOf({ plugins }: Conflist): Chain {
+  const has = (capability: string): boolean =>
+    plugins.some((each) => !isOwn(each) && (each.capabilities as Fields | undefined)?.[capability] === true);
+  return { honoursBandwidth: has('bandwidth'), mapsPorts: has('portMappings') };
+}
 
 /**
  * Writes the list unless the file has this content already, because runtimes reload a file that changes. The temporary file is in the same

@@ -15,6 +15,7 @@ import { Retrigger } from '../host/retrigger.ts';
 import { StoreAssignments } from '../pods/assignments.ts';
 import { CniConfiguration } from '../pods/cni-configuration.ts';
 import { CniServer } from '../pods/cni-server.ts';
+import type { Chain } from '../pods/conflist.ts';
 import { LinkRepair } from '../pods/link-repair.ts';
 import { shieldLink } from '../pods/link-shield.ts';
 import { addMetrics, sandboxMetrics } from '../pods/metrics.ts';
@@ -43,8 +44,8 @@ export function pods(core: Core): Task {
   const links = new LinkRepair(() => ports.list().filter((each) => !isMigrationTarget(store.world, each)), log);
   let server: CniServer | undefined;
   const listenAgain = async () => server?.listenAgain();
-  const onBandwidth = (honoursBandwidth: boolean) => core.facts('CniChain')(local, { honoursBandwidth });
-  const configuration = new CniConfiguration({ folder, socket, plugin, served, listenAgain, onBandwidth, log });
+  const onChain = (chain: Chain): void => core.facts('CniChain')(local, chain);
+  const configuration = new CniConfiguration({ folder, socket, plugin, served, listenAgain, onChain, log });
   const refit = refitting(core);
   const observeAdd = registry && addMetrics(registry);
   if (registry) sandboxMetrics(registry, () => ports.list().length);

@@ -68,4 +68,12 @@ describe('chained CNI plugins', function () {
     await cluster.apply(policy);
     await cluster.wait('qospolicy/plain');
   });
+
+  it('get a remark in the NodeNetwork while one of them forwards hostPorts', async () => {
+    const ready = () => cluster.kubectl('get', 'vnode/n1', '-o', 'jsonpath={.status.conditions[?(@.type=="Ready")]}');
+    await setChain([{ type: 'portmap', capabilities: { portMappings: true } }]);
+    await eventually('the remark', 20, async () => /remove portmap.*"status":"True"/.test(await ready()));
+    await setChain(chained);
+    await eventually('the remark is gone', 20, async () => !(await ready()).includes('portmap'));
+  });
 });
