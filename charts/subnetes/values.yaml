@@ -123,7 +123,7 @@ controller:
   renewDeadlineSeconds: ""
   retryPeriodSeconds: ""
 
-# The agents, one on each node.
+# The agents, one on each node. With disableTunnelProbes they send no probes to other nodes, and report no broken tunnels.
 agent:
   resources:
     requests:
@@ -133,6 +133,7 @@ agent:
     type: RollingUpdate
     rollingUpdate:
       maxUnavailable: 10%
+  disableTunnelProbes: false
 
 # The BGP speaker, on nodes that a BGPPeer selects. An empty image means that of the programs, with -bgp before the tag.
 bgp:

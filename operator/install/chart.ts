@@ -50,7 +50,11 @@ const marked: InstallSettings = {
     tolerations: mark('tree', 'controller.tolerations'),
     ...Object.fromEntries(Object.keys(leaseSettings).map((name) => [name, mark('text', `controller.${name}`)])),
   },
-  agent: { resources: mark('tree', 'agent.resources'), updateStrategy: mark('tree', 'agent.updateStrategy') },
+  agent: {
+    resources: mark('tree', 'agent.resources'),
+    updateStrategy: mark('tree', 'agent.updateStrategy'),
+    disableTunnelProbes: true,
+  },
 };
 
 /** The bundled OVN with one node for the databases, which is repeated for each that the values name. */
@@ -84,6 +88,7 @@ const expressions: Readonly<Record<string, string>> = {
 /** Flags that are there only with their value. */
 const optionalFlags = [
   { flag: '--insecure-ovsdb-tcp', value: 'insecureOvsdbTcp', lines: 1 },
+  { flag: '--probe-interval=0', value: 'agent.disableTunnelProbes', lines: 1 },
   { flag: '--log-level', value: 'logLevel', lines: 2 },
   { flag: '--health-address', value: 'metrics.address', lines: 2 },
   ...Object.entries(leaseSettings).map(([name, { flag }]) => ({
@@ -383,7 +388,10 @@ which can take a node off the network (see "The userspace datapath" in the insta
         },
       },
     ),
-    section('The agents, one on each node.', { agent: programDefaults.agent }),
+    section(
+      'The agents, one on each node. With disableTunnelProbes they send no probes to other nodes, and report no broken tunnels.',
+      { agent: { ...programDefaults.agent, disableTunnelProbes: false } },
+    ),
     section(
       'The BGP speaker, on nodes that a BGPPeer selects. An empty image means that of the programs, with -bgp before the tag.',
       {

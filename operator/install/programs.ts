@@ -237,6 +237,7 @@ function agent(settings: InstallSettings): Manifest {
         spec: agentPod(settings, { ...container('agent', settings), ...scraped('agent', settings).ports }, [
           ...['--cni-bin-dir', plugins, '--cni-conf-dir', configurations, '--plugin', pluginInImage],
           ...commonArgs('agent', settings),
+          ...(settings.agent?.disableTunnelProbes === true ? ['--probe-interval=0'] : []),
         ]),
       },
     },

@@ -90,6 +90,8 @@ export interface InstallSettings {
     readonly resources?: Readonly<Record<string, unknown>>;
     /** As in a DaemonSet. */
     readonly updateStrategy?: Readonly<Record<string, unknown>>;
+    /** The agents send no probes to other nodes, and so report no broken tunnels. */
+    readonly disableTunnelProbes?: boolean;
   };
   readonly bgp?: {
     /** Container image of the BGP speaker; default: that of the programs, with `-bgp` before the tag. */

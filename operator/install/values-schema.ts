@@ -88,6 +88,7 @@ export const valuesShape: Shape = object<ValuesFile>({
   agent: object<Part<'agent'>>({
     resources: kubernetesShapes.ResourceRequirements,
     updateStrategy: kubernetesShapes.DaemonSetUpdateStrategy,
+    disableTunnelProbes: flag,
   }),
   bgp: object<Part<'bgp'>>({
     image: { ...text, example: 'the whole name, as registry.example/subnetes-bgp:0.3.0' },

@@ -1268,6 +1268,9 @@ spec:
             - --health-address
             - "{{ if contains ":" .Values.metrics.address }}[{{ .Values.metrics.address }}]{{ else }}{{ .Values.metrics.address }}{{ end }}:9461"
 {{- end }}
+{{- if .Values.agent.disableTunnelProbes }}
+            - --probe-interval=0
+{{- end }}
           resources:
 {{- toYaml .Values.agent.resources | nindent 12 }}
           securityContext:

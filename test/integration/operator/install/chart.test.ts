@@ -70,7 +70,11 @@ describe('the Helm chart', function () {
         renewDeadlineSeconds: 40,
         retryPeriodSeconds: 2.5,
       },
-      agent: { resources: { limits: { memory: '1Gi' } }, updateStrategy: { type: 'OnDelete' } },
+      agent: {
+        resources: { limits: { memory: '1Gi' } },
+        updateStrategy: { type: 'OnDelete' },
+        disableTunnelProbes: true,
+      },
       logLevel: 'debug',
       metrics: {
         address: '::',
