@@ -27,7 +27,8 @@ describe('each feature under encryption', function () {
   });
 
   it('keeps its paths', async () => {
-    await scene.arrange(arranged);
+    // The whole cluster shares the one processor of a guest, where a pod takes ten seconds.
+    await scene.arrange(arranged, 4);
     assert.deepEqual(await wrongPaths(scene, arranged, 0), []);
     const { encrypted, clear } = await wire.take();
     assert.ok(encrypted > 0);

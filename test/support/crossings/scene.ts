@@ -103,8 +103,9 @@ export class Scene {
   }
 
   /** Gives each pod these features and no others, and waits until the nodes have them. A pod starts again only if it must. */
-  async arrange(wanted: readonly (readonly string[])[]): Promise<void> {
-    await Promise.all(wanted.map((names, index) => this.#arrange(names, index)));
+  async arrange(wanted: readonly (readonly string[])[], atOnce = wanted.length): Promise<void> {
+    for (let first = 0; first < wanted.length; first += atOnce)
+      await Promise.all(wanted.slice(first, first + atOnce).map((names, index) => this.#arrange(names, first + index)));
     await inForce(this.cluster, 'peer');
   }
 
