@@ -1,6 +1,7 @@
 // The hybrid overlay with packets. The foreign node is a Linux VXLAN device that is configured only from the annotations, for each agent in turn.
 import assert from 'node:assert/strict';
 import type { IP, NetworkConfig, NodeNetwork } from '../../src/api/index.ts';
+import { chosenOvnVersion } from '../../tools/ovn-root.ts';
 import { Cluster, type RunningPod } from '../support/bed/cluster.ts';
 import { ForeignNode, givePodCidr, type ImitatedAgent } from '../support/bed/foreign-node.ts';
 import { Daemon } from '../support/bed/processes.ts';
@@ -75,7 +76,9 @@ describe('the hybrid overlay', function () {
     assert.equal(await fetchTcp(from, v4(to), 8080, 30), `${to.name} ${source}\n`);
   }
 
-  before(async () => {
+  before(async function () {
+    // The NetworkConfig refuses the overlay there.
+    if (chosenOvnVersion() === '23.03') this.skip();
     cluster = await Cluster.up();
     await cluster.wait('subnets.subnetes.io/default', undefined, 60);
     await givePodCidr(cluster.bed, 'n1', '10.244.1.0/24');

@@ -1,6 +1,7 @@
 // Pods that an Egress selects leave with the address of a Gateway. A host behind the Gateway and one behind the nodes have the same far
 // addresses, so whom they see tells which way a connection took, and nothing needs silence.
 import assert from 'node:assert/strict';
+import { chosenOvnVersion } from '../../tools/ovn-root.ts';
 import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
 import { type ExternalHost, underlayHostAddress } from '../support/bed/external.ts';
 import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
@@ -138,10 +139,15 @@ describe('Egress', function () {
     await assertSeen(pay, [known.ipv4, node[1]]);
     await cluster.apply(egress('all', { namespaceSelector: {}, priority: 600, snatAddresses: ['192.0.2.100'] }));
     await assertSeen(web, ['192.0.2.100', 'fd02::100']);
-    await assertSeen(pay, [known.ipv4, 'fd02::100']);
-    await eventually('nothing is shadowed', 45, async () => (await podsOf('all')) === '2 0');
+    if (chosenOvnVersion() === '23.03') {
+      await eventually('this OVN allows one Egress for a pod', 45, async () => (await podsOf('all')) === '2 1');
+      await assertSeen(pay, [known.ipv4, node[1]]);
+    } else {
+      await assertSeen(pay, [known.ipv4, 'fd02::100']);
+      await eventually('nothing is shadowed', 45, async () => (await podsOf('all')) === '2 0');
+      assert.match(await trace(far.ipv6), /The outside sees fd02::100, because of Egress all\./);
+    }
     assert.match(await trace(far.ipv4), /Gateway edge .* The outside sees 192.0.2.101, because of Egress pay\./);
-    assert.match(await trace(far.ipv6), /The outside sees fd02::100, because of Egress all\./);
     const packet = { pod: 'pay', to: far.ipv4, protocol: 'TCP', port } as const;
     const [forTenant] = await inspect(cluster, [{ namespace: 'default', packet }]);
     assert.match(forTenant?.answer ?? '', /sees 192.0.2.101, because of its Egress\./);
