@@ -48,7 +48,8 @@ export async function inventory(cluster: Cluster): Promise<Inventory> {
     northboundSnapshot(cluster).then((rows) => byFirstWord('northbound', rows)),
     ...Object.entries(southbound).map(async ([table, columns]) => {
       const text = await bed.sbctl('--format=csv', '--no-headings', `--columns=${columns}`, 'list', table);
-      return [[`southbound ${table}`, lines(text)] as const];
+      // ovn-northd keeps this group of a switch that has lost its last pod, until it computes everything again.
+      return [[`southbound ${table}`, lines(text).filter((line) => line !== '_MC_flood_l2,[]')] as const];
     }),
     count(
       'southbound Logical_Flow',

@@ -23,7 +23,7 @@ export async function nodeSnapshot(cluster: Cluster, name: string): Promise<read
     rows('Open_vSwitch', 'external_ids'),
     output('ip', '-j', 'address', 'show'),
     output('tc', '-j', 'qdisc', 'show'),
-    output('nft', 'list', 'ruleset'),
+    output('nft', '--stateless', 'list', 'ruleset'),
     output('ip', '-4', 'route', 'show'),
     output('ip', '-6', 'route', 'show'),
   ]);
