@@ -9,7 +9,7 @@ import { clusterDns, corednsPath } from '../support/bed/cluster-dns.ts';
 import { kernelDatapath } from '../support/bed/datapath.ts';
 import { underlayHostAddress } from '../support/bed/external.ts';
 import { runSubnetes } from '../support/bed/subnetes.ts';
-import { rareProbes } from '../support/guest/rare-probes.ts';
+import { probeRarely } from '../support/guest/rare-probes.ts';
 import type { Server } from '../support/guest/server.ts';
 import { clusterOfServers } from '../support/guest/servers.ts';
 import { provideLoadBalancers } from './load-balancers.ts';
@@ -78,8 +78,7 @@ export async function onServers(
         for (const name of agnhostNames) await server.shell(`ctr -n k8s.io images tag ${bed.images.agnhost} ${name}`);
       }),
     );
-    const items = rareProbes.map((each) => ({ ...each, apiVersion: 'admissionregistration.k8s.io/v1' }));
-    await bed.kube.kubectl(['apply', '-f', '-'], JSON.stringify({ apiVersion: 'v1', kind: 'List', items }));
+    await probeRarely(bed);
     await prepare(bed);
     log('servers: subnetes install …');
     const { code, stderr } = await runSubnetes(bed.kube.kubeconfig, ['install']);

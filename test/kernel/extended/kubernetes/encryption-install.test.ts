@@ -1,9 +1,12 @@
 // Encryption as a user gets it: by the command, from the images, and across a power cut.
 import assert from 'node:assert/strict';
+import { patient } from '../../../../tools/patience.ts';
 import { bundledImages } from '../../../support/bed/bundled.ts';
 import { Cluster } from '../../../support/bed/cluster.ts';
 import { removePlugins } from '../../../support/bed/installed.ts';
 import { runSubnetes } from '../../../support/bed/subnetes.ts';
+import { hostFolder } from '../../../support/guest/on-host.ts';
+import { probeRarely } from '../../../support/guest/rare-probes.ts';
 import { assertReaches, eventually } from '../../../support/packets/traffic.ts';
 import { Wire } from '../../../support/packets/wire.ts';
 
@@ -16,6 +19,7 @@ describe('subnetes install --encryption', function () {
   before(async () => {
     cluster = await Cluster.bare({ kubelets: true, openVSwitch: false, preloaded: bundledImages });
     await removePlugins(cluster.bed);
+    if (hostFolder !== undefined) await probeRarely(cluster.bed);
     wire = await Wire.start(cluster.bed);
   });
 
@@ -34,7 +38,8 @@ describe('subnetes install --encryption', function () {
   }
 
   it('ends with pods that reach each other, and no tunnel packet was ever clear', async () => {
-    const { code, stderr } = await subnetes('install', '--encryption', '--database-nodes', 'n1', '--timeout', '5m');
+    const timeout = `--timeout=${patient(300)}s`;
+    const { code, stderr } = await subnetes('install', '--encryption', '--database-nodes', 'n1', timeout);
     assert.equal(code, 0, stderr);
     assert.match((await subnetes('status', '--wait')).stdout, /encryption: Enforced, 1 of 1 pairs/);
     await assertNoClearTunnel();

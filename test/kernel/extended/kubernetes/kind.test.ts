@@ -4,6 +4,7 @@ import { stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { stringify } from 'yaml';
 import { corednsBinary } from '../../../../tools/coredns/build.ts';
+import { patient } from '../../../../tools/patience.ts';
 import type { BedNode } from '../../../support/bed/bed-node.ts';
 import { bundledImages } from '../../../support/bed/bundled.ts';
 import { centralAddress } from '../../../support/bed/central.ts';
@@ -12,6 +13,8 @@ import { kernelDatapath } from '../../../support/bed/datapath.ts';
 import { removePlugins } from '../../../support/bed/installed.ts';
 import { Daemon } from '../../../support/bed/processes.ts';
 import { runSubnetes } from '../../../support/bed/subnetes.ts';
+import { hostFolder } from '../../../support/guest/on-host.ts';
+import { probeRarely } from '../../../support/guest/rare-probes.ts';
 import { eventually } from '../../../support/packets/traffic.ts';
 
 /** kind names the API server by its container. This name is in the certificate of the bed's server. */
@@ -56,6 +59,7 @@ describe('subnetes install on nodes like those of kind', function () {
   before(async () => {
     cluster = await Cluster.bare({ kubelets: true, openVSwitch: false, preloaded: bundledImages });
     await removePlugins(cluster.bed);
+    if (hostFolder !== undefined) await probeRarely(cluster.bed);
     for (const node of cluster.bed.nodes) await makeLikeKind(node);
     await cluster.kubectl('label', 'node', 'n1', 'node-role.kubernetes.io/control-plane=');
     await cluster.kubectl('taint', 'node', 'n1', 'node-role.kubernetes.io/control-plane:NoSchedule');
@@ -68,7 +72,8 @@ describe('subnetes install on nodes like those of kind', function () {
 
   it("finds the API server by Docker's resolver, and pods reach each other", async () => {
     const datapath = kernelDatapath ? [] : ['--datapath', 'userspace'];
-    const { code, stderr } = await runSubnetes(cluster.bed.kube.kubeconfig, ['install', ...datapath]);
+    const timeout = `--timeout=${patient(400)}s`;
+    const { code, stderr } = await runSubnetes(cluster.bed.kube.kubeconfig, ['install', timeout, ...datapath]);
     assert.equal(code, 0, stderr);
     assert.match(stderr, /\bkind\b/);
     assert.match(stderr, /reached each other and a Service/);
