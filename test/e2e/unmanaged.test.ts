@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { fileURLToPath } from 'node:url';
+import { chosenOvnVersion } from '../../tools/ovn-root.ts';
 import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
 import type { ExternalHost } from '../support/bed/external.ts';
 import { Daemon } from '../support/bed/processes.ts';
@@ -15,6 +16,12 @@ const port = 7047;
 const fixedMac = '02:00:00:46:00:01';
 const client = fileURLToPath(new URL('../support/packets/dhcp-client.py', import.meta.url));
 const unmanaged = { type: 'Unmanaged', allowedNamespaces: { from: 'All' } };
+const carriesIPv6 = chosenOvnVersion() !== '23.03';
+
+/** An address that a pod chooses, by a hexadecimal digit. */
+const chosen = (network: number, host: string): string =>
+  carriesIPv6 ? `fd00:${network}::${host}` : `10.${network}.1.${Number.parseInt(host, 16)}`;
+const [inNetwork, alone] = carriesIPv6 ? ['/64 nodad', '/128 nodad'] : ['/24', '/32'];
 
 const ip = ({ from }: RunningPod, command: string) => from('ip', command.split(' '));
 const seen = (from: Runner, at: string, as: string) =>
@@ -102,8 +109,12 @@ describe('an Unmanaged Subnet', function () {
     await ip(a, 'address add 10.147.0.1/24 dev net2');
     await serveDhcp(a.netns, '10.147.0');
     await seen(b.from, '10.147.0.1', await lease(b, 'net2'));
-    for (const pod of [a, b]) await ip(pod, `address add fd00:147::${pod.name}/64 dev net2 nodad`);
-    await seen(b.from, 'fd00:147::a', 'fd00:147::b');
+    for (const pod of [a, b]) await ip(pod, `address add ${chosen(147, pod.name)}${inNetwork} dev net2`);
+    await seen(b.from, chosen(147, 'a'), chosen(147, 'b'));
+  });
+
+  it('warns if its OVN cannot carry IPv6', async () => {
+    assert.equal((await cluster.kubectl('get', 'vsub/lab', '-o', 'json')).includes('For IPv6, upgrade'), !carriesIPv6);
   });
 
   it('connects on request, and to no other Subnet', async () => {
@@ -112,10 +123,12 @@ describe('an Unmanaged Subnet', function () {
         .get(pod.node)!
         .addInterface('default', pod.name, 'pod1', { attachment: 'other' });
       assert.deepEqual(result?.ips ?? [], []);
-      await ip(pod, `address add fd00:148::${pod.name}/64 dev pod1 nodad`);
+      await ip(pod, `address add ${chosen(148, pod.name)}${inNetwork} dev pod1`);
     }
-    await ip(a, 'address add fd00:148::c/128 dev net2 nodad');
-    await assertBlocked('another Subnet', tcp(b.from, 'fd00:148::c', port), tcp(b.from, 'fd00:148::a', port));
+    await ip(a, `address add ${chosen(148, 'c')}${alone} dev net2`);
+    // Otherwise Linux answers ARP for it on each interface.
+    await a.from('sysctl', ['-qw', 'net.ipv4.conf.pod1.arp_ignore=1']);
+    await assertBlocked('another Subnet', tcp(b.from, chosen(148, 'c'), port), tcp(b.from, chosen(148, 'a'), port));
   });
 
   it('keeps an interface whose IP was deleted by force', async () => {
@@ -136,7 +149,7 @@ describe('an Unmanaged Subnet', function () {
       const [, newUid, newMac] = await read();
       return newUid !== uid && newMac === mac;
     });
-    await seen(b.from, 'fd00:147::a', 'fd00:147::b');
+    await seen(b.from, chosen(147, 'a'), chosen(147, 'b'));
     await cluster.runners.get('n2')!.check('default', 'b');
   });
 
