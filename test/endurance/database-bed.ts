@@ -3,9 +3,11 @@ import assert from 'node:assert/strict';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Status } from '../../operator/cli/commands/status.ts';
+import { componentLabel } from '../../operator/install/programs.ts';
 import { controlOf, listeners } from '../../operator/ovn/databases/listeners.ts';
 import { type Both, both, type Database, databases, isSettled } from '../../operator/ovn/databases/plan.ts';
 import { type DatabaseRecord, readRecord, recordRef } from '../../operator/ovn/databases/record.ts';
+import { systemNamespace } from '../../src/api/group.ts';
 import { bundledImages, inOvn } from '../support/bed/bundled.ts';
 import { Cluster, type RunningPod } from '../support/bed/cluster.ts';
 import { kernelDatapath } from '../support/bed/datapath.ts';
@@ -126,9 +128,17 @@ export class DatabaseBed {
   async assertNewPod(seconds: number, node = 'n1'): Promise<void> {
     const name = `new-${++this.#pods}`;
     await this.cluster.createPod(name, { node });
-    const pod = await this.cluster.pod(name, 'default', seconds);
+    const pod = await this.cluster
+      .pod(name, 'default', seconds)
+      .catch(async (error: unknown) => assert.fail(`${error}\n${await this.#controllerLogs()}`));
     const address = (await this.cluster.pod('b', 'default', seconds)).ipv4!;
     await assertReaches(pod.from, address, address, 60);
+  }
+
+  /** The last lines of the controllers whose nodes answer. */
+  #controllerLogs(): Promise<string> {
+    const pods = ['-n', systemNamespace, '-l', `${componentLabel}=controller`];
+    return this.cluster.kubectl('logs', ...pods, '--prefix', '--tail=40', '--ignore-errors').catch(String);
   }
 
   /** Machines lose their power and their disks, and their Nodes are deleted, as a cloud does it. */
