@@ -3,7 +3,8 @@
  * rises; a deposed leader's write fails, on a standalone server and at a lagging RAFT follower alike, because the `wait` is part of the
  * transaction.
  */
-import { type Operation, type OvsdbClient, OvsdbTransactionError } from '../ovsdb/index.ts';
+import { setTimeout as delay } from 'node:timers/promises';
+import { type Operation, type OvsdbClient, OvsdbDisconnectedError, OvsdbTransactionError } from '../ovsdb/index.ts';
 
 /** Another controller has a higher epoch: this one must stop writing. */
 export class DeposedError extends Error {
@@ -58,8 +59,10 @@ export async function takeEpoch(
     try {
       await database.transact(swap(database, key, epoch), signal);
     } catch (error) {
+      // The server may have gone with the last leader's node. The next connection shows whether it took the transaction.
+      if (error instanceof OvsdbDisconnectedError) await delay(100);
       // Another client wrote first. The replica already shows its row or epoch.
-      if (!(error instanceof OvsdbTransactionError)) throw error;
+      else if (!(error instanceof OvsdbTransactionError)) throw error;
     }
   }
   throw new Error('the epoch of the northbound database keeps changing under us');

@@ -35,7 +35,10 @@ describe('the epoch of the northbound database', function () {
   afterEach(async () => {
     await Promise.all(clients.splice(0).map((client) => client.stop()));
   });
-  const connect = async (endpoint: string, options: { readonly leaderOnly?: boolean } = {}): Promise<Hesitant> => {
+  const connect = async (
+    endpoint: string,
+    options: { readonly leaderOnly?: boolean; readonly probeIntervalMs?: number } = {},
+  ): Promise<Hesitant> => {
     const client = new Hesitant({
       database: 'OVN_Northbound',
       endpoints: [endpoint],
@@ -91,6 +94,15 @@ describe('the epoch of the northbound database', function () {
     assert.equal(rows.length, 1);
     assert.deepEqual(rows[0]?.options, new Map([['max_tunid', '16711680']]));
     assert.equal(currentEpoch(client, mine), 1);
+  });
+
+  it('is taken although the server fell silent before the client noticed, as when one node had both leaders', async () => {
+    const silent = await server();
+    const client = await connect(silent.endpoint, { probeIntervalMs: patient(500) });
+    client.meanwhile = async () => silent.signal('SIGSTOP');
+    client.on('disconnected', () => silent.signal('SIGCONT'));
+    await takeEpoch(client, mine, 2, soon());
+    assert.equal(currentEpoch(client, mine), 2);
   });
 
   it('only rises: a candidate that was suspended finds a higher one and steps down', async () => {
