@@ -159,6 +159,8 @@ export async function waitForPods(
 async function explainPod(api: Api, pod: PodState | undefined, seconds: number): Promise<string> {
   if (!pod) return `the pods are not there after ${seconds} s`;
   const { name, namespace = '' } = pod.metadata;
+  if (reached.ready(pod))
+    return `pod ${namespace}/${name} runs, but has not finished after ${seconds} s. If its node is busy, raise --timeout`;
   const waiting = pod.status?.containerStatuses?.[0]?.state?.waiting;
   const words =
     waiting?.message ?? waiting?.reason ?? (await api.log(namespace, name).catch(() => '')).trim().split('\n').at(-1);

@@ -46,7 +46,7 @@ describe('subnetes install --encryption', function () {
   });
 
   it('is proven by subnetes check connectivity', async () => {
-    const { stdout, stderr } = await subnetes('check', 'connectivity', '-o', 'json');
+    const { stdout, stderr } = await subnetes('check', 'connectivity', '-o', 'json', `--timeout=${patient(120)}s`);
     assert.notEqual(stdout, '', stderr);
     const results = JSON.parse(stdout) as { what: string; expected: boolean; measured: boolean }[];
     const wrong = results.filter(({ expected, measured }) => expected !== measured).map(({ what }) => what);
