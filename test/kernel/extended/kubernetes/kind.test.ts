@@ -4,7 +4,6 @@ import { stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { stringify } from 'yaml';
 import { corednsBinary } from '../../../../tools/coredns/build.ts';
-import { patient } from '../../../../tools/patience.ts';
 import type { BedNode } from '../../../support/bed/bed-node.ts';
 import { bundledImages } from '../../../support/bed/bundled.ts';
 import { centralAddress } from '../../../support/bed/central.ts';
@@ -72,8 +71,7 @@ describe('subnetes install on nodes like those of kind', function () {
 
   it("finds the API server by Docker's resolver, and pods reach each other", async () => {
     const datapath = kernelDatapath ? [] : ['--datapath', 'userspace'];
-    const timeout = `--timeout=${patient(400)}s`;
-    const { code, stderr } = await runSubnetes(cluster.bed.kube.kubeconfig, ['install', timeout, ...datapath]);
+    const { code, stderr } = await runSubnetes(cluster.bed.kube.kubeconfig, ['install', ...datapath]);
     assert.equal(code, 0, stderr);
     assert.match(stderr, /\bkind\b/);
     assert.match(stderr, /reached each other and a Service/);
