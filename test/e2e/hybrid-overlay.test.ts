@@ -77,7 +77,7 @@ describe('the hybrid overlay', function () {
   }
 
   before(async function () {
-    // The NetworkConfig refuses the overlay there.
+    // The hybrid overlay needs OVN 23.06 or later.
     if (chosenOvnVersion() === '23.03') this.skip();
     cluster = await Cluster.up();
     await cluster.wait('subnets.subnetes.io/default', undefined, 60);
