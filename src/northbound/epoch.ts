@@ -42,7 +42,7 @@ export function currentEpoch(database: OvsdbClient, installation: string): numbe
  * Takes the epoch by compare-and-swap. A new database has no `NB_Global` row, so it is inserted with the epoch. If
  * ovn-northd inserts its row at the same moment, the server refuses ours, and the next attempt finds the row.
  *
- * @throws DeposedError when the database holds a higher epoch; what the client throws when the connection is lost
+ * @throws DeposedError when the database holds a higher epoch
  */
 export async function takeEpoch(
   database: OvsdbClient,
@@ -51,7 +51,8 @@ export async function takeEpoch(
   signal: AbortSignal,
 ): Promise<void> {
   const key = epochKey(installation);
-  for (let attempt = 0; attempt < 20; attempt++) {
+  let answers = 0;
+  while (answers < 20) {
     await database.synced(signal);
     const present = currentEpoch(database, installation);
     if (present > epoch) throw new DeposedError(`epoch ${present} rules the northbound database; ours is ${epoch}`);
@@ -60,10 +61,14 @@ export async function takeEpoch(
       await database.transact(swap(database, key, epoch), signal);
     } catch (error) {
       // The server may have gone with the last leader's node. The next connection shows whether it took the transaction.
-      if (error instanceof OvsdbDisconnectedError) await delay(100);
+      if (error instanceof OvsdbDisconnectedError) {
+        await delay(100, undefined, { signal });
+        continue;
+      }
       // Another client wrote first. The replica already shows its row or epoch.
-      else if (!(error instanceof OvsdbTransactionError)) throw error;
+      if (!(error instanceof OvsdbTransactionError)) throw error;
     }
+    answers += 1;
   }
   throw new Error('the epoch of the northbound database keeps changing under us');
 }

@@ -2,7 +2,12 @@
 import assert from 'node:assert/strict';
 import { silentLog } from '../../../src/log.ts';
 import { currentEpoch, DeposedError, epochKey, fence, takeEpoch } from '../../../src/northbound/epoch.ts';
-import { type Operation, OvsdbClient, OvsdbTransactionError } from '../../../src/ovsdb/index.ts';
+import {
+  type Operation,
+  OvsdbClient,
+  OvsdbDisconnectedError,
+  OvsdbTransactionError,
+} from '../../../src/ovsdb/index.ts';
 import { patient } from '../../../tools/patience.ts';
 import { OvsdbBed } from '../../support/bed/ovsdb-server.ts';
 
@@ -103,6 +108,17 @@ describe('the epoch of the northbound database', function () {
     client.on('disconnected', () => silent.signal('SIGCONT'));
     await takeEpoch(client, mine, 2, soon());
     assert.equal(currentEpoch(client, mine), 2);
+  });
+
+  it('is taken however often the connection is lost', async () => {
+    const client = await connect((await server()).endpoint);
+    let losses = 0;
+    client.meanwhile = async function lose() {
+      if (++losses < 25) client.meanwhile = lose;
+      throw new OvsdbDisconnectedError('reset', false);
+    };
+    await takeEpoch(client, mine, 2, soon());
+    assert.deepEqual([losses, currentEpoch(client, mine)], [25, 2]);
   });
 
   it('only rises: a candidate that was suspended finds a higher one and steps down', async () => {
