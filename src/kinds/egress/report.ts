@@ -10,6 +10,7 @@ import { sourceAddress } from '../../topology/egress/carriers.ts';
 import { type EgressWay, egressWay } from '../../topology/egress/egress-gateways.ts';
 import { carriersTrouble } from '../../topology/egress/gateway-health.ts';
 import { type PodCount, podsOfEgress } from '../../topology/egress/selected-pods.ts';
+import { withUnservedPods } from '../../topology/hybrid/unserved-pods.ts';
 import type { Report } from '../kind.ts';
 import { programmed, realised } from '../programmed.ts';
 
@@ -26,7 +27,7 @@ export function report(world: World<Inputs>, name: string): Report | undefined {
       Accepted: verdict('Accepted', undefined),
       ResolvedRefs: verdict('ResolvedRefs', way.reference),
       Programmed: rows,
-      Ready: ready(world, egress, way, pods),
+      Ready: withUnservedPods(world, egress.spec, ready(world, egress, way, pods)),
     },
     status: {
       vpc: way.record,

@@ -7,6 +7,7 @@ import { nodesOfPeer } from '../../../src/topology/bgp/peers.ts';
 import { exportedPods, servicesOfferedTo } from '../../../src/topology/clusterset/offered-exports.ts';
 import { providerNodes } from '../../../src/topology/egress/provider-networks.ts';
 import { annotationChanges } from '../../../src/topology/hybrid/annotations.ts';
+import { policyNotices } from '../../../src/topology/policies/notices.ts';
 import { needsLabel } from '../../../src/topology/services/balanced-by-ovn.ts';
 import { serviceInVpcs } from '../../../src/topology/services/service-vpcs.ts';
 import { pod } from '../../support/laws/objects.ts';
@@ -49,6 +50,27 @@ describe('the hybrid overlay', () => {
       ['n1', 'n2'],
     );
     assert.deepEqual(hybrid.apply(campus[0]!).now.rows, plain.now.rows);
+  });
+
+  it('tells limits, Egresses, mirrors and policies about the foreign pods that they select', () => {
+    const selector = 'podSelector: {matchLabels: {app: x}}';
+    const other = hybrid.apply(
+      hybridConfig(undefined, 'mirroring: {nodeInterfaces: Allowed}'),
+      'Gateway edge {vpc: default, external: {subnet: campus}}',
+      `QoSPolicy t/slow {${selector}, egress: {rate: 1M}}`,
+      `Egress out {namespaceSelector: {}, ${selector}, gateways: [edge]}`,
+      `MirrorSession t/look {${selector}, sink: {nodeInterface: {}}}`,
+      `NetworkPolicy t/deny {${selector}, policyTypes: [Ingress]}`,
+      foreignPod('t/y', 'w1', '10.244.21.6'),
+    );
+    const selected = other.apply(foreignPod('t/x', 'w1', '10.244.21.5'));
+    for (const id of ['QoSPolicy/t/slow', 'Egress/out', 'MirrorSession/t/look']) {
+      assert.doesNotMatch(other.says(id), /foreign/);
+      assert.match(selected.says(id), /on foreign nodes are left out: t\/x\./);
+      assert.doesNotMatch(selected.says(id), /No running pod/);
+    }
+    assert.deepEqual(policyNotices(other.now.world, 't/deny'), []);
+    assert.equal(policyNotices(selected.now.world, 't/deny')[0]?.reason, 'NotEnforcedOnForeignNodes');
   });
 
   it('releases the IPs of pods that stay on a node that turns foreign', () => {

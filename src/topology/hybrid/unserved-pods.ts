@@ -1,0 +1,50 @@
+/** Limits, Egresses and mirrors act on a pod's port, and a pod on a foreign node has none. Their status says so. */
+import type { Verdict } from '../../api/index.ts';
+import { ipOfPod } from '../../model/addressing/pod-ip.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { isForeign } from '../../model/hybrid/own-nodes.ts';
+import { podsOfNamespace } from '../../model/indexes.ts';
+import { selects } from '../../model/kubernetes/selector.ts';
+import { firstNames } from '../../model/verdict.ts';
+import type { Derivation, World } from '../../store/store.ts';
+
+type Selector = Parameters<typeof selects>[0];
+
+/** The pods of one namespace, or of the namespaces that a selector matches. */
+type Selection = { readonly podSelector?: Selector } & (
+  | { readonly namespace: string }
+  | { readonly namespaceSelector?: Selector }
+);
+
+const hasForeignNodes: Derivation<Inputs, boolean> = {
+  name: 'hasForeignNodes',
+  compute: (world) => world.all('Node').some((node) => world.derive(isForeign, node)),
+};
+
+/** A pod that ran before its node got the label keeps its IP and its port. */
+const unservedPods: Derivation<Inputs, readonly string[]> = {
+  name: 'unservedPods',
+  compute: (world, namespace) =>
+    world.list(podsOfNamespace, namespace).filter((key) => {
+      const { hostNetwork, terminal, node, meta } = world.get('Pod', key)!;
+      return !hostNetwork && !terminal && world.derive(isForeign, node) && ipOfPod(world, meta) === undefined;
+    }),
+};
+
+const namespacesOf = (world: World<Inputs>, selection: Selection): readonly string[] =>
+  'namespace' in selection
+    ? [selection.namespace]
+    : world
+        .all('Namespace')
+        .filter((name) => selects(selection.namespaceSelector, world.get('Namespace', name)!.labels));
+
+/** Names the selected pods on foreign nodes in a true condition `Ready`. */
+export function withUnservedPods(world: World<Inputs>, selection: Selection, ready: Verdict): Verdict {
+  if (ready.status !== 'True' || !world.derive(hasForeignNodes, '')) return ready;
+  const pods = namespacesOf(world, selection)
+    .flatMap((namespace) => world.derive(unservedPods, namespace))
+    .filter((key) => selects(selection.podSelector ?? {}, world.get('Pod', key)!.labels));
+  if (pods.length === 0) return ready;
+  const note = `Selected pods on foreign nodes are left out: ${firstNames(pods)}. Run them on nodes of Subnetes.`;
+  return { ...ready, message: ready.reason === 'NoMatchingPods' ? note : `${ready.message} ${note}`.trim() };
+}
