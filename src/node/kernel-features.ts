@@ -16,6 +16,7 @@ import { type AgentInputs, leftovers, local } from './facts.ts';
 import type { NodeFeature } from './feature.ts';
 import { conntrackKernel, untrackedTunnelsKernel } from './firewall/conntrack.ts';
 import { firewallKernel, kubeProxyKernel } from './firewall/firewall.ts';
+import { arpAnswersKernel } from './host/arp-answers.ts';
 import { sharedLimitsKernel } from './host/shared-limits.ts';
 import { tunnelsKernel } from './host/tunnels.ts';
 import { hybridOwner } from './hybrid/device.ts';
@@ -64,6 +65,7 @@ export const kernelFeatures: readonly KernelFeature[] = [
   { name: 'conntrack', kernel: conntrackKernel, reportsItself: true },
   { name: 'untracked-tunnels', kernel: untrackedTunnelsKernel, reportsItself: true },
   { name: 'shared-limits', kernel: sharedLimitsKernel, note: String, isLocal: true },
+  { name: 'arp-answers', kernel: arpAnswersKernel, note: String, isLocal: true },
   { name: 'probes', kernel: probesKernel, reportsItself: true },
   { name: 'mirrors', kernel: mirrorsKernel, reportsItself: true },
   { name: 'uplinks', kernel: uplinksKernel, reportsItself: true, isLocal: true },

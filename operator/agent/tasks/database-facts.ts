@@ -1,7 +1,8 @@
-/** Feeds what ovs-vswitchd and ovn-controller write to the local database into the store: mirrors, zones and patch ports. */
+/** Feeds what ovs-vswitchd and ovn-controller write to the local database into the store: mirrors, zones, patch ports and NICs. */
 import { local } from '../../../src/node/facts.ts';
 import { mirrorFacts } from '../../../src/node/mirrors/mirror-facts.ts';
-import { integrationBridge } from '../../../src/node/ownership.ts';
+import { integrationBridge, nodeInstallation } from '../../../src/node/ownership.ts';
+import { readStamp } from '../../../src/reconcile/ownership.ts';
 import { equal } from '../../../src/store/equal.ts';
 import type { Core, Task } from '../task.ts';
 
@@ -34,6 +35,8 @@ export function databaseFacts({ database, facts }: Core): Task {
         byPort: new Map(zones.map(([key, zone]) => [key.slice(zonePrefix.length), Number(zone)])),
       });
     }
+    if (changed('Bridge', 'ports', 'datapath_type') || changed('Port', 'interfaces'))
+      facts('UserspaceNics')(local, { byBridge: userspaceNics(database) });
     for (const { table, row } of changes) {
       if (table !== 'Interface' || !row.name.endsWith('-to-br-int')) continue;
       const number = Number(database.interfaceRow(row.name)?.ofport);
@@ -41,4 +44,21 @@ export function databaseFacts({ database, facts }: Core): Task {
     }
   });
   return {};
+}
+
+function userspaceNics({ client: { replica } }: Core['database']): ReadonlyMap<string, readonly string[]> {
+  const bridges = [...replica.table('Bridge').rows()].filter(
+    ({ name, datapath_type: type, external_ids: ids }) =>
+      type === 'netdev' && name !== integrationBridge && !readStamp(ids, nodeInstallation),
+  );
+  return new Map(
+    bridges.map(({ name, ports }) => [
+      name,
+      [...ports]
+        .flatMap((port) => [...(replica.table('Port').get(port)?.interfaces ?? [])])
+        .flatMap((uuid) => replica.table('Interface').get(uuid) ?? [])
+        .filter(({ type, name: nic }) => (type === '' || type === 'system') && !nic.includes('/'))
+        .map((row) => row.name),
+    ]),
+  );
 }

@@ -387,6 +387,19 @@ describe('the agent of a node', function () {
       );
     });
 
+    it("keeps the NIC of a userspace bridge from answering ARP for the bridge's address", async function () {
+      if (kernelDatapath) this.skip();
+      const setting = async (nic: string) =>
+        (await node.exec('sysctl', ['-n', `net.ipv4.conf.${nic}.arp_ignore`])).stdout.trim();
+      await node.exec('ip', ['link', 'add', 'spare0', 'type', 'veth', 'peer', 'name', 'spare1']);
+      assert.equal(await setting('spare0'), '0');
+      await node.vsctl('add-port', 'br-phy', 'spare0');
+      await eventually('the NIC answers only for itself', 30, async () => (await setting('spare0')) === '1');
+      assert.deepEqual([await setting('br-phy'), await setting('spare1')], ['0', '0']);
+      await node.vsctl('del-port', 'spare0');
+      await node.exec('ip', ['link', 'delete', 'spare0']);
+    });
+
     it('keeps ovn0 when its NodeNetwork is deleted, and makes that anew', async () => {
       const before = await nodeNetwork();
       await bed.kubectl('delete', 'nodenetwork', 'n1');
